@@ -7,8 +7,8 @@ import json
 import yaml
 from settings_schema import HOST_ONLY, schema_of, settings_schema, spellings
 
-from dragoman.builtin.check.cluster_config import ClusterConfigSpec
 from dragoman.builtin.fragments import fragment
+from dragoman.config.cluster_config import ClusterConfigSpec
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman_hookspecs import JsonObject
 

@@ -11,8 +11,7 @@ from pathlib import Path
 import distributions
 from distributions import WORKSPACE
 
-from dragoman.builtin._shared import command_plugins
-from dragoman.cli import descriptors
+from dragoman.cli import command_plugins, descriptors
 from dragoman.model import standard_plugins
 from dragoman_hookspecs import Descriptor, DeviceManager
 

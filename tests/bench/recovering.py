@@ -8,9 +8,9 @@ from pathlib import Path
 
 from dragoman.aio.clock import SystemClock
 from dragoman.app import wiring
-from dragoman.builtin.events.writer import EventWriter
 from dragoman.config import Settings, Source
 from dragoman.hooks import Hooks
+from dragoman.kube.events import EventWriter
 from dragoman.ledger.ledger import Ledger
 from dragoman.reconcile.engine import Engine
 from tests.bench import process

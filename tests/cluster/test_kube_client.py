@@ -4,7 +4,7 @@ import asyncio
 import json
 
 from dragoman.aio.clock import SystemClock
-from dragoman.builtin._shared.blocking_client import connected
+from dragoman.kube.blocking_client import connected
 from dragoman.kube.client.access import Access
 from dragoman.kube.clients import KubeClients
 from dragoman.model.slices.slice import Placed, split

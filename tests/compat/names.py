@@ -49,7 +49,7 @@ def _metrics():
     for name, (labels, _) in FAMILIES.items():
         yield from (name, *(f"{name} {label}" for label in labels))
     # The controllers build their metrics while they run.
-    for source in (*ROOT.glob("plugins/*/src/**/*.py"), *ROOT.glob("core/agent/src/dragoman/builtin/*/metrics.py")):
+    for source in (*ROOT.glob("plugins/*/src/**/*.py"), *ROOT.glob("core/agent/src/dragoman/**/metrics.py")):
         yield from re.findall(r'"(dragoman_[a-z]+_[a-z_]+)"[,:]', source.read_text())
 
 

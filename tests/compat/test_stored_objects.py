@@ -7,13 +7,12 @@ import jsonschema
 import pytest
 import yaml
 
-from dragoman.builtin._shared import cluster_devices
-from dragoman.builtin._shared.api_objects import Claim
-from dragoman.builtin._shared.cluster_objects import ClusterObjects, decode
-from dragoman.builtin._shared.cluster_overview import overview
-from dragoman.builtin.check.documents import check_document
 from dragoman.builtin.node_config import last_applied
-from dragoman.cli import descriptors
+from dragoman.cli import cluster_devices, descriptors
+from dragoman.cli.cluster_objects import ClusterObjects, decode
+from dragoman.cli.cluster_overview import overview
+from dragoman.config.documents import check_document
+from dragoman.reporting.api_objects import Claim
 from dragoman_addresses import pool_provider
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig

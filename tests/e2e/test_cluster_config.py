@@ -3,7 +3,7 @@
 import asyncio
 import contextlib
 
-from dragoman.builtin.controller.host import ControllerHost
+from dragoman.controller.host import ControllerHost
 from dragoman.kube.client.access import Access
 from dragoman.plugins import contexts
 from dragoman.plugins.loading import load_descriptors

@@ -10,7 +10,7 @@ import dragoman_addresses
 import dragoman_cluster_config
 import dragoman_endpoints
 import dragoman_multus
-from dragoman.builtin.controller.host import ControllerHost
+from dragoman.controller.host import ControllerHost
 from dragoman.kube.client.access import Access
 from dragoman.plugins import contexts
 from dragoman.plugins.loading import load_descriptors

@@ -18,8 +18,8 @@ import yaml
 from click.testing import CliRunner
 
 import dragoman_explain as explain
-from dragoman.builtin._shared import command_plugins
-from dragoman.cli.main import Options
+from dragoman.cli import command_plugins
+from dragoman.cli.options import Options
 from dragoman_hookspecs import DragomanError
 from dragoman_testkit.sandbox import samples
 from dragoman_testkit.sandbox.command import sandbox

@@ -6,8 +6,8 @@ from pathlib import Path
 import jsonschema
 import yaml
 
-from dragoman.builtin.check.documents import check_document
 from dragoman.cli import descriptors
+from dragoman.config.documents import check_document
 
 DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
 VALUES = json.loads((DEPLOY / "chart" / "values.schema.json").read_text())

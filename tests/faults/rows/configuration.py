@@ -2,7 +2,7 @@
 
 import asyncio
 
-from dragoman.builtin.controller.leader_election import Lease
+from dragoman.controller.leader_election import Lease
 from tests.e2e.trial import UPLINK
 from tests.faults.fault import fault
 from tests.faults.own_pods import run_in_pod

@@ -9,10 +9,8 @@ import functools
 import importlib
 import importlib.util
 import pkgutil
-import sys
-from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass
 from types import ModuleType
 from typing import Any, ParamSpec, TypeVar
 
@@ -129,25 +127,3 @@ class Builtins:
             self.failures[name, hook] = reason
         else:
             self.failures.pop((name, hook), None)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Command:
-    """A command that is imported on use. ``path``: its words after ``dragoman``. ``target``: ``module:attribute``."""
-
-    path: str
-    target: str
-    help: str
-
-
-@hookspec
-def commands() -> Sequence[Command]:  # type: ignore[empty-body]  # a specification
-    """Declare commands and subcommands. Implemented in a built-in's ``__init__``, which must stay light."""
-
-
-@functools.cache
-def declared_commands() -> Sequence[Command]:
-    """Return the commands of all built-ins."""
-    builtins = Builtins(sys.modules[__name__])
-    builtins.load()
-    return [command for declared in builtins.call(commands) for command in declared]

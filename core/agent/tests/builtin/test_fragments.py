@@ -9,11 +9,11 @@ import yaml
 import dragoman_ipvlan
 import dragoman_macvlan
 import dragoman_netdev
-from dragoman.builtin.check.files import check_paths
 from dragoman.builtin.fragments import saved
 from dragoman.builtin.fragments.composition import compose
 from dragoman.builtin.fragments.fragment import essentials, parse
 from dragoman.builtin.fragments.placement import Placement
+from dragoman.cli.check.files import check_paths
 from dragoman.config import Settings
 from dragoman.model.devices.host_links import Topology
 from dragoman.model.devices.inventory import merge

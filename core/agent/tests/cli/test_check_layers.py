@@ -5,7 +5,7 @@ from dataclasses import dataclass
 import pytest
 import yaml
 
-from dragoman.builtin.check import files
+from dragoman.cli.check import files
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import DeviceManager
 

@@ -9,7 +9,7 @@ from click.testing import CliRunner
 import dragoman_addresses
 import dragoman_netdev
 import dragoman_sriov
-from dragoman.builtin.check import files
+from dragoman.cli.check import files
 from dragoman.cli.main import main
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import AddressProvider, DeviceManager, Fault

@@ -15,13 +15,13 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from dragoman.builtin._shared.cluster_objects import ClusterObjects
-from dragoman.builtin._shared.cluster_overview import overview
-from dragoman.builtin.controller.command import Address
-from dragoman.builtin.controller.host import ControllerHost, ListenFailed, NoControllers
-from dragoman.builtin.controller.leader_election import Lease
-from dragoman.builtin.controller.metrics import Readiness
+from dragoman.cli.cluster_objects import ClusterObjects
+from dragoman.cli.cluster_overview import overview
+from dragoman.cli.commands.controller import Address
 from dragoman.cli.main import main
+from dragoman.controller.host import ControllerHost, ListenFailed, NoControllers
+from dragoman.controller.leader_election import Lease
+from dragoman.controller.metrics import Readiness
 from dragoman.kube.client.access import Access
 from dragoman.plugins import PluginSet, contexts
 from dragoman.plugins.loading import load_descriptors

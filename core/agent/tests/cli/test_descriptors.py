@@ -10,9 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.builtin._shared import command_plugins
-from dragoman.builtin.check.files import check_paths
-from dragoman.cli import descriptors
+from dragoman.cli import command_plugins, descriptors
+from dragoman.cli.check.files import check_paths
 from dragoman.model.installed import Installed, section_schemas
 
 Install = Callable[..., list[EntryPoint]]

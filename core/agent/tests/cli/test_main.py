@@ -12,9 +12,9 @@ import click
 import pytest
 from click.testing import CliRunner
 
-from dragoman.builtin_registry import Command
-from dragoman.cli.lazy import LazyGroup
-from dragoman.cli.main import Options, Program, main
+from dragoman.cli.lazy import Command, LazyGroup
+from dragoman.cli.main import Program, main
+from dragoman.cli.options import Options
 from dragoman_hookspecs import DragomanError, InvalidConfig
 
 ERRORS = {
@@ -82,7 +82,7 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
         "import sys\n"
         "from dragoman.cli.main import main\n"
         "main(['--help'], standalone_mode=False)\n"
-        "assert not [name for name in sys.modules if name.startswith(('dragoman.builtin.check.command', 'dynaconf'))]\n"
+        "assert not [name for name in sys.modules if name.startswith(('dragoman.cli.commands.check', 'dynaconf'))]\n"
     )
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True)
     for command in main.declared(click.Context(main)).values():
@@ -90,7 +90,7 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
 
 
 @pytest.mark.parametrize(
-    "module", ["dragoman.cli.main", "dragoman.builtin.check.command", "dragoman.plugins", "dragoman.config"]
+    "module", ["dragoman.cli.main", "dragoman.cli.commands.check", "dragoman.plugins", "dragoman.config"]
 )
 def test_light_commands_do_not_import_the_heavy_libraries(module: str) -> None:
     script = f"import sys, {module};sys.exit(' '.join({{'grpc', 'kubernetes', 'pyroute2.netlink'}} & set(sys.modules)))"

@@ -10,9 +10,8 @@ from loguru import logger
 from dragoman.aio.clock import SystemClock
 from dragoman.app.live_settings import LiveSettings
 from dragoman.app.reload.reloader import Reloader
-from dragoman.builtin._shared import cluster_wide
-from dragoman.cli.main import Options
-from dragoman.config import SettingsError, Source, last_good
+from dragoman.cli.options import Options
+from dragoman.config import SettingsError, Source, cluster_wide, last_good
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import DeviceManager
 

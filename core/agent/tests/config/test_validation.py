@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.builtin._shared.redaction import redact, redact_settings
-from dragoman.builtin.check.documents import check_document
 from dragoman.cli import descriptors
+from dragoman.config.documents import check_document
+from dragoman.config.redaction import redact, redact_settings
 from dragoman.config.spelling import section_keys
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import HOST_ONLY, DeviceManager

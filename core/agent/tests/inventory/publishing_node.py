@@ -8,8 +8,6 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
 
-from dragoman.builtin._shared.rows import device_views
-from dragoman.builtin._shared.views import DeviceView
 from dragoman.builtin.health.board import HealthBoard
 from dragoman.builtin.health.store import LastHealth
 from dragoman.inventory.advertised import Advertised
@@ -21,6 +19,8 @@ from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.host_links import Topology
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.model.devices.publication import Publishing
+from dragoman.reporting.rows import device_views
+from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Device, Inventory
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.fakes.hooks import FakeHooks, FakeManager

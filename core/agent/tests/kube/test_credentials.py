@@ -135,7 +135,7 @@ async def test_a_redirect_is_not_followed(echo, tmp_path):
 def test_an_exec_plugin_may_prompt_on_a_terminal_while_the_output_is_piped(echo, tmp_path):
     config = write_config(tmp_path, echo, plugin(tmp_path, token="t"))
     program = "import sys\nfrom dragoman.kube.client import access\n"
-    program += "from dragoman.builtin._shared import blocking_client\n"
+    program += "from dragoman.kube import blocking_client\n"
     program += "with blocking_client.connected(access.Access(kubeconfig=sys.argv[1]), manager=''): print('connected')"
     controller, terminal = os.openpty()
     try:

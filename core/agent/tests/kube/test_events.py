@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from dragoman.builtin.events.writer import EventWriter
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.events import EventWriter
 from dragoman.model.claims.status import Event, Subject
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.fakes.clock import VirtualClock

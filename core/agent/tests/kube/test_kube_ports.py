@@ -4,10 +4,10 @@ import inspect
 
 import pytest
 
-from dragoman.builtin.events.writer import EventWriter
 from dragoman.inventory.publisher import SliceSink
 from dragoman.kube.claims.reader import ClaimReader
 from dragoman.kube.claims.status import StatusWriter
+from dragoman.kube.events import EventWriter
 from dragoman.kube.slices.controller import SlicePublisher
 from dragoman.reconcile.ports import ClaimSource, ClaimStatusSink, EventSink
 

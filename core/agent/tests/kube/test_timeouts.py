@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from dragoman.aio.timeouts import WaitPolicy
-from dragoman.builtin._shared.blocking_client import connected
+from dragoman.kube.blocking_client import connected
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.configuration import open_transport
 from dragoman.kube.client.errors import ServerUnavailable

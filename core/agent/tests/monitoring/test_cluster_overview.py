@@ -7,10 +7,10 @@ import sys
 
 import pytest
 
-from dragoman.builtin._shared.cluster_objects import ClusterObjects
-from dragoman.builtin._shared.cluster_overview import overview
-from dragoman.builtin._shared.output import plain
-from dragoman.builtin.status.command import screen
+from dragoman.cli.cluster_objects import ClusterObjects
+from dragoman.cli.cluster_overview import overview
+from dragoman.cli.commands.status import screen
+from dragoman.cli.formats import plain
 from dragoman_testkit.sandbox.apiserver import ApiServer
 
 

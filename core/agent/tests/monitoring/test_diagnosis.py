@@ -2,11 +2,11 @@
 
 import pytest
 
-from dragoman.builtin._shared.diagnosis import device_problems, plugin_problems
-from dragoman.builtin._shared.views import DeviceView
 from dragoman.config import Settings
 from dragoman.model.devices.publication import DRAINING
 from dragoman.plugins import PluginState, PluginStatus
+from dragoman.reporting.diagnosis import device_problems, plugin_problems
+from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Health
 
 

@@ -1,8 +1,8 @@
 """The gauges that are computed from a snapshot."""
 
-from dragoman.builtin._shared.usage import amount
-from dragoman.builtin._shared.views import DeviceView
 from dragoman.builtin.monitoring.metrics import AgentMetrics, Snapshot
+from dragoman.reporting.usage import amount
+from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Health
 
 

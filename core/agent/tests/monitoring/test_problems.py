@@ -2,8 +2,6 @@
 
 import pytest
 
-from dragoman.builtin._shared.diagnosis import pool_problems
-from dragoman.builtin._shared.problems import Persistence, ProblemEvents, node_subject, summary
 from dragoman.builtin.node_status.client import NodeReportClient
 from dragoman.builtin.node_status.report import NodeReportWriter
 from dragoman.config import Settings
@@ -11,6 +9,8 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.model.problems import Problem
+from dragoman.reporting.diagnosis import pool_problems
+from dragoman.reporting.problems import Persistence, ProblemEvents, node_subject, summary
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
 

@@ -7,8 +7,8 @@ import struct
 
 import pytest
 
-from dragoman.builtin._shared import server
-from dragoman.builtin.controller.metrics import ControllerMetrics
+from dragoman.controller.metrics import ControllerMetrics
+from dragoman.reporting import server
 
 
 def has_ipv6():

@@ -12,8 +12,8 @@ import pytest
 from click.testing import CliRunner, Result
 from loguru import logger
 
-from dragoman.builtin.listings.plugins import plugins
-from dragoman.cli.main import Options
+from dragoman.cli.commands.plugins import plugins
+from dragoman.cli.options import Options
 
 GOOD = 'plugin = DeviceManager(type="goodType", settings_key="cliGood", create=Manager)'
 

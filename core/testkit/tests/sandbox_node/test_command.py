@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from dragoman.cli.main import Options
+from dragoman.cli.options import Options
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.command import NoSandbox, _settings, sandbox
 from dragoman_testkit.sandbox.command._view import render

@@ -6,7 +6,7 @@ import json
 import pytest
 from click.testing import CliRunner
 
-from dragoman.builtin._shared.blocking_client import connected
+from dragoman.kube.blocking_client import connected
 from dragoman.kube.client.access import Access
 from dragoman_connectivity._command import command
 from dragoman_testkit.sandbox.apiserver import ApiServer

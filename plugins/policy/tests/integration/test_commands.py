@@ -8,7 +8,7 @@ import tarfile
 import pytest
 from click.testing import CliRunner
 
-from dragoman.builtin._shared.blocking_client import connected
+from dragoman.kube.blocking_client import connected
 from dragoman.kube.client.access import Access
 from dragoman_policy._commands.plugin import command
 from dragoman_testkit.sandbox.apiserver import ApiServer

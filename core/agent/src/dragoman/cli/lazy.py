@@ -1,24 +1,49 @@
-"""A group of commands that are imported only when they run."""
+"""The program's own commands, which are imported only when they run."""
 
 from __future__ import annotations
 
 import importlib
 from collections.abc import Mapping, Sequence
+from typing import NamedTuple
 
 import click
 
-from dragoman.builtin_registry import Command, declared_commands
+
+class Command(NamedTuple):
+    """``path``: its words after ``dragoman``. ``target``: ``module:attribute``, relative to ``cli.commands``."""
+
+    path: str
+    target: str
+    help: str
+
+
+COMMANDS = (
+    Command("agent", ".agent:agent", "Run the node agent."),
+    Command("agent status", ".agent_status:status", "Show the state of the running agent."),
+    Command("agent withdraw", ".withdraw:withdraw", "Delete this node's ResourceSlices, to uninstall."),
+    Command("allocations", ".allocations:allocations", "Show what is prepared and attached, and release it."),
+    Command("allocations release", ".release:release", "Free the devices of a claim."),
+    Command("config", ".config:config", "Show and check settings and parameters."),
+    Command("config check", ".check:check", "Check settings and manifests without a cluster."),
+    Command("config show", ".config:show_config", "Show every setting and its layer."),
+    Command("controller", ".controller:controller", "Run the cluster controllers of the installed plugins."),
+    Command("devices", ".devices:devices", "Show the devices of this node."),
+    Command("gather", ".gather:gather", "Write a support bundle without secrets."),
+    Command("plugins", ".plugins:plugins", "Show the installed plugins and their state."),
+    Command("status", ".status:status", "Show what is wrong on this node or in the cluster."),
+    Command("uninstall", ".uninstall:uninstall", "Remove what agents leave behind, on a node or in the cluster."),
+)
 
 
 class LazyGroup(click.Group):
-    """Has the commands in ``own``, and those that built-ins declare below it, beside the ones that were added."""
+    """Has the commands in ``own`` whose path is directly below it, beside the ones that were added."""
 
-    own: Sequence[Command] = ()
+    own: Sequence[Command] = COMMANDS
 
     def declared(self, ctx: click.Context) -> Mapping[str, Command]:
         """Return the commands of this group that are not imported yet, by name."""
         path = _words(ctx)
-        every = ((each.path.split(), each) for each in (*declared_commands(), *self.own))
+        every = ((each.path.split(), each) for each in self.own)
         return {words[-1]: each for words, each in every if words[:-1] == path}
 
     def list_commands(self, ctx: click.Context) -> list[str]:
@@ -31,7 +56,7 @@ class LazyGroup(click.Group):
             return super().get_command(ctx, cmd_name)
         module, _, name = declared.target.partition(":")
         try:
-            command: click.Command = getattr(importlib.import_module(module), name)
+            command: click.Command = getattr(importlib.import_module(module, "dragoman.cli.commands"), name)
         except (ImportError, AttributeError) as error:
             message = f"command {declared.path} is not available in this installation: {error}"
             raise click.ClickException(" ".join(message.split())) from error

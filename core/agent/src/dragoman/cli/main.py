@@ -2,31 +2,21 @@
 
 from __future__ import annotations
 
-import functools
 import gc
-import os
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
 from dragoman import logs
-from dragoman.builtin_registry import Builtins, Command
-from dragoman.cli import hints, hookspecs
+from dragoman.cli import hints
 from dragoman.cli.lazy import LazyGroup
+from dragoman.cli.options import Options
 from dragoman.cli.output import FULL, complete
-from dragoman.model.installed import section_schemas
 from dragoman.model.standard_plugins import COMMAND_FOLDERS
-from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_hookspecs import DragomanError
 from dragoman_kit.commands.terminal import printable
-
-if TYPE_CHECKING:
-    from dragoman.config import Loaded, SectionSchemas, Source  # not imported for every command
-
-COMMANDS = (Command(path="agent", target="dragoman.cli.agent:agent", help="Run the node agent."),)
-"""The commands of the core. Built-ins and plugins add theirs."""
 
 
 class Failure(click.ClickException):
@@ -36,52 +26,8 @@ class Failure(click.ClickException):
         super().__init__(" ".join(message.split()))
 
 
-@dataclass(frozen=True, kw_only=True)
-class Options:
-    """The global options; commands get them with ``click.pass_obj``. ``config`` is None for the default file."""
-
-    config: Path | None = None
-    debug: bool = False
-
-    @property
-    def source(self) -> Source:
-        """Where the settings are."""
-        from dragoman.config import DEFAULT_FILE, Source  # noqa: PLC0415 - costs 0.3 s
-
-        main = self.config or DEFAULT_FILE
-        return Source(main, environ=os.environ, required=self.config is not None, sections=self._schemas)
-
-    @functools.cached_property
-    def control_socket(self) -> Path:
-        """The socket of the running agent, which has to be found even if the settings have an error."""
-        from dragoman.config.last_good import LocalLayers  # noqa: PLC0415 - as above
-
-        try:
-            return LocalLayers(self.source).load().settings.paths.run_dir / "control.sock"
-        except DragomanError:
-            return self.source.run_dir() / "control.sock"
-
-    def load(self, node_config: JsonObject | None = None) -> Loaded:
-        """Load the files and the environment, or like the agent their last good version. Raises ``SettingsError``."""
-        from dragoman.config.last_good import LocalLayers  # noqa: PLC0415 - as above
-
-        local = LocalLayers(self.source)
-        loaded = local.load(node_config)
-        if (error := local.files_error or local.environment_error) and node_config is None:
-            click.echo(f"Warning: using the last good settings: {printable(error)}", err=True)
-        return loaded
-
-    @staticmethod
-    def _schemas() -> SectionSchemas:
-        from dragoman.cli import descriptors  # noqa: PLC0415 - imports all plugins
-
-        return section_schemas(descriptors.installed())
-
-
 class Program(LazyGroup):
     """Loads plugins only for a command that is not built in."""
-
-    own: Sequence[Command] = COMMANDS
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         """Return the names of all commands."""
@@ -150,10 +96,9 @@ class Program(LazyGroup):
     def _of_plugins(self, ctx: click.Context) -> Mapping[str, click.Command]:
         # click resolves commands before the group's callback runs.
         _configure_logs(debug=bool(ctx.params.get("debug")))
-        builtins = Builtins(hookspecs)
-        builtins.load("program")
-        found = builtins.call(hookspecs.discover_commands, ctx=ctx, taken=self.declared(ctx))
-        return {name: command for commands in found for name, command in commands.items()}
+        from dragoman.cli import plugin_commands  # noqa: PLC0415 - the program's own commands start without it
+
+        return plugin_commands.discover_commands(ctx, taken=self.declared(ctx))
 
 
 def _configure_logs(*, debug: bool) -> None:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from dragoman.app.components import Components
-from dragoman.builtin.events.writer import EventWriter
 from dragoman.builtin_registry import hookimpl
+from dragoman.kube.events import EventWriter
 from dragoman.model.claims.status import Event
 
 

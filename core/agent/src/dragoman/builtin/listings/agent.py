@@ -9,11 +9,11 @@ from loguru import logger
 
 from dragoman.app import hookspecs
 from dragoman.app.components import Components
-from dragoman.builtin._shared.blocked import blocked_builtins, ineffective_blocks
-from dragoman.builtin._shared.inspector import Inspector, query
-from dragoman.builtin._shared.redaction import redact_settings
+from dragoman.builtin.status.inspector import Inspector, query
 from dragoman.builtin_registry import hookimpl
+from dragoman.config.redaction import redact_settings
 from dragoman.control.server import Call, Handler
+from dragoman.reporting.blocked import blocked_builtins, ineffective_blocks
 from dragoman_hookspecs import JsonObject
 
 

@@ -11,11 +11,11 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Wakeup
-from dragoman.builtin._shared import server
 from dragoman.builtin.monitoring import probe
 from dragoman.builtin.monitoring.metrics import AgentMetrics, Snapshot
 from dragoman.config.checks import listen_address
 from dragoman.model.problems import Problem
+from dragoman.reporting import server
 
 T = TypeVar("T")
 

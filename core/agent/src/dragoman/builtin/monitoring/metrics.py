@@ -14,14 +14,14 @@ from typing import Final
 from prometheus_client import CollectorRegistry, Counter, Histogram, Metric, ProcessCollector, generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 
-from dragoman.builtin._shared.usage import fraction_used
-from dragoman.builtin._shared.views import DeviceView
 from dragoman.builtin.monitoring import traffic
 from dragoman.builtin.monitoring.plugin_metrics import TIMEOUT, PluginMetrics, Source, metric_names
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.problems import Problem
 from dragoman.plugins import PluginState, PluginStatus
+from dragoman.reporting.usage import fraction_used
+from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Health
 
 OPERATIONS: Final = ("prepare", "unprepare", "attach", "detach")

@@ -7,10 +7,10 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from dragoman.builtin._shared.api_objects import DeviceCauses, UnhealthyDevices, WithheldEntries
-from dragoman.builtin._shared.views import DeviceView
 from dragoman.model.devices.host_links import moved_link
 from dragoman.model.devices.publication import Decision
+from dragoman.reporting.api_objects import DeviceCauses, UnhealthyDevices, WithheldEntries
+from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Health
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.redaction import redact_text

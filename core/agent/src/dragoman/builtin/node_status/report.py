@@ -16,16 +16,16 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock, SystemClock
 from dragoman.aio.wakeup import LogOnce
-from dragoman.builtin._shared.api_objects import AgentReport, Condition, DeviceCauses, ReportStatus
-from dragoman.builtin._shared.problems import health, node_subject, problem_event, summary
-from dragoman.builtin._shared.views import ProblemView
-from dragoman.builtin.events.writer import EventWriter
 from dragoman.builtin.node_status.client import NodeReportClient
 from dragoman.config import Settings
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.events import EventWriter
 from dragoman.model.problems import Problem
+from dragoman.reporting.api_objects import AgentReport, Condition, DeviceCauses, ReportStatus
+from dragoman.reporting.problems import health, node_subject, problem_event, summary
+from dragoman.reporting.views import ProblemView
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.timestamps import format_time
 

@@ -15,20 +15,20 @@ from loguru import logger
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.app import hookspecs
 from dragoman.app.components import Components
-from dragoman.builtin._shared.api_objects import Config, ConfigStatus, DeviceCauses, DeviceCounts
-from dragoman.builtin._shared.inspector import Inspector
-from dragoman.builtin._shared.problems import Persistence, ProblemEvents, health, new_condition, node_subject, summary
-from dragoman.builtin._shared.usage import pool_usage
 from dragoman.builtin.node_config.client import PATH
 from dragoman.builtin.node_status.causes import device_causes
 from dragoman.builtin.node_status.client import NodeReportClient
 from dragoman.builtin.node_status.report import NodeReportWriter
+from dragoman.builtin.status.inspector import Inspector
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.handover.state import State
 from dragoman.kube.client.rest import MERGE_PATCH
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
+from dragoman.reporting.api_objects import Config, ConfigStatus, DeviceCauses, DeviceCounts
+from dragoman.reporting.problems import Persistence, ProblemEvents, health, new_condition, node_subject, summary
+from dragoman.reporting.usage import pool_usage
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
 from dragoman_kit.controllers._repair_backoff import RepairBackoff, timeless
 from dragoman_kit.host import host_links

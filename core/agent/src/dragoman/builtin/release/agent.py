@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from dragoman.app.components import Components
-from dragoman.builtin._shared.views import ReleaseResult, TakenDevice
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Call, Handler
+from dragoman.reporting.views import ReleaseResult, TakenDevice
 
 
 @hookimpl

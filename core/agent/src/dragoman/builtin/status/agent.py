@@ -8,18 +8,18 @@ from dataclasses import asdict
 
 from dragoman.app import hookspecs
 from dragoman.app.components import Components
-from dragoman.builtin._shared.inspector import Inspector, query
-from dragoman.builtin._shared.views import (
-    AgentStatus,
-    NodeOverview,
-    ProblemView,
-    SettingsState,
-)
+from dragoman.builtin.status.inspector import Inspector, query
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Handler
 from dragoman.inventory.publisher import PublishState
 from dragoman.model.problems import Problem
 from dragoman.nri.state import NriState
+from dragoman.reporting.views import (
+    AgentStatus,
+    NodeOverview,
+    ProblemView,
+    SettingsState,
+)
 from dragoman_hookspecs import JsonObject, json_key
 
 

@@ -16,12 +16,12 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
-from dragoman.builtin._shared.api_objects import Pod, condition
-from dragoman.builtin._shared.views import Record
 from dragoman.handover.state import State
 from dragoman.kube.client.collection import Page
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient, decode
+from dragoman.reporting.api_objects import Pod, condition
+from dragoman.reporting.views import Record
 from dragoman_hookspecs import DragomanError, api_path, field_selector
 from dragoman_kit.timestamps import parse_time
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from dragoman.app.components import Components
-from dragoman.builtin._shared.views import VerifyResult
 from dragoman.builtin.verify.comparison import Verification
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Call, Handler
+from dragoman.reporting.views import VerifyResult
 
 
 @hookimpl

@@ -12,14 +12,14 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from dragoman.app.wiring import Clients
-from dragoman.builtin._shared.api_objects import Claim, Entry
-from dragoman.builtin._shared.views import VerifiedRow, VerifyResult
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import decode
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.context import EngineContext
+from dragoman.reporting.api_objects import Claim, Entry
+from dragoman.reporting.views import VerifiedRow, VerifyResult
 from dragoman_hookspecs import Attached, DragomanError, Link, Verified, api_path
 
 _SOURCE_TIMEOUT = 40.0

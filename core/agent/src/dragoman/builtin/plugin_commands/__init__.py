@@ -1,1 +1,0 @@
-"""Adds the commands of installed plugins, such as ``dragoman explain``, to the program."""

@@ -1,0 +1,153 @@
+"""Reads the state of the running agent for probes, metrics, the NodeConfig's status and ``dragoman status``."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+
+from dragoman.app import hookspecs
+from dragoman.app.components import Components
+from dragoman.control.server import Call, Handler
+from dragoman.handover.state import State
+from dragoman.ledger.ledger import Ledger
+from dragoman.model.errors import Unavailable
+from dragoman.model.problems import Problem
+from dragoman.plugins import PluginStatus
+from dragoman.reporting import diagnosis
+from dragoman.reporting.rows import allocation_views, device_views, failures, plugin_views
+from dragoman.reporting.usage import pool_usage
+from dragoman.reporting.views import AllocationView, DeviceView, PoolUsage
+from dragoman_kit.entries import ATTRIBUTE
+
+
+def query(read: Callable[[], object]) -> Handler:
+    """Return a control method without parameters."""
+
+    async def handle(_: Call) -> object:
+        return read()
+
+    return handle
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeState:
+    """All ``problems``, those that block readiness first. An agent that is not ``active`` has no devices and pools."""
+
+    problems: Sequence[Problem]
+    active: bool = False
+    devices: Sequence[DeviceView] = ()
+    pools: tuple[PoolUsage, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Inspector:
+    """Computes from memory and never waits."""
+
+    agent: Components
+
+    @property
+    def ledger(self) -> Ledger:
+        """The open ledger. Raises ``Unavailable`` in an agent that is not active, as the two views of it do."""
+        return self.agent.current.engine.context.ledger
+
+    def devices(self) -> list[DeviceView]:
+        """Return the rows of ``dragoman devices``."""
+        ledger, devices = self.ledger, self.agent.devices
+        health = self.agent.builtins.first(hookspecs.device_health) or ()
+        decisions = devices.advertised.publication().decisions
+        return device_views(decisions, devices.inventory.degraded(), health, ledger.of_device)
+
+    def allocations(self) -> list[AllocationView]:
+        """Return the rows of ``dragoman allocations``."""
+        return allocation_views(self.ledger, self.agent.current.engine.problems())
+
+    def plugins(self) -> list[PluginStatus]:
+        """Return the rows of ``dragoman plugins``."""
+        return plugin_views(self.agent.hooks.statuses(), self.agent.devices.inventory.degraded())
+
+    def unready(self) -> str:
+        """Return why the agent is not ready, or ""."""
+        return "; ".join(map(str, self._readiness_problems()))
+
+    def state(self) -> NodeState:
+        """Return what ``dragoman status`` shows."""
+        problems = self.agent_problems()
+        try:
+            devices = self.devices()
+        except Unavailable:
+            return NodeState(problems=problems)
+        return NodeState(
+            problems=[*problems, *self.device_problems(devices), *self.claim_problems()],
+            active=True,
+            devices=devices,
+            pools=pool_usage((pool.name for pool in self.agent.live.now.pools), devices),
+        )
+
+    def agent_problems(self) -> list[Problem]:
+        """Return what is wrong with the agent, its settings and its plugins. This is cheap enough to poll."""
+        of_plugins = diagnosis.plugin_problems(self.plugins(), self.agent.live.now)
+        reported = diagnosis.reported_by_plugins(self.agent.plugins)
+        return [*self._readiness_problems(), *self._warnings(), *of_plugins, *reported]
+
+    def device_problems(self, devices: Sequence[DeviceView]) -> list[Problem]:
+        """Return what is wrong with the devices and pools."""
+        known = [(each.device, each.manager) for each in self.agent.devices.inventory.merged().devices]
+        by_entry = self.agent.builtins.first(hookspecs.entry_origins) or {}
+        origins = {
+            each.name: origin for each, _ in known if (origin := by_entry.get(str(each.attributes.get(ATTRIBUTE))))
+        }
+        if own_pools := self.agent.devices.own_pools:
+            known = [each for each in known if not own_pools(*each)]
+        return [
+            *diagnosis.device_problems(devices, origins),
+            *diagnosis.pool_problems(self.agent.live.now.pools, known),
+        ]
+
+    def claim_problems(self) -> list[Problem]:
+        """Return what is wrong with claims. Raises as ``ledger``."""
+        engine = self.agent.current.engine
+        others = self.agent.builtins.first(hookspecs.claim_problems) or ()
+        return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
+
+    def _readiness_problems(self) -> Iterator[Problem]:
+        yield from (problem for problem in self.agent.problems.current() if problem.blocks_readiness)
+        if self.agent.handover.state is State.ASKING:  # it has not tried the kubelet or the runtime yet
+            yield Problem(reason="NotActive", message=self.agent.handover.reason, blocks_readiness=True)
+            return
+        found = [("NotActive", "" if self.agent.handover.stands_by else self.agent.handover.reason, "")]
+        with contextlib.suppress(Unavailable):
+            found.append(("Recovering", self.agent.current.engine.rebuild.reason, ""))
+            found.append(("Recovering", self.agent.current.engine.recovery.reason, ""))
+        registration, nri = self.agent.kubelet.registration.value, self.agent.nri.state
+        if not registration.registered:
+            advice = "check that the kubelet runs and paths.kubeletRoot is its root folder"
+            found.append(("NotRegistered", f"not registered with the kubelet: {registration.reason}", advice))
+        if not nri.connected:
+            advice = "check that NRI is enabled and paths.nriSocket is its socket"
+            found.append(("RuntimeDisconnected", f"not connected to the runtime: {nri.reason}", advice))
+        for reason, message, advice in found:
+            if message:
+                yield Problem(reason=reason, message=message, advice=advice, blocks_readiness=True)
+
+    def _warnings(self) -> Iterator[Problem]:
+        live = self.agent.live
+        if live.file_error:
+            advice = "correct the file; dragoman config check FILE tests it"
+            yield Problem(reason="InvalidSettings", message=live.file_error, advice=advice)
+        if live.node_config_error:
+            message = f"the NodeConfig is rejected: {live.node_config_error}"
+            yield Problem(reason="InvalidSpec", message=message, advice="correct it, or the ClusterConfig behind it")
+        if live.need_restart:
+            message = f"a restart is needed for {', '.join(live.need_restart)}"
+            advice = f"{'drain the node, then ' if 'driverName' in live.need_restart else ''}restart the agent"
+            yield Problem(reason="RestartRequired", message=message, advice=advice)
+        if error := self.agent.devices.publisher.state.error:
+            advice = "check the API server and the agent's permissions"
+            yield Problem(reason="PublishFailed", message=f"devices are not published: {error}", advice=advice)
+        yield from diagnosis.publish_problems(self.agent.devices.publisher.state.warnings)
+        yield from (problem for problem in self.agent.problems.current() if not problem.blocks_readiness)
+        yield from self.agent.own_problems()
+        for (name, _), reason in self.agent.builtins.failures.items():
+            advice = "the agent's log has the traceback; devices are served without it"
+            yield Problem(reason="PluginFailed", message=f"plugin {name}: {reason}", advice=advice)

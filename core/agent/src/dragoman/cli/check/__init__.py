@@ -1,0 +1,1 @@
+"""``dragoman config check``: finds errors in settings and manifests without a cluster."""

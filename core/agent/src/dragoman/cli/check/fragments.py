@@ -1,0 +1,48 @@
+"""Checks ConfigFragments: each alone, then those that meet on a node, on top of the settings among the inputs."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from dragoman.builtin.fragments.composition import compose
+from dragoman.builtin.fragments.fragment import Fragment, essentials, parse
+from dragoman.cli.check.results import Results
+from dragoman.config import Settings
+from dragoman.config.documents import header_errors
+from dragoman.model.installed import MANAGER_PART, Installed
+from dragoman_hookspecs import JsonObject
+from dragoman_kit import schema
+from dragoman_kit.labels import LabelSelector
+
+
+def check(
+    documents: Sequence[tuple[str, Any]],
+    bases: Sequence[tuple[LabelSelector, Settings]],
+    installed: Installed,
+    results: Results,
+) -> list[JsonObject]:
+    """Check fragments, each with its place, and return their pools. ``bases``: settings, each with its nodes."""
+    places: dict[Fragment, str] = {}
+    for place, document in documents:
+        fragment = parse(essentials(document), installed)
+        places[fragment] = place
+        results.add(place, [*header_errors(document), *compose(Settings(), [fragment]).left_out.get(fragment, ())])
+        for key in fragment.unknown:
+            results.note(place, f"{MANAGER_PART}.{key} is not checked: no manager with this key is installed here")
+    # Of the copies that share a name, as in overlays, only one is in a cluster.
+    together = sorted({each.name: each for each in places}.values(), key=lambda each: each.age[0])
+    selectors = [*(each.selector for each in together), *(selector for selector, _ in bases)]
+    for labels in map(dict, dict.fromkeys(map(_sample_labels, selectors))):
+        selected = [each for each in together if each.selector.matches(labels)]
+        for settings in [each for selector, each in bases if selector.matches(labels)] or [Settings()]:
+            for fragment, faults in compose(settings, selected).left_out.items():
+                results.add(places[fragment], faults)
+    return [schema.encode(pool) for each in places for pool in each.pools]
+
+
+def _sample_labels(selector: LabelSelector) -> frozenset[tuple[str, str]]:
+    """Return the labels of a node that the selector matches. Fragments for different nodes may reuse a name."""
+    wanted = (each for each in selector.match_expressions if each.operator in {"In", "Exists"})
+    labels: Mapping[str, str] = {**{each.key: min(each.values, default="") for each in wanted}, **selector.match_labels}
+    return frozenset(labels.items())

@@ -1,0 +1,156 @@
+"""Checks claims, templates, classes and pods: each as the API server does, then together as the agent does."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman.cli.check import names, pods, requests, values
+from dragoman.cli.check.parameters import Plugins, entry_errors, entry_warnings
+from dragoman.cli.check.results import Results
+from dragoman.model.claims.claim import OpaqueConfig
+from dragoman_allocator.decode import decode
+from dragoman_allocator.errors import InvalidMember
+from dragoman_allocator.features import Features
+from dragoman_allocator.objects import (
+    ClaimDevices,
+    DeviceClass,
+    ExactRequest,
+    Metadata,
+    ResourceClaim,
+    ResourceClaimTemplate,
+)
+from dragoman_allocator.objects.claims import ClaimConfig
+from dragoman_allocator.validation.manifests import header_problem, pod_of, problems
+from dragoman_allocator.validation.types import GROUP
+from dragoman_hookspecs import Fault, JsonObject
+from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.schema import below
+
+_ALL_FEATURES: Final = Features.of("all")
+"""The cluster's feature gates are not known."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Claim:
+    """A claim or a template; ``path`` leads to its ``devices``."""
+
+    place: Manifest
+    kind: str
+    metadata: Metadata
+    path: str
+    devices: ClaimDevices
+
+
+class Objects:
+    """Collects objects, because their parameters can be checked only once all classes and settings are known."""
+
+    def __init__(self, results: Results) -> None:
+        self._results = results
+        self._classes: list[tuple[Manifest, DeviceClass]] = []
+        self._claims: list[_Claim] = []
+        self._pods: list[Manifest] = []
+
+    def add(self, place: Manifest) -> bool:
+        """Check an object's structure; return False if its kind is not checked."""
+        body = place.body
+        # Slices are written by drivers, and make up most of a dump.
+        is_dra = str(body.get("apiVersion")).startswith(f"{GROUP}/") and body.get("kind") != "ResourceSlice"
+        if not (is_dra or pod_of(body) or header_problem(body)):
+            return False
+        self._results.checked += 1
+        try:
+            self._keep(place, body)
+        except InvalidMember as error:
+            self._results.add(place, [Fault(error.at, error.what)])
+            return True
+        wrong = problems(body, _ALL_FEATURES)
+        for each in wrong:
+            located = list(values.invalid_quantities(body)) if not each.path and "quantit" in each.text else []
+            self._results.add(place, located or [Fault(each.path, each.text)])
+        if pod_of(body) and not wrong:
+            self._pods.append(place)
+        return True
+
+    def check_parameters(self, drivers: Sequence[str], plugins: Plugins) -> None:
+        """Check the parameters for these drivers."""
+        self._check_other_drivers(drivers)
+        self._check_selectors(drivers, plugins)
+        for driver in drivers:
+            classes = {}
+            for place, each in self._classes:
+                entries = self._entries(place, "spec", opaque_configs(each.spec.config, "FromClass"), driver, plugins)
+                if entries is not None:
+                    classes[each.metadata.name] = requests.Class(each.spec.selectors or (), list(entries.values()))
+            claims = {
+                (each.kind, each.metadata.namespace or "default", each.metadata.name): self._check_claim(
+                    each, classes, driver, plugins
+                )
+                for each in self._claims
+            }
+            pods.check(self._pods, claims, self._results)
+
+    def _keep(self, place: Manifest, body: JsonObject) -> None:
+        match kind := body.get("kind"):
+            case "DeviceClass":
+                self._classes.append((place, decode(DeviceClass, body)))
+            case "ResourceClaim":
+                claim = decode(ResourceClaim, body)
+                self._claims.append(_Claim(place, kind, claim.metadata, "spec.devices", claim.spec.devices))
+            case "ResourceClaimTemplate":
+                template = decode(ResourceClaimTemplate, body)
+                devices = template.spec.spec.devices
+                self._claims.append(_Claim(place, kind, template.metadata, "spec.spec.devices", devices))
+
+    def _check_claim(
+        self, claim: _Claim, classes: Mapping[str, requests.Class], driver: str, plugins: Plugins
+    ) -> pods.Claim:
+        requested = [each.name for each in claim.devices.requests or ()]
+        entries = self._entries(
+            claim.place, claim.path, opaque_configs(claim.devices.config, "FromClaim"), driver, plugins
+        )
+        if entries is None:
+            return pods.Claim(requested, ())
+        found = list(requests.resolve(claim.devices, list(entries.values()), classes, driver, plugins))
+        self._results.add(claim.place, requests.check(found, entries, plugins, claim.metadata.namespace), claim.path)
+        return pods.Claim(requested, found)
+
+    def _entries(
+        self, place: Manifest, base: str, configs: Iterator[tuple[str, OpaqueConfig]], driver: str, plugins: Plugins
+    ) -> dict[str, OpaqueConfig] | None:
+        """Check each entry for the driver alone. Return them by path, or None if one is wrong."""
+        entries = {path: each for path, each in configs if each.driver == driver}
+        faults = {path: entry_errors(each, plugins) for path, each in entries.items()}
+        for path, found in faults.items():
+            self._results.add(place, found or entry_warnings(entries[path], plugins), below(base, path))
+        return None if any(faults.values()) else entries
+
+    def _check_selectors(self, drivers: Sequence[str], plugins: Plugins) -> None:
+        for place, each in self._classes:
+            self._results.add(place, names.selector_errors(each.spec.selectors or (), drivers, plugins), "spec")
+        for claim in self._claims:
+            for path, _, part in requests.parts(claim.devices):
+                base = f"{claim.path}.{path}{'.exactly' if isinstance(part, ExactRequest) else ''}"
+                self._results.add(claim.place, names.selector_errors(part.selectors or (), drivers, plugins), base)
+
+    def _check_other_drivers(self, drivers: Sequence[str]) -> None:
+        """Parameters for a misspelt driver are silently dropped, ``locked`` and ``allowed`` among them."""
+        lists = [(place, "spec", each.spec.config) for place, each in self._classes]
+        lists += [(each.place, each.path, each.devices.config) for each in self._claims]
+        for place, base, configs in lists:
+            for path, each in opaque_configs(configs, ""):
+                if message := names.misspelt_driver(each.driver, drivers):
+                    self._results.add(place, [Fault(f"{path.removesuffix('parameters')}driver", message)], base)
+                elif each.driver not in drivers:
+                    reason = f"it is for driver {each.driver}, not {' or '.join(drivers)}"
+                    self._results.note(place, f"{base}.{path} is not checked: {reason}")
+
+
+def opaque_configs(configs: Sequence[ClaimConfig] | None, source: str) -> Iterator[tuple[str, OpaqueConfig]]:
+    """Yield the entries that have parameters, with the path to those."""
+    for index, each in enumerate(configs or ()):
+        if (opaque := each.opaque) is not None and isinstance(opaque.parameters, dict):
+            named = tuple(each.requests or ())
+            config = OpaqueConfig(source=source, driver=opaque.driver, parameters=opaque.parameters, requests=named)
+            yield f"config[{index}].opaque.parameters", config

@@ -1,0 +1,94 @@
+"""Checks a pod together with its claims, as attach does."""
+
+from __future__ import annotations
+
+import itertools
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final, TypeAlias
+
+from dragoman.cli.check.requests import Request
+from dragoman.cli.check.results import Results
+from dragoman.model.claims.parameters import COMMON_KEYS
+from dragoman_allocator.decode import decode
+from dragoman_allocator.objects import Pod
+from dragoman_allocator.objects.pods import PodClaim, PodSpec
+from dragoman_allocator.validation.manifests import pod_of
+from dragoman_hookspecs import Fault, link_names
+from dragoman_kit.commands.manifests import Manifest
+
+Key: TypeAlias = tuple[str, str, str]
+"""Kind, namespace and name."""
+
+_LINK_KEYS: Final = COMMON_KEYS - {"vlan", "mac"}
+"""Parameters that only a device with a link in the pod can take."""
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """The names of all requests of a claim or template, and the requests that are for the driver."""
+
+    names: Sequence[str]
+    ours: Sequence[Request]
+
+
+def check(pods: Iterable[Manifest], claims: Mapping[Key, Claim], results: Results) -> None:
+    """Check valid pods and workloads against those of their claims that were given."""
+    users: Counter[Key] = Counter()
+    for place in pods:
+        body = place.body
+        prefix, pod = pod_of(body) or ("", body)
+        spec, metadata = decode(Pod, {"spec": pod["spec"]}).spec, body.get("metadata")
+        namespace = str((isinstance(metadata, dict) and metadata.get("namespace")) or "default")
+        keys = {each.name: key for each in spec.resource_claims or () if (key := _key(each, namespace)) in claims}
+        faults = [*_unknown_requests(spec, keys, claims), *_name_clashes(keys, claims)]
+        ours = [request for key in keys.values() for request in claims[key].ours]
+        if ours and pod["spec"].get("hostNetwork") is True:
+            text = "a pod on the host's network has no network namespace to attach a link to"
+            if any(map(_needs_link, ours)):
+                faults.append(Fault("hostNetwork", text))
+            else:
+                results.note(place, f"hostNetwork: {text}")
+        results.add(place, faults, f"{prefix}spec")
+        for key in sorted({each for each in keys.values() if each[0] == "ResourceClaim" and claims[each].ours}):
+            users[key] += 1
+            if users[key] > 1 or body["spec"].get("replicas") not in (None, 0, 1):
+                results.note(place, f"several pods use claim {key[2]}, but only one at a time gets its links")
+
+
+def _key(claim: PodClaim, namespace: str) -> Key:
+    if claim.resource_claim_name:
+        return "ResourceClaim", namespace, claim.resource_claim_name
+    return "ResourceClaimTemplate", namespace, claim.resource_claim_template_name or ""
+
+
+def _needs_link(request: Request) -> bool:
+    """A manager with parameters of its own may hand over a device without a link, as with VFIO."""
+    return not _LINK_KEYS.isdisjoint(request.values) or all(kind.own is None for kind in request.kinds)
+
+
+def _unknown_requests(spec: PodSpec, keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
+    for field, containers in (("containers", spec.containers), ("initContainers", spec.init_containers)):
+        for index, container in enumerate(containers or ()):
+            for position, use in enumerate(container.resources.claims or ()):
+                if use.request and use.name in keys and use.request not in (names := claims[keys[use.name]].names):
+                    path = f"{field}[{index}].resources.claims[{position}].request"
+                    yield Fault(path, f"claim {use.name} has no request {use.request}, only {', '.join(names)}")
+
+
+def _name_clashes(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
+    owners: dict[str, str] = {}
+    for name, key in keys.items():
+        for interface in (interface for each in claims[key].ours for interface in each.interfaces):
+            other = owners.setdefault(interface, name)
+            # A template that is named twice generates two claims; a claim that is named twice is one.
+            if other != name and not (key[0] == "ResourceClaim" and keys[other] == key):
+                yield Fault("resourceClaims", f"claims {other} and {name} both set podIfName {interface}")
+    # Claims are prepared in any order, so a number may be given out before the claim that names it is known.
+    for name, key in keys.items():
+        patterns = [each.new_interface for each in claims[key].ours]
+        for pattern, (interface, other) in itertools.product(patterns, owners.items()):
+            if keys[other] != key and link_names.may_become(pattern, interface):
+                text = f"podIfName {pattern} of claim {name} can become {interface}, which claim {other} sets"
+                yield Fault("resourceClaims", text)

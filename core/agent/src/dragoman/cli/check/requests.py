@@ -1,0 +1,155 @@
+"""What each request of a claim gets once the parameters of its class are merged in."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman.cli.check.parameters import Plugins, request_errors, required_values
+from dragoman.model.claims.claim import OpaqueConfig, base_request
+from dragoman.model.claims.parameters import Kind, covers, key_of, merge
+from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
+from dragoman_hookspecs import Fault, JsonObject, link_names
+from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
+from dragoman_kit.schema import below
+
+_POD_INTERFACES: Final = ("lo", "eth0")
+_MAX_DEVICES: Final = 32
+"""The limit of one claim."""
+
+
+@dataclass(frozen=True, slots=True)
+class Class:
+    """A device class's selectors and its valid entries for the driver."""
+
+    selectors: Sequence[DeviceSelector]
+    configs: Sequence[OpaqueConfig]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Request:
+    """A request or ``request/subrequest`` for devices of the driver; ``count`` is 0 for all that match."""
+
+    name: str
+    path: str
+    count: int
+    class_known: bool
+    configs: Sequence[OpaqueConfig]
+    values: JsonObject
+    kinds: Sequence[Kind]
+    new_interface: str
+    """The name that its link gets in the pod; empty if none is set or no link is added."""
+
+    @property
+    def interfaces(self) -> list[str]:
+        """The names of its links, as far as the text decides them."""
+        if not self.new_interface or link_names.NUMBER in self.new_interface:
+            return []
+        return link_names.series(self.new_interface, min(max(self.count, 1), _MAX_DEVICES))
+
+
+def resolve(
+    devices: ClaimDevices, own: Sequence[OpaqueConfig], classes: Mapping[str, Class], driver: str, plugins: Plugins
+) -> Iterator[Request]:
+    """Yield the requests that the text shows to be for ``driver``; ``own`` are the claim's entries for it."""
+    every = list(parts(devices))
+    for path, name, part in every:
+        of_class = classes.get(part.device_class_name, Class((), ()))
+        selectors = [*of_class.selectors, *(part.selectors or ())]
+        required = required_values([each.cel.expression for each in selectors if each.cel])
+        configs = [*of_class.configs, *(each for each in own if covers(each, name))]
+        # An entry for all requests says nothing about which of several classes are the driver's.
+        one_class = all(other.device_class_name == part.device_class_name for _, _, other in every)
+        addressed = of_class.configs or any(one_class or each.requests for each in configs)
+        if required.get("", driver if addressed else None) != driver:
+            continue
+        values, kinds = merge(configs, driver, name), plugins.selected(required)
+        yield Request(
+            name=name,
+            path=path,
+            count=part.count,
+            class_known=part.device_class_name in classes,
+            configs=configs,
+            values=values,
+            kinds=kinds,
+            new_interface="" if _in_place(part, kinds, plugins) else values.get("podIfName") or "",
+        )
+
+
+def check(
+    requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plugins: Plugins, namespace: str | None
+) -> Iterator[Fault]:
+    """Yield the errors of one claim; ``entries`` are its own by path. Paths start below ``devices``."""
+    return (fault for fault, _ in errors_by_key(requests, entries, plugins, namespace))
+
+
+def errors_by_key(
+    requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plugins: Plugins, namespace: str | None
+) -> Iterator[tuple[Fault, str]]:
+    """As ``check``, each error with the top-level parameter that it is about."""
+    for index, request in enumerate(requests):
+        others = [kind for each in _beside(request, requests) for kind in each.kinds]
+        others += request.kinds if request.count != 1 else ()
+        faults = list(_name_errors(request, _beside(request, requests[:index])))
+        if request.configs:
+            faults += request_errors(
+                request.configs,
+                request.name,
+                request.kinds,
+                others,
+                plugins,
+                class_known=request.class_known,
+                namespace=namespace,
+            )
+        for fault in faults:
+            setting = [
+                path
+                for path, each in entries.items()
+                if covers(each, request.name) and key_of(fault) in each.parameters
+            ]
+            placed = (
+                Fault(below(setting[-1], fault.path), fault.message) if setting else Fault(request.path, str(fault))
+            )
+            yield placed, key_of(fault)
+
+
+def parts(devices: ClaimDevices) -> Iterator[tuple[str, str, ExactRequest | DeviceSubRequest]]:
+    """Yield path, name and content of each request or subrequest."""
+    for index, request in enumerate(devices.requests or ()):
+        # Nothing is configured or attached for admin access.
+        if request.exactly is not None and not request.exactly.admin_access:
+            yield f"requests[{index}]", request.name, request.exactly
+        for position, sub in enumerate(request.first_available or ()):
+            yield f"requests[{index}].firstAvailable[{position}]", f"{request.name}/{sub.name}", sub
+
+
+def _beside(request: Request, requests: Iterable[Request]) -> list[Request]:
+    """Subrequests of one request are alternatives, so they never meet in a pod."""
+    return [each for each in requests if base_request(each.name) != base_request(request.name)]
+
+
+def _in_place(part: ExactRequest | DeviceSubRequest, kinds: Sequence[Kind], plugins: Plugins) -> bool:
+    """Whether ``podIfName`` selects an existing interface. If selectors leave it open, the names used decide."""
+    types = [kind.type for kind in kinds if (manager := plugins.managers.get(kind.type)) and manager.in_place]
+    names = [part.device_class_name, *((part.capacity.requests if part.capacity else None) or ())]
+    return len(types) == len(kinds) or any(_letters(each) in _letters(name) for each in types for name in names)
+
+
+def _letters(name: str) -> str:
+    return re.sub("[^a-z]", "", name.lower())
+
+
+def _name_errors(request: Request, earlier: Sequence[Request]) -> Iterator[Fault]:
+    for name in request.interfaces:
+        if name in _POD_INTERFACES:
+            yield Fault("podIfName", f"the pod already has an interface {name}; choose another name, such as net1")
+        elif name != request.new_interface and len(name) > INTERFACE_NAME_BYTES:
+            yield Fault("podIfName", f"a device of request {request.name} would be {name}, which is too long a name")
+        elif other := next((each for each in earlier if name in each.interfaces), None):
+            advice = "give each its own, or write {n} for a number"
+            yield Fault("podIfName", f"requests {other.name} and {request.name} would both be {name}; {advice}")
+        else:
+            continue
+        return

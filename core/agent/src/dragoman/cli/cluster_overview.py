@@ -1,0 +1,302 @@
+"""What ``dragoman status --cluster`` shows, worked out from the objects in the API server.
+
+An object's status outlives the process that wrote it, so each is believed only while its writer shows signs of life.
+"""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Final
+
+from dragoman.cli import cluster_devices
+from dragoman.cli.cluster_objects import ClusterObjects, decode
+from dragoman.config.spelling import suggestion
+from dragoman.model.problems import some
+from dragoman.reporting.api_objects import (
+    AgentReport,
+    Claim,
+    Config,
+    Lease,
+    NodeReport,
+    Pod,
+    ReportStatus,
+    Slice,
+    condition,
+)
+from dragoman.reporting.usage import pool_usage
+from dragoman.reporting.views import ClusterOverview, DeviceView, OneNodeOverview, ProblemView
+from dragoman_hookspecs import DragomanError, Health
+
+_CONFIG_ADVICE: Final = {
+    "Invalid": "correct it; its nodes keep their settings meanwhile",
+    "Conflicting": "change a nodeSelector so that no node matches both",
+    "Progressing": "if this lasts, check that the agent runs there",
+    "Rejected": "kubectl get nodeconfigs shows the answer of each node",
+}
+_NOT_ENFORCED: Final = "PolicyNotEnforced"
+_RENEW_DEADLINE: Final = dt.timedelta(seconds=10)
+"""A leader that could not renew its Lease for this long has stopped its controllers."""
+_TAKEOVER: Final = dt.timedelta(seconds=25)
+"""A standby has taken over a Lease that was last renewed this long ago."""
+
+
+def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
+    """Return counts, pool usage and problems. Raises ``DragomanError`` for a malformed object."""
+    claims, slices = decode(found.claims, Claim), decode(found.slices, Slice)
+    devices = cluster_devices.devices(slices, claims, driver)
+    pods = [pod for pod in decode(found.pods, Pod) if pod.serves(driver)]
+    configs = decode(found.cluster_configs, Config)
+    nodes = _nodes(found, pods, devices, driver)
+    of_nodes = list(_node_problems(nodes, found, pods))
+    problems = [
+        *_pod_problems(pods),
+        *_controller_problems(found, pods),
+        *_config_problems(configs),
+        *of_nodes,
+        *_claim_problems(claims, driver, of_nodes),
+    ]
+    if not any(each.reason == _NOT_ENFORCED for each in problems):
+        problems += _policy_problems(found, claims, driver)
+    if found.unreadable:
+        problems.insert(0, _forbidden(found))
+    elif not devices and not any(node.active or node.pods for node in nodes.values()):
+        message = f"no node has an agent or a device of {driver}"
+        advice = "install Dragoman, or pass --driver if the driver has another name"
+        problems.append(ProblemView(reason="NoDevices", message=message, advice=advice))
+    return ClusterOverview(
+        driver=driver,
+        nodes=len({each.node for each in devices}),
+        claims=len(claims),
+        unreported_nodes=tuple(sorted(name for name, node in nodes.items() if node.is_unreported)),
+        pools=pool_usage((), devices.values()),
+        problems=tuple(problems),
+    )
+
+
+def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverview:
+    """As ``overview``, for a node whose slices and claims were read. Raises ``DragomanError`` for an unknown one."""
+    claims = decode(found.claims, Claim)
+    devices = cluster_devices.devices(decode(found.slices, Slice), claims, driver)
+    pods = [pod for pod in decode(found.pods, Pod) if pod.serves(driver)]
+    nodes = _nodes(found, pods, devices, driver)
+    if name not in nodes and not found.unreadable:
+        raise DragomanError(f"node {name} has no agent or device of {driver}{suggestion(name, sorted(nodes))}")
+    node = nodes.get(name, _Node())
+    own = list(_node_problems({name: node}, found, pods))
+    return OneNodeOverview(
+        node=name,
+        driver=driver,
+        nodes=int(bool(devices)),
+        claims=len(claims),
+        unreported_nodes=(name,) if node.is_unreported else (),
+        pools=pool_usage((), devices.values()),
+        problems=(
+            *([_forbidden(found)] if found.unreadable else []),
+            *_pod_problems(list(node.pods.values())),
+            *own,
+            *_claim_problems(claims, driver, own),
+            *_policy_problems(found, claims, driver),
+        ),
+    )
+
+
+def _forbidden(found: ClusterObjects) -> ProblemView:
+    message = f"this view is incomplete: you may not list {', '.join(found.unreadable)}"
+    return ProblemView(reason="Forbidden", message=message, advice="use an account that may")
+
+
+@dataclass(slots=True)
+class _Node:
+    """All that the API server has about the agent of one node."""
+
+    report: ReportStatus | None = None
+    config: Config | None = None
+    pods: dict[str, Pod] = field(default_factory=dict)
+    devices: list[DeviceView] = field(default_factory=list)
+
+    @property
+    def active(self) -> AgentReport | None:
+        """The active agent's report, unless its pod was replaced by one that writes none, as after a rollback."""
+        if self.report is None or self.report.renew_time is None:
+            return None
+        gone = self.report.pod_uid and self.report.pod_uid not in self.pods
+        return None if gone and any(pod.ready for pod in self.pods.values()) else self.report
+
+    @property
+    def is_unreported(self) -> bool:
+        return bool(self.devices) and self.active is None and self.config is None
+
+
+def _nodes(
+    found: ClusterObjects, pods: Sequence[Pod], devices: Mapping[cluster_devices.DeviceId, DeviceView], driver: str
+) -> Mapping[str, _Node]:
+    nodes: dict[str, _Node] = defaultdict(_Node)
+    for report in decode(found.reports, NodeReport):
+        if report.spec.driver == driver:
+            nodes[report.spec.node_name].report = report.status
+    for config in decode(found.node_configs, Config):
+        nodes[config.metadata.name].config = config
+    for pod in pods:
+        if pod.component == "agent" and pod.spec.node_name:
+            nodes[pod.spec.node_name].pods[pod.metadata.uid] = pod
+    for key, device in devices.items():
+        nodes[key.node].devices.append(device)
+    return nodes
+
+
+def _node_problems(nodes: Mapping[str, _Node], found: ClusterObjects, pods: Sequence[Pod]) -> Iterator[ProblemView]:
+    """Equal problems of many nodes become one."""
+    names: dict[ProblemView, set[str]] = defaultdict(set)
+    runs_in_pods = any(pod.component == "agent" and pod.spec.node_name for pod in pods)
+    for name, node in sorted(nodes.items()):
+        if stopped := _stopped_for_uninstall(node):
+            names[stopped].add(name)
+            continue
+        down = _why_down(node, found, runs_in_pods=runs_in_pods)
+        for problem in (*_candidate_problems(node, found, alone=bool(down) or not node.active), *_of_node(node, down)):
+            names[problem].add(name)
+    for problem, affected in sorted(names.items(), key=lambda each: each[0].reason != "AgentDown"):
+        message = f"node {some(sorted(affected))}: {problem.message}"
+        yield ProblemView(reason=problem.reason, message=message, advice=problem.advice)
+
+
+def _stopped_for_uninstall(node: _Node) -> ProblemView | None:
+    pods = list(node.pods.values())
+    if not pods or not all(pod.uninstalls for pod in pods):
+        return None
+    options = f"--namespace {pods[0].metadata.namespace} --daemonset {pods[0].daemon_set_name}"
+    return ProblemView(
+        reason="AgentDown",
+        message="the agent was stopped for an uninstall",
+        advice="finish it with helm uninstall or by deleting the manifests, or undo it with: "
+        f"dragoman uninstall cluster --undo {options}",
+    )
+
+
+def _why_down(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> str:
+    if report := node.active:
+        pod = node.pods.get(report.pod_uid)
+        if report.pod_uid and pod is None and "pods" not in found.unreadable:
+            return "the agent's pod is gone"
+        if pod and pod.exited:
+            return "the agent has exited"
+        return "the agent has stopped reporting" if report.expired(found.read_at) else ""
+    return _why_down_unreported(node, found, runs_in_pods=runs_in_pods)
+
+
+def _why_down_unreported(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> str:
+    """For an agent that writes no report: one of an older release, or without the right to."""
+    if node.config is None or not node.config.observed:
+        return ""
+    if runs_in_pods and not node.pods:
+        return "the agent's pod is gone"
+    withdrawn = node.config.status.devices.published and not node.devices and "resourceslices" not in found.unreadable
+    if withdrawn and not node.config.status.problems:
+        return "the devices that the NodeConfig counts are not published; the kubelet withdraws those of a dead agent"
+    return ""
+
+
+def _of_node(node: _Node, down: str) -> Iterator[ProblemView]:
+    if node.config and not node.config.observed:
+        advice = "check the node's name and that its agent runs"
+        yield ProblemView(reason="NotObserved", message="no agent has read the NodeConfig", advice=advice)
+    if down:
+        advice = "check the agent and its way to the API server; if the node needs none, delete its NodeReport"
+        yield ProblemView(reason="AgentDown", message=down, advice=advice)
+    elif node.active:
+        yield from node.active.problems
+    elif node.config and node.config.observed:
+        yield from node.config.status.problems
+    elif any(device.health is Health.UNHEALTHY for device in node.devices):
+        yield ProblemView(
+            reason="DeviceUnhealthy", message="devices are tainted", advice="run dragoman status on the node"
+        )
+
+
+def _candidate_problems(node: _Node, found: ClusterObjects, *, alone: bool) -> Sequence[ProblemView]:
+    """A candidate that gave up cannot withdraw its report, which counts until the node is served without it."""
+    candidate = node.report.candidate if node.report else None
+    if not isinstance(candidate, AgentReport):
+        return ()
+    if candidate.pod_uid and "pods" not in found.unreadable:
+        pod = node.pods.get(candidate.pod_uid)
+        return candidate.problems if pod and not pod.ready else ()
+    return candidate.problems if alone or not candidate.expired(found.read_at) else ()
+
+
+def _pod_problems(pods: Sequence[Pod]) -> Iterator[ProblemView]:
+    unready = [
+        f"{pod.metadata.path} on {pod.spec.node_name or 'no node'}"
+        for pod in pods
+        if not (pod.ready or pod.metadata.deletion_timestamp or pod.uninstalls)
+    ]
+    if unready:
+        advice = "kubectl describe pod shows the answer of the readiness probe"
+        yield ProblemView(reason="PodNotReady", message=f"not ready: pod {some(unready)}", advice=advice)
+
+
+def _controller_problems(found: ClusterObjects, pods: Sequence[Pod]) -> Iterator[ProblemView]:
+    """Without a Lease or a pod there is no trace of a controller: none is installed, or it runs without election."""
+    controllers = [pod for pod in pods if pod.component == "controller"]
+    namespaces = {pod.metadata.namespace for pod in controllers}
+    # Anyone may create a Lease of this name in their own namespace.
+    leases = [each for each in decode(found.leases, Lease) if not namespaces or each.metadata.namespace in namespaces]
+    ages = [(found.read_at - each.spec.renew_time, each) for each in leases if each.spec.renew_time]
+    if held := [lease for age, lease in ages if age <= _RENEW_DEADLINE and lease.spec.holder_identity]:
+        yield from (problem for lease in held for problem in lease.problems)
+        return
+    ready = [pod for pod in controllers if pod.ready and not pod.metadata.deletion_timestamp]
+    if ready and ("leases" in found.unreadable or all(pod.has_argument("--no-leader-elect") for pod in ready)):
+        return
+    if ready and all(age > _TAKEOVER for age, _ in ages):
+        message = "the controller is running without leader election: it is ready, but does not hold its Lease"
+        yield ProblemView(
+            reason="NoLeaderElection", message=message, advice="allow it to get, create and update leases"
+        )
+    elif leases or controllers:
+        message = "no controller runs, so changes to ClusterConfigs do not reach the nodes and their status is stale"
+        advice = "start dragoman controller; if none is wanted, delete the Lease dragoman-controller"
+        yield ProblemView(reason="NoController", message=message, advice=advice)
+
+
+def _config_problems(configs: Sequence[Config]) -> Iterator[ProblemView]:
+    for config in configs:
+        title, applied = f"ClusterConfig {config.metadata.name}", condition(config.status.conditions, "Applied")
+        if not config.observed:
+            advice = "check that dragoman controller runs, with the plugin dragoman-cluster-config"
+            yield ProblemView(reason="NotObserved", message=f"{title} has not been processed", advice=advice)
+        elif applied.message:
+            reason = applied.reason if applied.status == "False" else "NoNodes"
+            advice = _CONFIG_ADVICE.get(reason, "compare it with kubectl get nodes --show-labels")
+            yield ProblemView(reason=reason, message=f"{title}: {applied.message}", advice=advice)
+
+
+def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: Sequence[ProblemView]) -> Iterator[ProblemView]:
+    """Add the failing claims that no node's report names: it is cut short, or its agent writes none."""
+    named = {part for problem in of_nodes for part in problem.message.split(": ", 2)[1:2]}
+    for claim in claims:
+        title = f"claim {claim.metadata.path}"
+        failure = next((entry.failure for entry in claim.entries(driver) if entry.failure), "")
+        if failure and title not in named:
+            yield ProblemView(reason="ClaimFailing", message=f"{title}: {failure}", advice="see the events of its pod")
+
+
+def _policy_problems(found: ClusterObjects, claims: Sequence[Claim], driver: str) -> Iterator[ProblemView]:
+    """The controller reports unfiltered pods, but after a rollback it knows as little of policies as the agents."""
+    with_policies = {each["metadata"]["namespace"] for each in found.policies}
+    nodes, namespaces = set(), set()
+    for claim in claims:
+        for entry in claim.entries(driver):
+            if entry.is_unfiltered_by_earlier_agent and claim.metadata.namespace in with_policies:
+                nodes.add(entry.pool)
+                namespaces.add(claim.metadata.namespace)
+    if nodes:
+        yield ProblemView(
+            reason=_NOT_ENFORCED,
+            message=f"node {some(sorted(nodes))}: the agent is an older release, and does not apply or update the "
+            f"MultiNetworkPolicies of namespace {some(sorted(namespaces))}; a selected pod is open, or keeps old rules",
+            advice="upgrade the agents; to do without the policies, delete them and then replace the selected pods",
+        )

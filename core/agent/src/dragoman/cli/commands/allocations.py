@@ -1,0 +1,78 @@
+"""``dragoman allocations``: list what agents have prepared."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+import click
+
+from dragoman.cli import cluster_devices
+from dragoman.cli.agent_client import ask_for
+from dragoman.cli.commands.verify import compare
+from dragoman.cli.formats import output_option, plain, show
+from dragoman.cli.lazy import LazyGroup
+from dragoman.cli.options import Options
+from dragoman.cli.scope import Listing, listing_options
+from dragoman.reporting.views import AllocationView
+from dragoman_kit.commands import options as kit_options
+
+COLUMNS = (
+    "claim",
+    "pods",
+    "request",
+    "device",
+    "pool",
+    "share",
+    "capacity",
+    "state",
+    "attachment",
+    "interface",
+    "failure",
+)
+WIDE = (*COLUMNS, "uid", "podUIDs", "manager", "parameters", "prepared")
+"""Adds the UID for ``release``, and the manager's own state."""
+_NODE_ONLY = (
+    "From the API server: a device has no state until its node has prepared it. Only the node knows devices that are "
+    "still being prepared or freed, and why a prepare fails (see dragoman status --cluster)."
+)
+
+
+@click.group("allocations", cls=LazyGroup, invoke_without_command=True)
+@click.option("--verify", is_flag=True, help="Compare ledger, kernel, kubelet and claim status; exit 3 if they differ.")
+@click.option(
+    "-n", "--namespace", metavar="NAME", callback=kit_options.namespace, help="Only this namespace. [default: all]"
+)
+@click.option("-A", "--all-namespaces", is_flag=True, help="All namespaces, even with -n.")
+@listing_options
+@output_option("wide")
+@click.pass_context
+def allocations(
+    ctx: click.Context, /, verify: bool, namespace: str | None, all_namespaces: bool, output: str, **where: Any
+) -> None:
+    """Show what is prepared and attached on this node or in the cluster. Use -o wide or -o json for all fields."""
+    options: Options = ctx.obj
+    listing, columns = Listing.of(options, **where), COLUMNS if output == "table" else WIDE
+    namespace = None if all_namespaces else namespace
+    if verify or ctx.invoked_subcommand:
+        what = ctx.invoked_subcommand or "--verify"
+        if namespace:
+            raise click.UsageError(f"-n filters the list, and does not apply to {what}")
+        if listing.names_the_cluster:
+            raise click.UsageError(f"{what} works only on the node: run it in the agent's pod, without these options")
+        if ctx.invoked_subcommand is None:
+            ctx.exit(compare(options, output))
+    elif listing.scope.is_cluster():
+        found = listing.read(namespace)
+        rows = cluster_devices.allocations(found.claims, found.devices, found.driver)
+        ours = sorted((each for each in rows if listing.node in {None, each[0]}), key=lambda each: each[0])
+        show(("node", *columns), [[node, *_cells(row, columns)] for node, row in ours], output)
+        click.echo(_NODE_ONLY, err=True)
+    else:
+        own = ask_for(list[AllocationView], options, "allocations")
+        show(columns, [_cells(row, columns) for row in own if namespace in {None, row.claim.partition("/")[0]}], output)
+
+
+def _cells(row: AllocationView, columns: Sequence[str]) -> list[Any]:
+    fields = plain(row)
+    return [fields[column] for column in columns]

@@ -1,0 +1,122 @@
+"""``dragoman config show``: the settings on disk, and where the running agent uses others."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+import click
+
+from dragoman.cli.agent_client import ask, in_agent_pod
+from dragoman.cli.formats import output_option, show
+from dragoman.cli.lazy import LazyGroup
+from dragoman.cli.options import Options
+from dragoman.config import SettingsError
+from dragoman.config.environment import LAYER_PREFIX
+from dragoman.config.layers import Path, walk
+from dragoman.config.loading import DEFAULTS
+from dragoman_hookspecs import DragomanError
+from dragoman_kit.commands.terminal import printable
+from dragoman_kit.schema import dotted
+
+_PLAIN = re.compile(r"(?!(?:y|n|yes|no|on|off|true|false|null)\Z)[a-z][a-z0-9]*", re.IGNORECASE | re.ASCII)
+"""Keys that YAML reads as strings without quotes."""
+
+
+class _Setting(NamedTuple):
+    origin: str | None = None
+    value: Any = None
+
+
+_Leaves = Mapping[Path, _Setting]
+
+
+@click.group(cls=LazyGroup)
+def config() -> None:
+    """Show and check settings and parameters."""
+
+
+@click.command("show")
+@output_option()
+@click.option("--in-force", is_flag=True, help="Show what the running agent uses, its NodeConfig included.")
+@click.pass_obj
+def show_config(options: Options, output: str, in_force: bool) -> None:
+    """Show every setting on disk and its layer, then those for which the running agent uses another value.
+
+    The table has the values that were set first, then the defaults. As YAML, the output is a settings file with the
+    layers as comments.
+    """
+    if in_force:
+        _print(_leaves(**ask(options, "settings")), output)
+        return
+    try:
+        running = _leaves(**ask(options, "settings", seconds=5))
+    except DragomanError:
+        running = None
+    try:
+        loaded = options.source.load()
+    except SettingsError as error:
+        if running is None:
+            raise
+        raise DragomanError(f"{error} (config show --in-force shows what the running agent uses)") from error
+    for warning in loaded.warnings:
+        click.echo(f"Warning: {printable(warning)}", err=True)
+    on_disk = _leaves(loaded.effective(), loaded.origins)
+    _print(on_disk, output)
+    if running is not None:
+        _print_differences(on_disk, running)
+    elif all(origin.startswith(LAYER_PREFIX) for origin in loaded.origins.values()):
+        shown = "the defaults and your environment" if loaded.origins else "the defaults"
+        click.echo(
+            f"Note: these are only {shown}: no agent answers here, and no settings file sets a value. "
+            f"See the settings of a node {in_agent_pod('config show --in-force')}",
+            err=True,
+        )
+
+
+def _leaves(values: Mapping[str, Any], origins: Mapping[str, str]) -> _Leaves:
+    return {
+        path: _Setting(origins.get(dotted(path), DEFAULTS), value)
+        for path, value in walk(values)
+        if not value or not isinstance(value, Mapping)
+    }
+
+
+def _print(leaves: _Leaves, output: str) -> None:
+    if output != "yaml":
+        set_first = sorted(leaves.items(), key=lambda leaf: output == "table" and leaf[1].origin == DEFAULTS)
+        show(("path", "origin", "value"), [(dotted(path), *setting) for path, setting in set_first], output)
+        return
+    opened: set[Path] = set()
+    for path, (origin, value) in leaves.items():
+        for depth, key in enumerate(path):
+            if path[: depth + 1] not in opened:
+                opened.add(path[: depth + 1])
+                lead = "  " * depth + (key if _PLAIN.fullmatch(key) else _quoted(key))
+                last = depth + 1 == len(path)
+                click.echo(f"{lead}: {_quoted(value)}  # {printable(str(origin))}" if last else f"{lead}:")
+
+
+def _print_differences(on_disk: _Leaves, running: _Leaves) -> None:
+    """They go to standard error, so that the output stays a valid document."""
+    for path in {**on_disk, **running}:
+        disk, used = on_disk.get(path, _Setting()), running.get(path, _Setting())
+        if disk.value != used.value and {} not in (disk.value, used.value):
+            now = f"{_quoted(used.value)} (from {used.origin})" if used.origin else "not set"
+            there = _quoted(disk.value) if disk.origin else "not set"
+            click.echo(printable(f"In force: {dotted(path)} is {now}; on disk it is {there}"), err=True)
+
+
+def _quoted(value: Any) -> str:
+    """Format a value as JSON that is also valid YAML, escaping all unprintable characters."""
+    text = json.dumps(value, ensure_ascii=False)
+    return text if text.isprintable() else "".join(map(_escaped, text))
+
+
+def _escaped(character: str) -> str:
+    if character.isprintable():
+        return character
+    code = ord(character)
+    return f"\\u{code:04x}" if code < 0x10000 else f"\\U{code:08x}"

@@ -1,0 +1,101 @@
+"""``dragoman controller``: run the cluster controllers of the installed plugins."""
+
+from __future__ import annotations
+
+import asyncio
+import ctypes
+import platform
+import signal
+from pathlib import Path
+
+import click
+
+from dragoman import logs
+from dragoman.cli.options import Options
+from dragoman.config import Settings, cluster_wide
+from dragoman.config.checks import dns_label, listen_address
+from dragoman.controller.host import ControllerHost
+from dragoman.controller.leader_election import Lease
+from dragoman.kube.client.access import Access
+from dragoman.plugins import Sections, contexts, load
+from dragoman_hookspecs import Context, Controller
+
+_OWN_NAMESPACE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
+
+
+class Address(click.ParamType[tuple[str, int] | None]):
+    """``HOST:PORT``, ``:PORT`` for every address, or ``off``."""
+
+    name = "address"
+
+    def convert(
+        self, value: str | tuple[str, int] | None, param: click.Parameter | None, ctx: click.Context | None
+    ) -> tuple[str, int] | None:
+        """Parse the address."""
+        if not isinstance(value, str):
+            return value
+        try:
+            return listen_address(value)
+        except ValueError as error:
+            self.fail(str(error), param, ctx)
+
+
+@click.command("controller")
+@click.option(
+    "--listen",
+    type=Address(),
+    default=":8080",
+    show_default=True,
+    metavar="[HOST]:PORT|off",
+    help="Where /metrics, /healthz and /readyz are served.",
+)
+@click.option(
+    "--leader-elect/--no-leader-elect", default=True, help="Run the controllers only while holding the Lease."
+)
+@click.option("--lease-namespace", metavar="NAME", help="Namespace of the Lease. [default: the pod's, or kube-system]")
+@click.pass_obj
+def controller(
+    options: Options, listen: tuple[str, int] | None, leader_elect: bool, lease_namespace: str | None
+) -> None:
+    """Run the installed plugins' controllers until SIGTERM. Run it per cluster, not per node."""
+    if lease_namespace and (error := dns_label(lease_namespace)):
+        raise click.BadParameter(error, param_hint="--lease-namespace")
+    settings = cluster_wide.load(options.source)
+    logs.configure("debug" if options.debug else settings.logging.level, settings.logging.format)
+    logs.enable_stack_dumps()
+    lease = Lease(namespace=lease_namespace or _default_namespace(settings)) if leader_elect else None
+    _use_one_malloc_arena()
+    asyncio.run(_run(settings, listen, lease))
+
+
+def _use_one_malloc_arena() -> None:
+    """In glibc each thread gets an arena, which keeps the memory of the pages that it read: 35 MB with 5,000 Nodes."""
+    arena_max = -8  # M_ARENA_MAX in malloc.h
+    if platform.libc_ver()[0] == "glibc":
+        ctypes.CDLL(None).mallopt(arena_max, 1)
+
+
+def _default_namespace(settings: Settings) -> str:
+    in_pod = not (settings.kubernetes.server or settings.kubernetes.kubeconfig) and _OWN_NAMESPACE.exists()
+    return _OWN_NAMESPACE.read_text().strip() if in_pod else "kube-system"
+
+
+async def _run(settings: Settings, listen: tuple[str, int] | None, lease: Lease | None) -> None:
+    base = Context(
+        node_name="",
+        driver_name=settings.driver_name,
+        state_dir=Path(settings.paths.state_dir),
+        cdi_dir=settings.paths.cdi_dir,
+    )
+    plugins = load(
+        sections=Sections(managers={}, others=settings.plugin_configs),
+        context=contexts(base),
+        required=settings.required_plugins,
+        blocked=settings.blocked_plugins,
+        only=Controller,
+    )
+    access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
+    stopped, loop = asyncio.Event(), asyncio.get_running_loop()
+    for number in (signal.SIGTERM, signal.SIGINT):
+        loop.add_signal_handler(number, stopped.set)
+    await ControllerHost(plugins, access, listen=listen, lease=lease, installed=plugins.installed).run(stopped)

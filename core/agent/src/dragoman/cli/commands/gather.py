@@ -1,0 +1,173 @@
+"""``dragoman gather``: a support bundle without secrets.
+
+It holds only what is listed here and what plugins add. No settings file, kubeconfig or environment is copied, and
+everything passes through ``redact``.
+"""
+
+from __future__ import annotations
+
+import io
+import json
+import os
+import platform
+import sys
+import tarfile
+import time
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from http import HTTPStatus
+from importlib.metadata import distributions
+from typing import Any
+
+import click
+import msgspec
+
+from dragoman.cli import cluster_objects, cluster_overview, command_plugins, descriptors
+from dragoman.cli.agent_client import ask
+from dragoman.cli.options import Options
+from dragoman.cli.scope import Scope, scope_options
+from dragoman.config.kinds import API_VERSION
+from dragoman.config.redaction import redact_settings
+from dragoman_hookspecs import ApiRefused, Cluster, Descriptor, DragomanError, JsonObject, api_path
+from dragoman_kit.commands.terminal import printable
+from dragoman_kit.netlink import Netlink
+from dragoman_kit.redaction import described, redact, redact_text
+
+_Parts = Mapping[str, Callable[[], Any]]
+"""File names, and the functions that collect their content."""
+
+_METADATA = ("name", "namespace", "uid", "generation", "creationTimestamp", "deletionTimestamp")
+
+
+@click.command("gather")
+@click.argument("file", required=False, type=click.Path(dir_okay=False, allow_dash=True))
+@scope_options
+@click.pass_obj
+def gather(options: Options, /, file: str | None, **where: Any) -> None:
+    """Write a support bundle of this node or the cluster to FILE (.tar.gz; - for standard output).
+
+    What cannot be collected is listed in its errors.json. It holds names and IP addresses, but no credentials.
+    """
+    if file == "-" and sys.stdout.isatty():
+        raise click.UsageError("redirect the archive to a file, and use kubectl exec without -t")
+    scope, name = Scope(options, **where), time.strftime("dragoman-%Y%m%d-%H%M%S")
+    if scope.is_cluster():
+        with scope.connect() as cluster:
+            archive = _archive(name, _cluster_parts(cluster, scope.driver_name()))
+    else:
+        archive = _archive(name, _node_parts(options))
+    if file == "-":
+        click.echo(archive, nl=False)
+        return
+    file = file or f"{name}.tar.gz"
+    try:
+        with open(file, "wb", opener=partial(os.open, mode=0o600)) as target:
+            target.write(archive)
+    except OSError as error:
+        raise click.ClickException(f"cannot write {file}: {error.strerror}; name another file, or -") from error
+    click.echo(f"wrote {file}")
+
+
+def _node_parts(options: Options) -> _Parts:
+    def on_disk() -> JsonObject:
+        loaded = options.source.load()
+        return redact_settings(loaded.effective(), descriptors.installed(blocked=loaded.settings.blocked_plugins))
+
+    methods = ("overview", "status", "plugins", "devices", "allocations", "verify")
+    return {
+        **{f"{method}.json": partial(ask, options, method) for method in methods},
+        "metrics.txt": partial(ask, options, "metrics"),
+        "settings-in-force.json": partial(ask, options, "settings", {"redact": True}),
+        "settings-on-disk.json": on_disk,
+        "cdi-specs.json": lambda: sorted(path.name for path in options.load().settings.paths.cdi_dir.iterdir()),
+        "links.txt": _links,
+    }
+
+
+def _links() -> str:
+    with Netlink() as netlink:
+        return "".join(f"{link}\n" for link in netlink.links())
+
+
+def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
+    found, installed = cluster_objects.read(cluster, driver), descriptors.installed()
+    for holder in (*found.node_configs, *(config.get("spec") or {} for config in found.cluster_configs)):
+        holder["spec"] = redact_settings(holder.get("spec") or {}, installed)
+    parts: _Parts = {
+        "overview.json": lambda: msgspec.to_builtins(cluster_overview.overview(found, driver)),
+        "kubernetes.json": partial(cluster.get, "/version"),
+        "resourceslices.json": partial(_trimmed, found.slices, "spec"),
+        "resourceclaims.json": lambda: _own_parameters(_trimmed(found.claims, "spec", "status"), driver),
+        "nodeconfigs.json": partial(_trimmed, found.node_configs, "spec", "status"),
+        "clusterconfigs.json": partial(_trimmed, found.cluster_configs, "spec", "status"),
+        "configfragments.json": partial(_fragments, cluster, installed),
+        "nodereports.json": partial(_trimmed, found.reports, "spec", "status"),
+        "pods.json": partial(_trimmed, found.pods, "status"),
+        "events.json": partial(cluster.list, api_path("/api/v1/events", fields={"source": driver})),
+    }
+    added, problems = command_plugins.bundle_files({*parts, "versions.json", "errors.json"})
+    for problem in problems:
+        click.echo(printable(redact_text(f"Warning: {problem}")), err=True)
+    return {**parts, **{name: partial(_of_plugin, collect, cluster, driver) for name, collect in added.items()}}
+
+
+def _of_plugin(collect: command_plugins.Collect, cluster: Cluster, driver: str) -> Any:
+    try:
+        return _own_parameters(json.loads(json.dumps(collect(cluster, driver))), driver)
+    except DragomanError:
+        raise
+    except Exception as error:
+        raise DragomanError(f"its plugin failed with {described(error)}") from error
+
+
+def _fragments(cluster: Cluster, installed: Sequence[Descriptor]) -> list[JsonObject]:
+    try:
+        found = _trimmed(cluster.list(f"/apis/{API_VERSION}/configfragments"), "spec")
+    except ApiRefused as error:
+        if error.status != HTTPStatus.NOT_FOUND:
+            raise
+        return []
+    for holder in (each["spec"] or {} for each in found):
+        holder["spec"] = redact_settings(holder.get("spec") or {}, installed)
+    return found
+
+
+def _trimmed(objects: Sequence[JsonObject], *keys: str) -> list[JsonObject]:
+    """Annotations are dropped: kubectl keeps an unredacted copy of the object in one."""
+    return [
+        {"metadata": {key: each["metadata"].get(key) for key in _METADATA}, **{key: each.get(key) for key in keys}}
+        for each in objects
+    ]
+
+
+def _own_parameters(value: Any, driver: str) -> Any:
+    """Drop what a claim holds for other drivers."""
+    if isinstance(value, list):
+        return [_own_parameters(item, driver) for item in value]
+    if not isinstance(value, dict):
+        return value
+    dropped = () if value.get("driver", driver) == driver else ("parameters", "data")
+    return {key: _own_parameters(item, driver) for key, item in value.items() if key not in dropped}
+
+
+def _versions() -> JsonObject:
+    packages = sorted(f"{each.name} {each.version}" for each in distributions())
+    return {"python": platform.python_version(), "system": platform.platform(), "packages": packages}
+
+
+def _archive(folder: str, parts: _Parts) -> bytes:
+    errors: dict[str, str] = {}
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=buffer, mode="w:gz") as archive:
+        for name, collect in {**parts, "versions.json": _versions, "errors.json": errors.copy}.items():
+            try:
+                content = redact(collect())
+            except (DragomanError, OSError) as error:
+                errors[name] = str(error)
+                click.echo(printable(redact_text(f"Warning: {name} is left out: {error}")), err=True)
+                continue
+            data = (content if isinstance(content, str) else json.dumps(content, indent=2)).encode(errors="replace")
+            entry = tarfile.TarInfo(f"{folder}/{name}")
+            entry.size, entry.mtime = len(data), int(time.time())
+            archive.addfile(entry, io.BytesIO(data))
+    return buffer.getvalue()

@@ -1,0 +1,80 @@
+"""``dragoman plugins``: the installed plugins and their state."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import click
+
+from dragoman.cli import command_plugins
+from dragoman.cli.agent_client import BuiltinMissing, ask_for
+from dragoman.cli.formats import output_option, plain, show
+from dragoman.cli.main import main
+from dragoman.cli.options import Options
+from dragoman.config import Settings
+from dragoman.control.client import AgentUnreachable
+from dragoman.plugins import PluginStatus, Sections, StartupRefused, contexts, load
+from dragoman.reporting.blocked import blocked_builtins
+from dragoman_hookspecs import Context, json_key
+
+FIELDS = ("name", "distribution", "version", "api", "kind", "type", "settings_key", "hooks", "state", "reason")
+TABLE = ("name", "version", "api", "kind", "type", "state", "reason", "hooks")
+"""Hooks last: their line may wrap."""
+
+
+@click.command("plugins")
+@output_option()
+@click.pass_obj
+def plugins(options: Options, output: str) -> None:
+    """Show the installed plugins and blocked built-ins: name, version, API, kind, type, state, reason and hooks.
+
+    Asks the running agent. Without one, loads the plugins with this machine's settings but does not start them, and
+    exits with 1 if an agent would refuse to start.
+    """
+    try:
+        statuses: Sequence[PluginStatus] = ask_for(list[PluginStatus], options, "plugins")
+        refusal = ""
+    except (AgentUnreachable, BuiltinMissing) as error:
+        if isinstance(error, BuiltinMissing):
+            click.echo(f"Warning: {error}. This list is from the settings on disk.", err=True)
+        settings = options.load().settings
+        statuses, refusal = loaded_here(settings)
+        statuses = [*statuses, *blocked_builtins(settings.blocked_plugins)]
+    columns = TABLE if output == "table" else FIELDS
+    typed = (plain(each) | {"type": each.type or each.parameter_type} for each in statuses)
+    rows = [[status[column] for column in columns] for status in typed]
+    show([json_key(column) for column in columns], rows, output)
+    for problem in _without_commands({status.reason for status in statuses}):
+        click.echo(f"Warning: {problem}", err=True)
+    if refusal:
+        raise click.ClickException(refusal)
+
+
+def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
+    """Load the plugins in a temporary folder; return their statuses, and why an agent would not start."""
+    with TemporaryDirectory(prefix="dragoman-plugins-") as folder:
+        base = Context(
+            node_name=settings.node,
+            driver_name=settings.driver_name,
+            state_dir=Path(folder),
+            cdi_dir=Path(folder),
+        )
+        try:
+            found = load(
+                sections=Sections(managers=settings.device_manager_configs, others=settings.plugin_configs),
+                context=contexts(base),
+                required=settings.required_plugins,
+                blocked=settings.blocked_plugins,
+                log_level="DEBUG",
+            )
+        except StartupRefused as error:
+            return error.statuses, str(error)
+    return found.statuses, ""
+
+
+def _without_commands(shown: Collection[str]) -> Sequence[str]:
+    """Return warnings about missing commands that the table does not explain already."""
+    _, problems = command_plugins.commands(taken=main.declared(click.Context(main)))
+    return [problem for problem in problems if not any(reason and reason in problem for reason in shown)]

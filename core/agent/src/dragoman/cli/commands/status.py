@@ -1,0 +1,129 @@
+"""``dragoman status``: one screen with what is wrong on this node or in the cluster, and what to do."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import sys
+import time
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import click
+
+from dragoman.cli import cluster_objects, cluster_overview
+from dragoman.cli.agent_client import ask_for
+from dragoman.cli.formats import dump, output_option, plain
+from dragoman.cli.options import Options
+from dragoman.cli.scope import Scope, scope_options
+from dragoman.model.problems import some
+from dragoman.reporting.views import ClusterOverview, NodeOverview, OneNodeOverview, Overview, ProblemView
+from dragoman_hookspecs import Cluster, DragomanError, rules
+from dragoman_kit.commands.terminal import printable, table
+
+PROBLEMS_FOUND = 3
+"""Exit code, as that of ``dragoman explain`` for a stuck pod; 1 means that the command itself failed."""
+_BAR_WIDTH, _SHOWN_PROBLEMS = 20, 12
+_NODE_INTERVAL, _CLUSTER_INTERVAL = 1.0, 5.0
+
+
+def _node_name(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> str | None:
+    name = None if value is None else value.removeprefix("node/")
+    if name is not None and (error := rules.dns_subdomain(name)):
+        raise click.BadParameter(error)
+    return name
+
+
+@click.command("status")
+@click.argument("node", required=False, callback=_node_name)
+@scope_options
+@click.option("-w", "--watch", is_flag=True, help="Keep the screen up to date until interrupted.")
+@output_option()
+@click.pass_obj
+def status(options: Options, /, node: str | None, watch: bool, output: str, **where: Any) -> None:
+    """Show pool usage, what is wrong and what to do about it. Exit code 3 if there is a problem.
+
+    With NODE, show what the API server has about that node.
+    """
+    scope = Scope(options, **where)
+    with contextlib.ExitStack() as stack:
+        read: Callable[[], Overview] = functools.partial(ask_for, NodeOverview, options, "overview")
+        interval = _NODE_INTERVAL
+        if node or scope.is_cluster():
+            read = functools.partial(_of_cluster, scope.driver_name(), stack.enter_context(scope.connect()), node)
+            interval = _CLUSTER_INTERVAL
+        if watch:
+            with contextlib.suppress(KeyboardInterrupt):
+                _watch(read, interval, output)
+            return
+        overview = read()
+    _print(overview, output)
+    if overview.problems:
+        raise SystemExit(PROBLEMS_FOUND)
+
+
+def _of_cluster(driver: str, cluster: Cluster, node: str | None) -> Overview:
+    found = cluster_objects.read(cluster, driver, node)
+    return cluster_overview.node_overview(found, driver, node) if node else cluster_overview.overview(found, driver)
+
+
+def _watch(read: Callable[[], Overview], interval: float, output: str) -> None:
+    shown = None
+    while True:
+        started = time.monotonic()
+        try:
+            overview = read()
+        except DragomanError as error:
+            overview = Overview(problems=(ProblemView(reason="Unreachable", message=str(error)),))
+        if overview != shown:
+            if output == "table" and sys.stdout.isatty():
+                click.clear()
+            elif shown and output != "json":
+                click.echo("---")
+            _print(overview, output)
+            shown = overview
+        # Listing a large cluster is expensive: spend at most a fifth of the time on it.
+        time.sleep(max(interval, min(60, 4 * (time.monotonic() - started))))
+
+
+def _print(overview: Overview, output: str) -> None:
+    if output == "table":
+        click.echo("\n".join(screen(overview)))
+    else:
+        dump(plain(overview), output)
+
+
+def screen(overview: Overview) -> Iterator[str]:
+    """Yield the lines for the overview of a node or a cluster."""
+    if isinstance(overview, NodeOverview):
+        state = click.style("ready", fg="green") if overview.ready else click.style("not ready", fg="red")
+        yield f"Node {overview.node}, driver {overview.driver}: {state}, {_count(overview.claims, 'claim')}\n"
+    elif isinstance(overview, OneNodeOverview):
+        yield f"Node {overview.node}, driver {overview.driver}: {_count(overview.claims, 'claim')}\n"
+    elif isinstance(overview, ClusterOverview):
+        counts = f"{_count(overview.nodes, 'node')} with devices, {_count(overview.claims, 'claim')}"
+        yield f"Cluster, driver {overview.driver}: {counts}\n"
+    if overview.pools:
+        rows = [
+            (pool.name, pool.devices, pool.in_use, pool.unhealthy, _bar(pool.percent_used)) for pool in overview.pools
+        ]
+        yield from table(("pool", "devices", "inUse", "unhealthy", "usage"), rows)
+        yield ""
+    problems = overview.problems
+    yield f"{_count(len(problems), 'problem')}:" if problems else "No problems found."
+    for problem in problems[:_SHOWN_PROBLEMS]:
+        yield f"  {click.style(printable(problem.reason), fg='yellow')}: {printable(problem.message)}"
+        if problem.advice:
+            yield f"    -> {printable(problem.advice)}"
+    if len(problems) > _SHOWN_PROBLEMS:
+        yield f"  and {len(problems) - _SHOWN_PROBLEMS} more; -o yaml shows all"
+    if isinstance(overview, ClusterOverview) and overview.unreported_nodes:
+        yield f"\nNo report from node {some(overview.unreported_nodes)}: run dragoman status there."
+
+
+def _bar(percent: int) -> str:
+    return f"[{'#' * round(percent * _BAR_WIDTH / 100):.<{_BAR_WIDTH}}] {percent:3d}%"
+
+
+def _count(number: int, noun: str) -> str:
+    return f"{number} {noun}{'' if number == 1 else 's'}"

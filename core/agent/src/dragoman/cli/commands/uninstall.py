@@ -1,0 +1,75 @@
+"""``dragoman uninstall``: remove what agents leave behind, on one node or on all."""
+
+from __future__ import annotations
+
+import asyncio
+import signal
+
+import click
+
+from dragoman.aio.clock import SystemClock
+from dragoman.builtin.node_config import last_applied
+from dragoman.cli.connection import cluster_settings
+from dragoman.cli.options import Options
+from dragoman.cli.uninstall.cluster import Uninstaller
+from dragoman.cli.uninstall.node import remove_files
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
+from dragoman_hookspecs.values import DURATION
+
+
+class _Duration(click.types.FloatParamType):
+    name = "duration"
+
+    def convert(self, value: object, param: click.Parameter | None, ctx: click.Context | None) -> float:
+        return float(super().convert(DURATION.normalise(value), param, ctx))
+
+
+@click.group("uninstall")
+def uninstall() -> None:
+    """Remove what agents leave behind. Refuses while claims are in use."""
+
+
+@uninstall.command("node")
+@click.option(
+    "--timeout", type=_Duration(), default=30.0, show_default=True, help="Time to wait for the agent to stop."
+)
+@click.pass_obj
+def node(options: Options, timeout: float) -> None:
+    """Delete the ledger, sockets and other files of this node's stopped agent."""
+    asyncio.run(remove_files(last_applied.load_with(options.load).settings, SystemClock(), timeout))
+    click.echo("the agent's files are removed")
+
+
+@uninstall.command("cluster")
+@click.option("--namespace", "-n", default="dragoman", show_default=True, help="Namespace of the agents' DaemonSet.")
+@click.option("--daemonset", default="dragoman-agent", show_default=True, help="Name of the DaemonSet.")
+@click.option("--timeout", type=_Duration(), default=180.0, show_default=True, help="Time to wait for the nodes.")
+@click.option("--undo", is_flag=True, help="Start the agents again that this command has stopped.")
+@click.pass_obj
+def cluster(options: Options, namespace: str, daemonset: str, timeout: float, undo: bool) -> None:
+    """Stop all agents, clean their nodes and delete the slices. `helm uninstall` runs this first."""
+    settings = cluster_settings(options)
+    access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
+
+    async def run() -> None:
+        async with KubeClient(access, timeout=60) as client:
+            uninstaller = Uninstaller(
+                client=client, clock=SystemClock(), driver=settings.driver_name, namespace=namespace, name=daemonset
+            )
+            if not undo:
+                await _stop_agents(uninstaller, timeout)
+            elif await uninstaller.undo():
+                click.echo("the agents are starting again")
+            else:
+                click.echo("nothing to undo: the agents were not stopped for an uninstall")
+
+    asyncio.run(run())
+
+
+async def _stop_agents(uninstaller: Uninstaller, seconds: float) -> None:
+    stopped = asyncio.Event()
+    asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, stopped.set)
+    for nodes in await uninstaller.run(seconds, stopped):
+        click.echo(f"not cleaned within {seconds:g} s, so the state folder stays: {nodes}", err=True)
+    click.echo("the agents are stopped and their slices are deleted")

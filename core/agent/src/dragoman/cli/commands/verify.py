@@ -1,0 +1,30 @@
+"""The output of ``dragoman allocations --verify``."""
+
+from __future__ import annotations
+
+import time
+
+import click
+
+from dragoman.cli.agent_client import ask_for
+from dragoman.cli.formats import plain, show
+from dragoman.cli.options import Options
+from dragoman.reporting.views import VerifyResult
+from dragoman_kit.commands.terminal import printable
+
+COLUMNS = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimStatus", "differences")
+
+
+def compare(options: Options, output: str) -> int:
+    """Print the comparison and return the exit code."""
+    answer = ask_for(VerifyResult, options, "verify", seconds=150)
+    if any(row.differences for row in answer.rows):
+        # The sources are not read at one instant, so a pod that starts or stops shows up once.
+        time.sleep(1)
+        answer = ask_for(VerifyResult, options, "verify", seconds=150)
+    show(COLUMNS, [[row[column] for column in COLUMNS] for row in plain(answer.rows)], output)
+    for source, reason in answer.unread.items():
+        click.echo(printable(f"Warning: {source} was not compared: {reason}"), err=True)
+    differing = sum(bool(row.differences) for row in answer.rows)
+    click.echo(f"{len(answer.rows)} checked, {differing} with differences", err=True)
+    return 3 if differing else int(bool(answer.unread))

@@ -1,0 +1,50 @@
+"""``dragoman agent withdraw``: deletes the slices of this node."""
+
+from __future__ import annotations
+
+import asyncio
+from pathlib import Path
+
+import click
+
+from dragoman.aio.clock import SystemClock
+from dragoman.builtin.node_config import last_applied
+from dragoman.cli.options import Options
+from dragoman.config import Settings
+from dragoman.control.client import AgentUnreachable, Connection
+from dragoman.kube.client.access import Access
+from dragoman.kube.clients import KubeClients
+from dragoman.kubelet.sockets import remove_dead_sockets
+
+
+@click.command("withdraw")
+@click.pass_obj
+def withdraw(options: Options) -> None:
+    """Delete this node's ResourceSlices, to uninstall. Stopping the agent leaves them in place."""
+    settings = last_applied.load_with(options.load).settings
+    if asyncio.run(_is_running(options.control_socket)):
+        raise click.ClickException("an agent runs on this node and would publish its slices again: stop it first")
+    remove_dead_sockets(settings.paths.kubelet_root, settings.driver_name)
+    asyncio.run(_withdraw(settings))
+
+
+async def _is_running(path: Path) -> bool:
+    """Return whether an agent is listening, even one that is too busy to answer."""
+    try:
+        (await Connection.open(path)).close()
+    except AgentUnreachable:
+        return False
+    return True
+
+
+async def _withdraw(settings: Settings) -> None:
+
+    node = settings.node
+    access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
+    kube = KubeClients.build(access, driver=settings.driver_name, node=node, clock=SystemClock())
+    try:
+        await kube.client.connect()
+        await kube.slices.withdraw()
+    finally:
+        await kube.close()
+    click.echo(f"the slices of node {node} are deleted")

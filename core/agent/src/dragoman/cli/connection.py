@@ -1,0 +1,67 @@
+"""Access to the API server for commands."""
+
+from __future__ import annotations
+
+import os
+from contextlib import AbstractContextManager
+from dataclasses import replace
+from pathlib import Path
+
+import click
+
+from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy
+from dragoman.cli.formats import waiting
+from dragoman.cli.options import Options
+from dragoman.config import Settings, cluster_wide
+from dragoman.control import sandboxes
+from dragoman.kube.client.access import Access
+from dragoman_hookspecs import Connection, DragomanError
+
+
+def cluster_settings(options: Options) -> Settings:
+    """Load the settings for a command that needs only the driver name and the API server."""
+    try:
+        return options.load().settings
+    except DragomanError:
+        return cluster_wide.load(options.source)
+
+
+def open_cluster(
+    ctx: click.Context, kubeconfig: Path | None, context: str | None, request_timeout: float | None = None
+) -> AbstractContextManager[Connection]:
+    """Connect to the API server that the arguments name, or else the settings, the environment or a sandbox."""
+    from dragoman.kube.blocking_client import connected  # noqa: PLC0415 - commands on a node need no API client
+
+    timeout = request_timeout or DEFAULT_WAIT.timeout
+    named = kubeconfig is not None or context is not None
+    access = Access(kubeconfig=kubeconfig, context=context) if named else _default_access(ctx)
+    wait_policy = WaitPolicy(timeout=timeout, notify=waiting(timeout))
+    return connected(replace(access, wait_policy=wait_policy), manager="dragoman")
+
+
+def _default_access(ctx: click.Context) -> Access:
+    options = ctx.find_object(Options) or Options()
+    settings = cluster_settings(options).kubernetes
+    access = Access(server=settings.server, kubeconfig=settings.kubeconfig)
+    if options.config is not None:
+        socket = options.config.with_name(sandboxes.API_SOCKET)
+        return replace(access, socket=socket) if socket.is_socket() else access
+    if access.server or access.kubeconfig or _environment_names_a_cluster():
+        if found := sandboxes.running():
+            _note(ctx, f"using your cluster; for the sandbox, {' or '.join(map(sandboxes.export, found))}")
+    elif folder := sandboxes.only():
+        _note(ctx, f"there is no kubeconfig, so using the sandbox in {folder}")
+        return Access(server="http://sandbox", socket=folder / sandboxes.API_SOCKET)
+    return access
+
+
+def _environment_names_a_cluster() -> bool:
+    default = os.path.lexists(os.path.expanduser("~/.kube/config"))  # noqa: PTH111 - pathlib needs a home
+    return default or any(map(os.environ.get, ("KUBECONFIG", "KUBERNETES_SERVICE_HOST")))
+
+
+def _note(ctx: click.Context, text: str) -> None:
+    """A command may connect several times."""
+    if ctx.meta.get(__name__) != text:
+        ctx.meta[__name__] = text
+        click.echo(f"Note: {text}", err=True)

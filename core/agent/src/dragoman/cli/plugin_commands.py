@@ -1,0 +1,44 @@
+"""Registers the plugins' commands, with the services that they may use."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from functools import partial
+from typing import Any
+
+import click
+
+from dragoman.cli import command_plugins
+from dragoman_hookspecs import Explainer, ParameterFindings
+
+
+def discover_commands(ctx: click.Context, taken: Collection[str]) -> Mapping[str, click.Command]:
+    """Return the commands, and warn about those that are left out."""
+    found, problems = command_plugins.commands(
+        taken, connect=partial(_connect, ctx), check_parameters=_check, explainers=_explainers
+    )
+    _warn(problems)
+    return found
+
+
+def _explainers() -> list[Explainer]:
+    found, problems = command_plugins.explainers()
+    _warn(problems)
+    return found
+
+
+def _warn(problems: list[str]) -> None:
+    for problem in problems:
+        click.echo(f"Warning: {problem}", err=True)
+
+
+def _connect(*arguments: Any, **keywords: Any) -> Any:
+    from dragoman.cli.connection import open_cluster  # noqa: PLC0415 - too slow for --help
+
+    return open_cluster(*arguments, **keywords)
+
+
+def _check(*arguments: Any, **keywords: Any) -> ParameterFindings:
+    from dragoman.cli.check.for_plugins import check  # noqa: PLC0415 - too slow for --help
+
+    return check(*arguments, **keywords)

@@ -1,0 +1,128 @@
+"""The options with which commands choose between this node and the cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import click
+
+from dragoman.cli import cluster_devices, cluster_objects
+from dragoman.cli.connection import cluster_settings, open_cluster
+from dragoman.cli.options import Options
+from dragoman.config import checks
+from dragoman.reporting.api_objects import Claim, Slice
+from dragoman.reporting.views import DeviceView
+from dragoman_hookspecs import Cluster, DragomanError
+
+_Command = Callable[..., Any]
+_DEFAULT = "[default: the node if an agent ran here]"
+
+
+def scope_options(command: _Command) -> _Command:
+    """Add the options that ``Scope`` takes."""
+    return click.option("--cluster/--node", default=None, help=f"What to look at. {_DEFAULT}")(_access_options(command))
+
+
+def listing_options(command: _Command) -> _Command:
+    """Add the options that ``Listing.of`` takes."""
+    command = click.option("--node", metavar="NAME", help="Only this node. Implies --cluster.")(
+        _access_options(command)
+    )
+    return click.option("--cluster", is_flag=True, help=f"Read all nodes from the API server. {_DEFAULT}")(command)
+
+
+def _access_options(command: _Command) -> _Command:
+    for option in (
+        click.option(
+            "--driver", metavar="NAME", help="Driver to look for in the cluster. [default: from the settings]"
+        ),
+        click.option("--context", metavar="NAME", help="Context in the kubeconfig."),
+        click.option("--kubeconfig", type=click.Path(path_type=Path), metavar="FILE", help="Implies --cluster."),
+    ):
+        command = option(command)
+    return command
+
+
+@dataclass(frozen=True, slots=True)
+class Scope:
+    """What a command looks at."""
+
+    options: Options
+    cluster: bool | None
+    kubeconfig: Path | None
+    context: str | None
+    driver: str | None
+
+    def is_cluster(self) -> bool:
+        """Return whether it is the cluster. The run folder marks a node, even if its agent is dead."""
+        if self.cluster is not None:
+            return self.cluster
+        return bool(self.kubeconfig or self.context or self.driver) or not self.options.control_socket.parent.exists()
+
+    def driver_name(self) -> str:
+        """Return the driver to look for."""
+        if self.driver and (error := checks.driver_name(self.driver)):
+            raise click.BadParameter(error, param_hint="--driver")
+        return self.driver or cluster_settings(self.options).driver_name
+
+    def connect(self) -> AbstractContextManager[Cluster]:
+        """Open the API server. Raises ``DragomanError``."""
+        return open_cluster(click.get_current_context(), self.kubeconfig, self.context, None)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Listed:
+    """The devices and claims of one driver in the API server."""
+
+    driver: str
+    devices: Mapping[cluster_devices.DeviceId, DeviceView]
+    claims: Sequence[Claim]
+
+
+@dataclass(frozen=True, slots=True)
+class Listing:
+    """What ``devices`` and ``allocations`` list: this node, the cluster, or one ``node`` of the cluster."""
+
+    scope: Scope
+    node: str | None
+
+    @classmethod
+    def of(cls, options: Options, *, cluster: bool, node: str | None, **access: Any) -> Listing:
+        """Create it from the values of ``listing_options``."""
+        if node is not None and (error := checks.dns_subdomain(node)):
+            raise click.BadParameter(error, param_hint="--node")
+        return cls(Scope(options, cluster=True if cluster or node else None, **access), node)
+
+    @property
+    def names_the_cluster(self) -> bool:
+        """Whether an option asks for the cluster."""
+        return bool(self.scope.cluster or self.scope.kubeconfig or self.scope.context or self.scope.driver)
+
+    def read(self, namespace: str | None = None) -> Listed:
+        """Read slices and claims, and say so if there is no slice. Raises ``DragomanError``.
+
+        With a ``namespace``, only its claims are read, and the slices if the user may.
+        """
+        driver = self.scope.driver_name()
+        try:
+            with self.scope.connect() as cluster:
+                found = cluster_objects.read_devices(cluster, driver, self.node, namespace)
+        except DragomanError as error:
+            if self.names_the_cluster:
+                raise
+            socket = self.scope.options.control_socket
+            raise DragomanError(f"no agent listens at {socket}, and the cluster cannot be read: {error}") from error
+        if namespace and "resourceclaims" in found.unreadable:
+            raise DragomanError(f"you may not list resourceclaims in namespace {namespace}")
+        if found.unreadable and not namespace:
+            raise DragomanError(f"you may not list {' and '.join(found.unreadable)} in the whole cluster")
+        if not found.slices and not found.unreadable:
+            who = f"node {self.node} publishes no" if self.node else "no node publishes a"
+            click.echo(f"Note: {who} device of {driver}; if it should, see dragoman status --cluster", err=True)
+        claims = cluster_objects.decode(found.claims, Claim)
+        devices = cluster_devices.devices(cluster_objects.decode(found.slices, Slice), claims, driver)
+        return Listed(driver=driver, devices=devices, claims=claims)

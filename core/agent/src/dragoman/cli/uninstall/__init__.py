@@ -1,0 +1,1 @@
+"""``dragoman uninstall``: removes what agents leave behind."""

@@ -1,0 +1,191 @@
+"""Stops the agents of a DaemonSet, has each node cleaned, and deletes the driver's slices and reports."""
+
+from __future__ import annotations
+
+import asyncio
+import copy
+import json
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from http import HTTPStatus
+
+from dragoman.aio.clock import Clock
+from dragoman.builtin.node_config import client as node_config
+from dragoman.config.kinds import API_VERSION
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
+from dragoman.reporting.api_objects import SPEC_BEFORE_UNINSTALL
+from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector, label_selector
+
+_REPORTS = f"/apis/{API_VERSION}/nodereports"
+_CLEANER = "uninstall"
+_POLL = 2.0
+_SHOWN = 10
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Uninstaller:
+    """Prepares for the deletion of the DaemonSet ``namespace``/``name``. ``driver`` is the default name."""
+
+    client: KubeClient
+    clock: Clock
+    driver: str
+    namespace: str
+    name: str
+
+    async def run(self, seconds: float, stopped: asyncio.Event) -> list[str]:
+        """Return descriptions of the nodes that were not cleaned within ``seconds``.
+
+        Raises ``DragomanError``, with the agents running, if a claim is in use, a node refuses or ``stopped`` is set.
+        """
+        dra = (await Versions(self.client).api()).root
+        spec = json.loads(await self.client.get(self._path))["spec"]
+        saved = _saved_spec(spec)
+        original, replaced = saved or spec, bool(saved)
+        try:
+            drivers = await self._drivers(original)
+            await self._require_no_claims(dra, drivers)
+            nodes = {_node(pod) async for pod in self._pods(original) if pod["spec"].get("nodeName")}
+            _raise_if_stopped(stopped)
+            replaced = True
+            await self._replace_spec(cleanup_spec(original))
+            left = await self._wait(nodes, seconds, stopped)
+            for driver in drivers:
+                query = {"fieldSelector": field_selector({"spec.driver": driver})}
+                await self.client.request("DELETE", f"{dra}/resourceslices", query=query)
+            await self._delete_reports(drivers)
+            # The scheduler could allocate devices for as long as there were slices.
+            await self._require_no_claims(dra, drivers)
+        except BaseException:
+            if replaced:
+                await self._replace_spec(original)
+            raise
+        return left
+
+    async def undo(self) -> bool:
+        """Start the agents that an earlier run has stopped. Return False if they are not stopped."""
+        saved = _saved_spec(json.loads(await self.client.get(self._path))["spec"])
+        if saved:
+            await self._replace_spec(saved)
+        return bool(saved)
+
+    async def _delete_reports(self, drivers: list[str]) -> None:
+        """They would still say Healthy. The hook of an earlier chart lacks the right, and its CRD goes next anyway."""
+        try:
+            async for report in self._list(_REPORTS):
+                if report["spec"]["driver"] in drivers:
+                    await self.client.request("DELETE", api_path(_REPORTS, report["metadata"]["name"]))
+        except ApiError as error:
+            if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN):
+                raise
+
+    async def _drivers(self, spec: JsonObject) -> list[str]:
+        """Return the agents' driver names. The chart sets one in their environment, which overrides NodeConfigs."""
+        env = {each["name"]: each.get("value") for each in spec["template"]["spec"]["containers"][0].get("env", ())}
+        if name := env.get("DRAGOMAN_DRIVER_NAME"):
+            return [name]
+        names = {self.driver}
+        try:
+            async for config in self._list(node_config.PATH):
+                names.add(config.get("spec", {}).get("driverName") or self.driver)
+        except ApiError as error:
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+        return sorted(names)
+
+    @property
+    def _path(self) -> str:
+        return api_path("/apis/apps/v1/namespaces", self.namespace, "daemonsets", self.name)
+
+    async def _replace_spec(self, spec: JsonObject) -> None:
+        body = [{"op": "replace", "path": "/spec", "value": spec}]
+        await self.client.request("PATCH", self._path, body=body, content_type="application/json-patch+json")
+
+    async def _require_no_claims(self, dra: str, drivers: list[str]) -> None:
+        names = [
+            "{namespace}/{name}".format_map(claim["metadata"])
+            async for claim in self._list(f"{dra}/resourceclaims")
+            if any(result["driver"] in drivers for result in _results(claim))
+        ]
+        if names:
+            more = f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else ""
+            raise DragomanError(
+                f"not uninstalled: these claims hold devices of {' or '.join(drivers)}: "
+                f"{', '.join(names[:_SHOWN])}{more}. Delete their pods and uninstall again"
+            )
+
+    async def _wait(self, nodes: set[str], seconds: float, stopped: asyncio.Event) -> list[str]:
+        """Wait for the cleanup pods. ``nodes`` had an agent, so they can be named even if they get no pod."""
+        deadline = self.clock.monotonic() + seconds
+        while True:
+            await self.clock.sleep(_POLL)
+            _raise_if_stopped(stopped)
+            daemon_set = json.loads(await self.client.get(self._path))
+            desired = daemon_set["status"]["desiredNumberScheduled"]
+            states = [(_node(pod), _has_cleaned(pod)) async for pod in self._pods(daemon_set["spec"])]
+            with_pod, pending = {node for node, _ in states}, {node for node, cleaned in states if not cleaned}
+            if (not pending and len(with_pod) >= desired) or self.clock.monotonic() >= deadline:
+                break
+        left = [f"node {node}" for node in sorted(pending | (nodes - with_pod))]
+        if (unnamed := desired - len(nodes | with_pod)) > 0:
+            left.append(f"{unnamed} {'node' if unnamed == 1 else 'nodes'} without an agent pod")
+        return left
+
+    def _pods(self, spec: JsonObject) -> AsyncIterator[JsonObject]:
+        labels = label_selector(spec["selector"]["matchLabels"])
+        return self._list(api_path("/api/v1/namespaces", self.namespace, "pods"), labelSelector=labels)
+
+    async def _list(self, path: str, **query: str) -> AsyncIterator[JsonObject]:
+        while True:
+            page = json.loads(await self.client.get(path, {"limit": "500", **query}))
+            for item in page["items"]:
+                yield item
+            query["continue"] = page["metadata"].get("continue", "")
+            if not query["continue"]:
+                return
+
+
+def cleanup_spec(original: JsonObject) -> JsonObject:
+    """Return a DaemonSet spec that replaces all agents at once with pods that clean their nodes and then idle."""
+    spec = copy.deepcopy(original)
+    spec["updateStrategy"] = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": "100%"}}
+    annotations = spec["template"].setdefault("metadata", {}).setdefault("annotations", {})
+    annotations[SPEC_BEFORE_UNINSTALL] = json.dumps(original)
+    pod = spec["template"]["spec"]
+    agent = {key: value for key, value in pod["containers"][0].items() if not key.endswith("Probe")}
+    pod["initContainers"] = [agent | {"name": _CLEANER, "command": ["dragoman"], "args": ["uninstall", "node"]}]
+    never_ready = {"exec": {"command": ["sh", "-c", "echo the agent was stopped for an uninstall; exit 1"]}}
+    pod["containers"] = [agent | {"command": ["sleep"], "args": ["infinity"], "readinessProbe": never_ready}]
+    pod["terminationGracePeriodSeconds"] = 1
+    return spec
+
+
+def _saved_spec(spec: JsonObject) -> JsonObject | None:
+    saved = spec["template"].get("metadata", {}).get("annotations", {}).get(SPEC_BEFORE_UNINSTALL)
+    return json.loads(saved) if saved else None
+
+
+def _raise_if_stopped(stopped: asyncio.Event) -> None:
+    # Polled, because a cancelled patch could still reach the API server after the one that undoes it.
+    if stopped.is_set():
+        raise DragomanError("not uninstalled: the command was terminated")
+
+
+def _results(claim: JsonObject) -> list[JsonObject]:
+    return list(claim.get("status", {}).get("allocation", {}).get("devices", {}).get("results", ()))
+
+
+def _node(pod: JsonObject) -> str:
+    return str(pod["spec"].get("nodeName") or f"of pod {pod['metadata']['name']}")
+
+
+def _has_cleaned(pod: JsonObject) -> bool:
+    """Return whether the pod has cleaned its node. Raises ``DragomanError`` if it failed to."""
+    for status in pod["status"].get("initContainerStatuses", ()):
+        ended = status["state"].get("terminated") or status.get("lastState", {}).get("terminated")
+        if status["name"] == _CLEANER and ended:
+            if ended["exitCode"]:
+                raise DragomanError(f"not uninstalled: node {_node(pod)}: {ended.get('message') or ended['reason']}")
+            return True
+    return False

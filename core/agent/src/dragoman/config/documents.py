@@ -1,0 +1,127 @@
+"""Checks settings away from their node, for ``dragoman config check`` and the cluster controllers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from dragoman.config import spelling
+from dragoman.config.cluster_config import ClusterConfigSpec
+from dragoman.config.errors import LayeredFault
+from dragoman.config.files import DEFAULT_FILE
+from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
+from dragoman.config.layers import Layer
+from dragoman.config.loading import Files, Source, layer_name
+from dragoman.config.verdict import Verdict, evaluate, only, sections_of
+from dragoman.model.installed import MANAGER_PART, Installed, section_schemas
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_kit import schema
+from dragoman_kit.schema import below, unknown_key
+
+_OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec", "status")
+_NO_ENVIRONMENT = Source(DEFAULT_FILE, environ={})
+
+
+@dataclass(slots=True)
+class Report:
+    """The errors in a document and in the layers around it, notes, and the verdict on the merged result."""
+
+    faults: list[Fault] = field(default_factory=list)
+    other_layers: list[LayeredFault] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    verdict: Verdict = field(default_factory=Verdict)
+
+
+def check_files(source: Source, files: Files, installed: Installed) -> Report:
+    """Check the layers of a node without a NodeConfig. All errors are in ``other_layers``."""
+    verdict = evaluate(source, files, None, installed)
+    notes = [*_unread_sections(verdict.raw, installed), *map(str, _unknown_managers(verdict.raw, installed))]
+    return Report(other_layers=verdict.faults, notes=notes, verdict=verdict)
+
+
+def is_cluster_object(document: Any) -> bool:
+    """Return whether a document is meant for the API server, which takes a NodeConfig in one version only."""
+    if not isinstance(document, Mapping) or "kind" not in document:
+        return False
+    return bool(document["kind"] != NODE_CONFIG or document.get("apiVersion") == API_VERSION)
+
+
+def check_document(document: Any, installed: Installed, on: tuple[Source, Files] | None = None) -> Report:
+    """Check bare settings, or a NodeConfig or ClusterConfig ``on`` top of a node's files, if those are known."""
+    if not is_cluster_object(document):
+        is_whole = isinstance(document, Mapping) and "kind" in document
+        spec = (document.get("spec") or {}) if is_whole else document
+        if not isinstance(spec, Mapping):
+            return Report([Fault("", "must hold an object with settings")])
+        report = check_files(_NO_ENVIRONMENT, Files((Layer("", spec),)), installed)
+        report.faults, report.other_layers = [Fault(each.path, each.message) for each in report.other_layers], []
+        return report
+    if document["kind"] not in (NODE_CONFIG, CLUSTER_CONFIG):
+        return Report([Fault("kind", f"must be {NODE_CONFIG} or {CLUSTER_CONFIG}, is {document['kind']!r}")])
+    spec, prefix = {} if document.get("spec") is None else document["spec"], "spec"
+    faults = header_errors(document)
+    if document["kind"] == CLUSTER_CONFIG:
+        try:
+            schema.decode(ClusterConfigSpec, spec, prefix)
+        except InvalidConfig as error:
+            faults += error.faults
+        inner = spec.get("spec") if isinstance(spec, Mapping) else None
+        spec, prefix = inner if isinstance(inner, Mapping) else {}, "spec.spec"
+    report = _check_spec(spec, installed, on, for_many_nodes=document["kind"] == CLUSTER_CONFIG)
+    report.faults = faults + [Fault(below(prefix, fault.path), fault.message) for fault in report.faults]
+    return report
+
+
+def header_errors(document: Mapping[str, Any]) -> list[Fault]:
+    """Return the errors in the top-level keys of one of our objects."""
+    faults = [Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in document if key not in _OBJECT_KEYS]
+    if document.get("apiVersion") != API_VERSION:
+        faults.append(Fault("apiVersion", f"must be {API_VERSION}"))
+    return faults
+
+
+def _check_spec(spec: Any, installed: Installed, on: tuple[Source, Files] | None, *, for_many_nodes: bool) -> Report:
+    node_config = {"kind": NODE_CONFIG, "spec": spec}
+    source, files = on or (_NO_ENVIRONMENT, Files(()))
+    verdict = evaluate(source, files, node_config, installed)
+    report = Report(notes=_unread_sections(verdict.raw, installed), verdict=verdict)
+    for fault in verdict.faults:
+        if fault.layer != layer_name(node_config):
+            report.other_layers.append(fault)
+        elif on or not _left_to_files(fault):
+            report.faults.append(fault)
+    # An agent only reports a filter that matches nothing. The controller refuses to send it to many nodes, unless a
+    # third-party manager, whose type can be anything, is configured.
+    third_party = sections_of(verdict.raw, MANAGER_PART).keys() - spelling.section_keys(installed)[MANAGER_PART]
+    unknown = _unknown_managers(verdict.raw, installed)
+    if for_many_nodes and not third_party and "pools" in spec:
+        report.faults += unknown
+    else:
+        report.notes += map(str, unknown)
+    return report
+
+
+def _left_to_files(fault: Fault) -> bool:
+    """A NodeConfig is merged over the files, which may supply a required key. Lists are replaced whole."""
+    return fault.message == "is missing" and "[" not in fault.path
+
+
+def _unread_sections(raw: JsonObject, installed: Installed) -> list[str]:
+    return [
+        f"{part}.{key} is not checked: no plugin with this settings key is installed here"
+        + spelling.suggestion(key, list(known))
+        for part, known in section_schemas(installed.descriptors).items()
+        for key in sections_of(raw, part)
+        if key not in known and not spelling.misspelt_section(part, key, installed)
+    ]
+
+
+def _unknown_managers(raw: JsonObject, installed: Installed) -> list[Fault]:
+    known = spelling.manager_types(installed)
+    advice = f"; known are {', '.join(known)}"
+    return [
+        Fault(path, f"{name!r} is not a known device manager{spelling.suggestion(name, known) or advice}")
+        for path, name in spelling.filtered_managers(only(raw, "pools").pools)
+        if name not in known and not spelling.misspelt_manager(name, installed)
+    ]

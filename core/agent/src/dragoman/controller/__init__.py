@@ -1,0 +1,1 @@
+"""The controller's process, which hosts the cluster controllers of the installed plugins."""

@@ -1,0 +1,173 @@
+"""Runs the cluster controllers of the installed plugins while this replica is the leader."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import threading
+from collections.abc import AsyncIterator, Iterator
+
+import msgspec
+from loguru import logger
+
+from dragoman.aio.clock import SystemClock
+from dragoman.aio.tasks import Background, run_until
+from dragoman.config.documents import check_document
+from dragoman.controller.leader_election import LeaderElection, Lease
+from dragoman.controller.metrics import ControllerMetrics, Readiness
+from dragoman.hooks import Hooks
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
+from dragoman.kube.events import EventWriter
+from dragoman.model.claims.status import Subject
+from dragoman.model.installed import Installed
+from dragoman.model.problems import Problem
+from dragoman.plugins import PluginSet, PluginState
+from dragoman.reporting import server
+from dragoman.reporting.api_objects import PROBLEMS_ANNOTATION
+from dragoman.reporting.diagnosis import broken_plugins, reported_by_plugins
+from dragoman.reporting.problems import ProblemEvents, problem_event, summary
+from dragoman_hookspecs import DragomanError, RunController
+
+FIELD_MANAGER = "dragoman-controller"
+_CONNECTIONS = 32
+"""More than the controllers use at once, so that renewing the lease does not queue behind their writes."""
+_MAX_PROBLEMS = 10
+_NO_ELECTION = Problem(
+    reason="NoLeaderElection",
+    message="the controller is running without leader election",
+    advice="allow it to get, create and update leases, and run one replica until then",
+)
+
+
+class ListenFailed(DragomanError):
+    """The address of metrics and probes cannot be bound."""
+
+
+class NoControllers(DragomanError):
+    """No installed plugin is an enabled controller."""
+
+
+class ControllerHost:
+    """Runs each controller of ``plugins`` in its own thread, and restarts it when it fails.
+
+    ``listen``: address of metrics and probes, or None; ``port`` is set once it is bound. ``lease``: None to run without
+    leader election. ``installed``: the plugins whose settings sections can be checked. Raises ``NoControllers``.
+    """
+
+    def __init__(
+        self,
+        plugins: PluginSet,
+        access: Access,
+        *,
+        listen: tuple[str, int] | None,
+        lease: Lease | None = None,
+        installed: Installed | None = None,
+    ) -> None:
+        self._names = [each.status.name for each in plugins if each.has("run_controller") and each.enabled]
+        if not self._names:
+            reasons = "; ".join(f"{status}: {status.reason}" for status in plugins.statuses if status.reason)
+            raise NoControllers(f"no controller is installed and enabled{f' ({reasons})' if reasons else ''}")
+        self._listen = listen
+        self._installed = installed or Installed()
+        self._clock = SystemClock()
+        self._client = KubeClient(access, timeout=60.0, threads=_CONNECTIONS)
+        self._election = LeaderElection(self._client, lease, self._publish_problems) if lease else None
+        self._plugins = plugins
+        self._events = EventWriter(self._client, self._clock, driver=FIELD_MANAGER, node="")
+        self._subject = Subject(
+            kind="Lease", namespace=lease.namespace if lease else "", name=lease.name if lease else "", uid=""
+        )
+        self._problem_events = ProblemEvents(self._subject, self._events.enqueue, self._clock)
+        self._hooks = Hooks(plugins, controllers=self._request)
+        self._leading = False
+        self._metrics = ControllerMetrics(lambda: self._leading, self._problems)
+        self._readiness = Readiness(self._names)
+        self.port: int | None = None
+
+    async def run(self, stopped: asyncio.Event) -> None:
+        """Run until ``stopped``. Raises ``Refused`` without access to an API server, or ``ListenFailed``."""
+        self._cluster = KubeCluster(self._client, self._clock, asyncio.get_running_loop(), manager=FIELD_MANAGER)
+        async with contextlib.aclosing(self._client), contextlib.aclosing(self._events):
+            if not await run_until(stopped, self._client.connect()):
+                return
+            async with self._monitoring():
+                await run_until(stopped, self._campaign())
+            if self._election:
+                await self._election.release()
+        logger.info("the controllers have stopped")
+
+    async def _campaign(self) -> None:
+        while True:
+            if self._election:
+                logger.info("waiting to become the leader")
+                await self._election.acquire()
+            if self._election and self._election.bypassed:
+                self._events.enqueue(problem_event(self._subject, _NO_ELECTION.reason, str(_NO_ELECTION)))
+            self._leading = True
+            # Renew from now on: starting the plugins may take longer than the lease lasts.
+            starting = asyncio.create_task(self._hooks.start())
+            logger.info("controllers run: {}", ", ".join(self._names))
+            try:
+                await (self._election.hold() if self._election else asyncio.Event().wait())
+                logger.warning("lost the lease; stopping the controllers")
+            finally:
+                starting.cancel()
+                await self._hooks.stop()
+                self._leading = False
+                self._metrics.plugins.clear()
+
+    def _request(self, plugin: str, stopped: threading.Event) -> RunController:
+        self._readiness.plugins[plugin] = lambda: ""
+        return RunController(
+            cluster=self._cluster,
+            stopped=stopped,
+            metrics=lambda text: self._metrics.plugins.update({plugin: text}),
+            ready=lambda reason: self._readiness.plugins.update({plugin: reason}),
+            check_settings=lambda document: check_document(document, self._installed).faults,
+        )
+
+    @contextlib.asynccontextmanager
+    async def _monitoring(self) -> AsyncIterator[None]:
+        if self._listen is None:
+            yield
+            return
+        host, port = self._listen
+        try:
+            listener = server.listen(host, port)
+        except OSError as error:
+            raise ListenFailed(f"port {port} of {host or 'this machine'} cannot be served: {error}") from error
+        self.port = listener.getsockname()[1]
+        logger.info("metrics and probes are served at port {}", self.port)
+        tasks = Background(self._clock)
+        tasks.start(lambda: server.serve(listener, server.Endpoints(metrics=self._metrics.text, unready=self._unready)))
+        try:
+            yield
+        finally:
+            await tasks.stop()
+            listener.close()
+
+    def _problems(self) -> Iterator[Problem]:
+        if self._election and self._election.bypassed:
+            yield _NO_ELECTION
+        if self._election and self._election.error:
+            yield Problem(reason="LeaseUnavailable", message=self._election.error)
+        yield from broken_plugins(self._hooks.statuses())
+        yield from reported_by_plugins(self._plugins if self._leading else ())
+        for plugin, reason in self._readiness.reasons().items() if self._leading else ():
+            yield Problem(reason="ControllerNotReady", message=f"{plugin}: {reason}")
+
+    def _publish_problems(self) -> dict[str, str]:
+        """Emit events for the plugins' problems, and return them as an annotation, which each renewal carries."""
+        problems = list(reported_by_plugins(self._plugins if self._leading else ()))
+        self._problem_events.announce(problems)
+        return {PROBLEMS_ANNOTATION: msgspec.json.encode(summary(problems, _MAX_PROBLEMS)).decode()}
+
+    def _unready(self) -> str:
+        if self._election and not self._leading:
+            # A standby is ready, or a rolling update would wait for it for ever.
+            return self._election.error
+        degraded = {each.name: each.reason for each in self._hooks.statuses() if each.state is PluginState.DEGRADED}
+        reasons = self._readiness.reasons() | degraded
+        return "; ".join(f"{name}: {reason}" for name, reason in sorted(reasons.items()))

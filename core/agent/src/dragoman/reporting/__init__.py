@@ -1,0 +1,1 @@
+"""What agents and controllers report, and commands read: records, problems and the HTTP endpoints."""

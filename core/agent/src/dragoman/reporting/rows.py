@@ -1,0 +1,119 @@
+"""What the command line shows of a running agent."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+
+from dragoman.inventory.scanner import Degraded
+from dragoman.ledger.ledger import Ledger
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.devices.publication import DRAINING, Decision
+from dragoman.model.slices.attribute_json import attribute_json
+from dragoman.plugins import PluginState, PluginStatus
+from dragoman.reporting.usage import amount
+from dragoman.reporting.views import AllocationView, DeviceView
+from dragoman_hookspecs import Health, HealthReport
+from dragoman_kit.redaction import redact
+
+
+def plugin_views(statuses: Sequence[PluginStatus], degraded: Mapping[str, Degraded]) -> list[PluginStatus]:
+    """List all plugins; a manager that is loaded and cannot be scanned is degraded. ``degraded`` is by type."""
+    return [_with_scan_state(status, degraded.get(status.type)) for status in statuses]
+
+
+def device_views(
+    decisions: Iterable[Decision],
+    degraded: Mapping[str, Degraded],
+    health: Iterable[HealthReport],
+    rows_of: Callable[[str], Sequence[AllocationRow]],
+) -> list[DeviceView]:
+    """List all devices that are known, published or not, with who holds them. ``degraded`` is by type."""
+    reports = {report.device: report for report in health}
+    return [
+        _device(each, reports.get(each.device.name), degraded.get(each.manager), rows_of(each.device.name))
+        for each in decisions
+    ]
+
+
+def allocation_views(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> list[AllocationView]:
+    """List everything that is prepared, being prepared or being freed.
+
+    ``problems``: why devices are not where they should be.
+    """
+    return [_allocation(row, ledger.attachments_of(row.key), problems) for row in ledger.allocations()]
+
+
+def failures(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> Iterator[tuple[ClaimRef, str]]:
+    """Yield claim and ``failure`` of the allocations that have one, without the cost of their views."""
+    failing = {*problems, *(each.key.allocation for each in ledger.attachments() if each.failure)}
+    for row in ledger.allocations():
+        if row.failure or (failing and row.key in failing):
+            attachment = next(iter(ledger.attachments_of(row.key)), None)
+            if failure := _failure(row, attachment, problems.get(row.key, "")):
+                yield row.claim, failure
+
+
+def _with_scan_state(status: PluginStatus, degraded: Degraded | None) -> PluginStatus:
+    if degraded is None or status.state is not PluginState.LOADED:
+        return status
+    return status.became(PluginState.DEGRADED, degraded.reason)
+
+
+def _note(refusal: str, report: HealthReport, degraded: Degraded | None) -> str:
+    if refusal == DRAINING and report.health is Health.UNHEALTHY:
+        return report.message  # its holders are affected
+    return refusal or (degraded.reason if degraded else report.message)
+
+
+def _device(
+    decision: Decision, report: HealthReport | None, degraded: Degraded | None, rows: Sequence[AllocationRow]
+) -> DeviceView:
+    device = decision.device
+    report = report or HealthReport(device=device.name, health=Health.UNKNOWN)
+    of_pool = () if decision.refusal else device.pool_attributes
+    holders = [row for row in rows if not row.admin_access]
+    shares, driver = [row.consumed_capacity for row in holders], holders[0].key.driver if holders else ""
+    return DeviceView(
+        device=device.name,
+        manager=decision.manager,
+        pool=decision.pool,
+        published=not decision.refusal,
+        shareable=device.allow_multiple_allocations,
+        capacity={name: amount(name, each.value, shares, driver) for name, each in device.capacity.items()},
+        pool_attributes={name: attribute_json(device.attributes[name]) for name in of_pool},
+        health=report.health,
+        holders=tuple(row.claim.path for row in holders),
+        note=_note(decision.refusal, report, degraded),
+    )
+
+
+def _allocation(
+    row: AllocationRow, attachments: Sequence[AttachmentRow], problems: Mapping[AllocationKey, str]
+) -> AllocationView:
+    attachment = attachments[0] if attachments else None
+    return AllocationView(
+        claim=row.claim.path,
+        uid=row.claim.uid,
+        pods=(attachment.pod_name,) if attachment else tuple(each.name for each in row.reserved_for),
+        pod_uids=(attachment.pod_uid,) if attachment else tuple(each.uid for each in row.reserved_for),
+        request=row.key.request,
+        device=row.key.device,
+        pool=row.logical_pool,
+        manager=row.manager,
+        share=row.key.share_id or None,
+        capacity=dict(row.consumed_capacity),
+        state=row.state,
+        attachment=attachment.state if attachment else None,
+        interface=attachment.interface if attachment else None,
+        parameters=redact(row.parameters),
+        prepared=redact(row.prepared.state) if row.prepared else None,
+        admin_access=row.admin_access,
+        failure=_failure(row, attachment, problems.get(row.key, "")) or None,
+    )
+
+
+def _failure(row: AllocationRow, attachment: AttachmentRow | None, problem: str) -> str:
+    recorded = row.failure or (attachment.failure if attachment else "")
+    return recorded or problem if row.state is AllocationState.FREEING else problem or recorded

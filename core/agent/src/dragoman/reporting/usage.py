@@ -1,0 +1,47 @@
+"""How full devices and pools are. The views of a node and of the cluster, and the metrics, all use these rules."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from dragoman.reporting.views import Amount, DeviceView, PoolUsage
+from dragoman_allocator.quantity import InvalidQuantity, parse
+from dragoman_hookspecs import Health
+
+
+def amount(name: str, total: str, shares: Iterable[Mapping[str, str]], driver: str) -> Amount:
+    """Subtract what the shares consume of one capacity. The API may qualify its name with the driver's."""
+    spellings = (name, f"{driver}/{name}", name.removeprefix(f"{driver}/"))
+    try:
+        free = parse(total)
+        for consumed in shares:
+            free -= parse(next((consumed[each] for each in spellings if each in consumed), None))
+    except InvalidQuantity:  # such a device is not published, but must not break the listing
+        return Amount(total=total, free=total)
+    return Amount(total=total, free=free.text)
+
+
+def fraction_used(device: DeviceView) -> float:
+    """Return 0 to 1 for a published device. A shared one is as full as its scarcest capacity."""
+    if not device.shareable:
+        return float(bool(device.holders))
+    amounts = [(parse(each.free).nanos, parse(each.total).nanos) for each in device.capacity.values()]
+    return min(1.0, max((1 - free / total for free, total in amounts if total), default=0.0))
+
+
+def pool_usage(pools: Iterable[str], devices: Iterable[DeviceView]) -> tuple[PoolUsage, ...]:
+    """Count the published devices by pool. ``pools`` are listed even if they have none."""
+    members: dict[str, list[DeviceView]] = {name: [] for name in pools}
+    for device in devices:
+        if device.published:
+            members.setdefault(device.pool or "", []).append(device)
+    return tuple(
+        PoolUsage(
+            name=name,
+            devices=len(found),
+            in_use=sum(bool(device.holders) for device in found),
+            unhealthy=sum(device.health is Health.UNHEALTHY for device in found),
+            percent_used=round(100 * sum(map(fraction_used, found)) / max(len(found), 1)),
+        )
+        for name, found in sorted(members.items())
+    )
