@@ -7,30 +7,24 @@ from __future__ import annotations
 
 import functools
 import importlib
-import importlib.util
 import pkgutil
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import dataclass
 from types import ModuleType
-from typing import Any, ParamSpec, TypeVar
+from typing import Any, Generic, ParamSpec, TypeVar
 
 import pluggy
 from loguru import logger
 from packaging.utils import canonicalize_name
 
+B = TypeVar("B")
 P = ParamSpec("P")
 T = TypeVar("T")
 
 PACKAGE = "dragoman.builtin"
 ALL = "builtin"
 """The name in ``blockedPlugins`` for all built-ins. That of a single one is ``builtin.<name>``."""
-_IN_CORE = {
-    "builtin-api-access": "the plugins' access to the API server",
-    "builtin-ledger-check": "the check of the ledger",
-    "builtin-pod-reports": "the report of a pod's networks",
-    "builtin-reload": "the reload of settings",
-}
-"""Parts of the core that were released as built-ins, by canonical name. ``blockedPlugins`` still accepts them."""
 
 hookspec = pluggy.HookspecMarker("dragoman_builtin")
 hookimpl = pluggy.HookimplMarker("dragoman_builtin")
@@ -41,13 +35,11 @@ def is_blocked(name: str, blocked: Collection[str]) -> bool:
     return not {ALL, canonicalize_name(name)}.isdisjoint(map(canonicalize_name, blocked))
 
 
-def core_blocks(blocked: Collection[str]) -> list[str]:
-    """Return a warning for each entry of ``blockedPlugins`` that names a part of the core."""
-    return [
-        f"blockedPlugins: {name!r} has no effect; remove it: {part} is part of the core and is always on"
-        for name in blocked
-        if (part := _IN_CORE.get(canonicalize_name(name)))
-    ]
+@dataclass(frozen=True)
+class Peer(Generic[B]):
+    """The name of a built-in, typed as the object that it has created."""
+
+    name: str
 
 
 class Builtins:
@@ -59,20 +51,27 @@ class Builtins:
         self.failures: dict[tuple[str, str], str] = {}
         """The error by built-in and hook, until a later call succeeds."""
 
-    def load(self, module: str = "", *, blocked: Collection[str] = (), package: str = PACKAGE) -> None:
-        """Register this module of each built-in that has it; by default the package itself."""
+    def load(self, *, blocked: Collection[str] = (), package: str = PACKAGE) -> None:
+        """Register the module ``agent`` of each built-in that is not blocked."""
         for found in pkgutil.iter_modules(importlib.import_module(package).__path__):
-            name, path = f"{ALL}.{found.name}", ".".join(filter(None, (package, found.name, module)))
-            if not found.name.startswith("_") and not is_blocked(name, blocked):
+            name = f"{ALL}.{found.name}"
+            if found.ispkg and not is_blocked(name, blocked):
                 with self._contained(name, "import"):
-                    if importlib.util.find_spec(path):
-                        self._register(importlib.import_module(path), name)
+                    self._register(importlib.import_module(f"{package}.{found.name}.agent"), name)
 
     def instantiate(self, spec: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> None:
         """Call a hook, and register the object that each built-in returns beside its module."""
         for name, call in self._implementations(spec, kwargs):
             with self._contained(name, spec.__name__):
-                self._register(call(), f"{name}:{spec.__name__}")
+                self._register(call(), f"{name}:object")
+
+    def use(self, peer: Peer[B], function: Callable[[B], T]) -> T | None:
+        """Call a function with a built-in's object. Return None if it is blocked, was not created, or raises."""
+        if (found := self._manager.get_plugin(f"{peer.name}:object")) is not None:
+            caller = function.__qualname__.partition(".<locals>")[0]
+            with self._contained(peer.name, f"the call from {caller}"):
+                return function(found)
+        return None
 
     def call(self, spec: Callable[P, T | None], *args: P.args, **kwargs: P.kwargs) -> list[T]:
         """Call a hook with keyword arguments, and return the results other than None."""

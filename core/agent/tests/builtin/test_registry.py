@@ -7,9 +7,10 @@ import textwrap
 import pytest
 
 from dragoman.app import hookspecs
-from dragoman.builtin_registry import Builtins
+from dragoman.builtin_registry import Builtins, Peer
 
-PORT = "@hookimpl\ndef monitoring_port(): return {}"
+ANSWER = "@hookimpl\ndef own_problem(): return {}"
+CREATES = "@hookimpl\ndef extend_agent(): return {}"
 
 
 @pytest.fixture
@@ -22,20 +23,19 @@ def load(tmp_path, monkeypatch):
         for name, source in sources.items():
             (tmp_path / name).mkdir()
             (tmp_path / name / "__init__.py").touch()
-            if source is not None:
-                header = "from dragoman.builtin_registry import hookimpl\n"
-                (tmp_path / name / "agent.py").write_text(header + textwrap.dedent(source))
+            header = "from dragoman.builtin_registry import hookimpl\n"
+            (tmp_path / name / "agent.py").write_text(header + textwrap.dedent(source))
         builtins = Builtins(hookspecs)
-        builtins.load("agent", blocked=blocked, package=package)
+        builtins.load(blocked=blocked, package=package)
         return builtins
 
     return load
 
 
-@pytest.mark.parametrize(("blocked", "ports"), [((), [1, 2]), (["Builtin-A", "b"], [2]), (["builtin"], [])])
-def test_built_ins_answer_in_name_order_unless_they_are_blocked(load, blocked, ports):
-    builtins = load(blocked, b=PORT.format(2), a=PORT.format(1), _shared=PORT.format(3), commands_only=None)
-    assert (builtins.call(hookspecs.monitoring_port), builtins.failures) == (ports, {})
+@pytest.mark.parametrize(("blocked", "answers"), [((), [1, 2]), (["Builtin-A", "b"], [2]), (["builtin"], [])])
+def test_built_ins_answer_in_name_order_unless_they_are_blocked(load, blocked, answers):
+    builtins = load(blocked, b=ANSWER.format(2), a=ANSWER.format(1))
+    assert (builtins.call(hookspecs.own_problem), builtins.failures) == (answers, {})
 
 
 @pytest.mark.parametrize(
@@ -43,13 +43,31 @@ def test_built_ins_answer_in_name_order_unless_they_are_blocked(load, blocked, p
     [
         ("import no_such_module", "import"),
         ("@hookimpl\ndef misspelt(): pass", "import"),
-        (PORT.format("1 / 0"), "monitoring_port"),
+        (ANSWER.format("1 / 0"), "own_problem"),
     ],
 )
 def test_a_broken_built_in_is_recorded_and_the_others_answer(load, source, where):
-    builtins = load(a=source, b=PORT.format(2))
-    assert builtins.call(hookspecs.monitoring_port) == [2]
+    builtins = load(a=source, b=ANSWER.format(2))
+    assert builtins.call(hookspecs.own_problem) == [2]
     assert list(builtins.failures) == [("builtin.a", where)]
+
+
+@pytest.mark.parametrize(
+    ("source", "blocked", "answer", "failed"),
+    [
+        (CREATES.format("{'port': 1}"), [], 1, []),
+        (CREATES.format("{'port': 1}"), ["builtin.a"], None, []),
+        ("import no_such_module", [], None, ["builtin.a"]),
+        (CREATES.format("1 / 0"), [], None, ["builtin.a"]),
+        (CREATES.format("{}"), [], None, ["builtin.a"]),
+    ],
+    ids=["works", "blocked", "not imported", "not created", "raises"],
+)
+def test_a_call_to_another_built_in_never_fails_its_caller(load, source, blocked, answer, failed):
+    builtins = load(blocked, a=source)
+    builtins.instantiate(hookspecs.extend_agent, agent=None)
+    assert builtins.use(Peer("builtin.a"), lambda peer: peer["port"]) == answer
+    assert [name for name, _ in builtins.failures] == failed
 
 
 async def test_a_failure_of_a_created_object_lasts_until_its_hook_succeeds(load):
@@ -80,7 +98,7 @@ async def test_a_failure_of_a_created_object_lasts_until_its_hook_succeeds(load)
         (
             "from dragoman.app import components; from dragoman.config import Settings;"
             "assert not components.load_builtins(Settings()).failures",
-            "dragoman_allocator.cel click",
+            "dragoman_allocator.cel click dragoman.cli dragoman.controller",
         ),
         ("import dragoman.builtin.monitoring.probe", "asyncio loguru pluggy"),
     ],

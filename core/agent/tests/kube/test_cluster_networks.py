@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman.builtin.cluster_networks.finder import NetworkFinder
+from dragoman.kube.cluster_networks import NetworkFinder
 from dragoman.kube.node import NodeFacts
 from dragoman_hookspecs import DragomanError
 

@@ -17,9 +17,7 @@ from dragoman.aio.tasks import Background, run_until
 from dragoman.app import hookspecs
 from dragoman.app.components import Components
 from dragoman.app.live_settings import LiveSettings
-from dragoman.app.reload.apply import apply_sections
 from dragoman.app.reload.reloader import Reloader
-from dragoman.builtin_registry import core_blocks
 from dragoman.config import Settings
 from dragoman.handover.state import State
 from dragoman.kube.client.rest import KubeClient
@@ -28,6 +26,7 @@ from dragoman.model.installed import Installed
 from dragoman.plugins import PluginSet
 from dragoman.plugins.sections import section_path
 from dragoman.reconcile.engine import Engine
+from dragoman.reporting.blocked import block_effects, ineffective_blocks
 from dragoman_hookspecs import DragomanError
 
 NRI_SYNC_TIMEOUT = 5.0
@@ -46,7 +45,8 @@ class Agent:
         self._serving = False
         parts.hooks.on_late_start(lambda type_: self._while_active.start(lambda: parts.recover_manager(type_)))
         live.on_change.append(self._settings_changed)
-        for warning in core_blocks(live.now.blocked_plugins):
+        blocked = live.now.blocked_plugins
+        for warning in (*block_effects(blocked), *ineffective_blocks(blocked, plugins.installed)):
             logger.warning("{}", warning)
 
     async def run(self, stopped: asyncio.Event) -> None:
@@ -124,13 +124,8 @@ class Agent:
         return self._parts.plugins.installed
 
     async def _apply_settings(self, new: Settings) -> None:
-        parts = self._parts
-
-        def recover(manager: str) -> None:
-            self._until_shutdown.start(lambda: parts.recover_manager(manager))
-
-        extended = await asyncio.to_thread(parts.live.extend, new)
-        await apply_sections(parts.hooks, parts.plugins, parts.live, extended, recover)
+        extended = await asyncio.to_thread(self._parts.live.extend, new)
+        await self._parts.apply_settings(extended, self._until_shutdown)
 
     def _settings_changed(self) -> None:
         self._parts.devices.inventory.managers_changed()

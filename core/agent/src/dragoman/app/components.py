@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+from collections.abc import AsyncIterator, Sequence
 from dataclasses import replace
 from importlib.metadata import version
 
 from dragoman.aio.clock import SystemClock
+from dragoman.aio.tasks import Background
 from dragoman.app import hookspecs, wiring
 from dragoman.app.current_ledger import CurrentLedger
 from dragoman.app.devices import NodeDevices
@@ -15,6 +17,8 @@ from dragoman.app.ledger_checks import LedgerChecks
 from dragoman.app.live_settings import LiveSettings
 from dragoman.app.pod_reports import PodReports
 from dragoman.app.problems import ReportedProblems
+from dragoman.app.reload.apply import apply_sections
+from dragoman.app.settings_extension import ApplyExtension, SettingsExtension
 from dragoman.builtin_registry import Builtins
 from dragoman.config import Settings
 from dragoman.control import forwarding
@@ -26,6 +30,7 @@ from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalService
 from dragoman.hooks import Hooks
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
+from dragoman.kube.cluster_networks import NetworkFinder
 from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.kubelet.sockets import has_live_agent, is_listening
 from dragoman.ledger.ledger import Ledger
@@ -36,12 +41,13 @@ from dragoman.model.problems import Problem
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet
 from dragoman.reconcile.engine import CurrentEngine, Engine
+from dragoman_hookspecs import Fault, InvalidConfig
 
 
 def load_builtins(settings: Settings) -> Builtins:
-    """Import the agent's side of the built-ins that are not blocked."""
+    """Import the built-ins that are not blocked."""
     builtins = Builtins(hookspecs)
-    builtins.load("agent", blocked=settings.blocked_plugins)
+    builtins.load(blocked=settings.blocked_plugins)
     return builtins
 
 
@@ -67,6 +73,7 @@ class Components:
         self.devices = NodeDevices(
             live, self.clients, self.hooks, self.ledger, lambda: builtins.merged(hookspecs.device_taints)
         )
+        self._networks = NetworkFinder(self.clients.kube.client, self.clock, lambda: self.devices.facts.current)
         self.devices.inventory.on_change(self.devices_changed)
         self.devices.inventory.on_change(self.current.retry_now)
         self.clients.kube.versions.on_server_change(lambda _: self._retry_status())
@@ -130,7 +137,7 @@ class Components:
             on_reconciled=self._claim_reconciled,
             holds=self.pod_reports.holds,
             resync_runtime=self.nri.resync,
-            complete_parameters=builtins.first(hookspecs.parameter_completer),
+            complete_parameters=self._networks.complete,
         )
         self.hooks.set_records(context.records)
         engine = Engine(context, orphan_grace=settings.orphans.grace_time)
@@ -153,6 +160,31 @@ class Components:
         """Publish again, and notify the built-ins."""
         self.devices.publisher.schedule()
         self.builtins.notify(hookspecs.devices_changed)
+
+    async def apply_settings(self, extended: Settings, tasks: Background) -> None:
+        """Pass settings to the plugins, and recover recreated managers in ``tasks``. Raises ``InvalidConfig``."""
+
+        def recover(manager: str) -> None:
+            tasks.start(lambda: self.recover_manager(manager))
+
+        await apply_sections(self.hooks, self.plugins, self.live, extended, recover)
+
+    @contextlib.asynccontextmanager
+    async def changing_extension(self, tasks: Background) -> AsyncIterator[ApplyExtension]:
+        """Hold back reloads while the caller tries extensions. Then scan and publish for the one in force."""
+
+        async def apply(extension: SettingsExtension) -> Sequence[Fault]:
+            extended = await asyncio.to_thread(extension.extend, self.live.now)
+            try:
+                await self.apply_settings(extended, tasks)
+            except InvalidConfig as error:
+                return error.faults
+            self.live.extension = extension
+            return ()
+
+        async with self.live.changing:
+            yield apply
+        self.live.notify()
 
     async def recover_manager(self, type_: str) -> None:
         """Recover the devices of a manager that was recreated or started late."""

@@ -8,6 +8,7 @@ from dragoman.app import wiring
 from dragoman.app.current_ledger import CurrentLedger
 from dragoman.app.live_settings import LiveSettings
 from dragoman.app.node_facts import NodeFactsTracker
+from dragoman.app.settings_extension import Lists
 from dragoman.hooks import Hooks
 from dragoman.inventory.advertised import Advertised
 from dragoman.inventory.publisher import Publisher
@@ -15,11 +16,12 @@ from dragoman.inventory.scanner import NodeInventory
 from dragoman.kube.client.versions import Api
 from dragoman.kube.node import NodeReader
 from dragoman.ledger.last_inventory import LastInventory
-from dragoman.model.devices.pools import PoolConfig
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.devices.host_links import Topology
 from dragoman.model.devices.publication import Publishing
 from dragoman.model.errors import Unavailable
 from dragoman.model.slices.limits import Server
-from dragoman_hookspecs import Device, Taint
+from dragoman_hookspecs import Taint
 
 
 class NodeDevices:
@@ -37,7 +39,6 @@ class NodeDevices:
         self._live = live
         self._clients = clients
         self._server = Server()
-        self.own_pools: Callable[[Device, str], Sequence[PoolConfig]] | None = None
         self.inventory = NodeInventory(
             hooks=hooks,
             topology=clients.links.topology,
@@ -45,6 +46,7 @@ class NodeDevices:
             clock=clock,
             times=wiring.scan_times(live.now),
             last=LastInventory(ledger.meta, ledger.set_meta),
+            adjust=self._adjust,
         )
         self.advertised = Advertised(
             hooks=hooks, inventory=self.inventory, taints=taints, rows=ledger.rows, rules=self._rules
@@ -78,8 +80,13 @@ class NodeDevices:
         self._server = Server(minor=api.server[1])
         self.publisher.republish()
 
+    def _adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
+        placement = self._live.placement()
+        return placement.adjust(lists, rows, topology) if placement else lists
+
     def _rules(self) -> Publishing:
-        now, labels, own = self._live.now, self.facts.labels, self.own_pools
+        now, labels, placement = self._live.now, self.facts.labels, self._live.placement()
+        own = placement.pools if placement else None
         return Publishing(
             node=now.node, driver=now.driver_name, pools=now.pools, server=self._server, labels=labels, own_pools=own
         )

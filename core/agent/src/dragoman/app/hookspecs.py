@@ -1,6 +1,7 @@
 """The hooks through which built-ins extend the running agent. All are called on the event loop.
 
 A built-in's ``agent`` module implements the first four. The object that its ``extend_agent`` returns has the others.
+Only the core calls hooks. For calls between built-ins, see ``dragoman.builtin.peers``.
 """
 
 # mypy: disable-error-code="empty-body"
@@ -8,12 +9,13 @@ A built-in's ``agent`` module implements the first four. The object that its ``e
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Protocol
 
 from dragoman.aio.tasks import Background
+from dragoman.app.settings_extension import SettingsExtension
 from dragoman.builtin_registry import hookspec
-from dragoman.config import Loaded, Settings
+from dragoman.config import Settings
 from dragoman.config.last_good import LocalLayers
 from dragoman.control.server import Handler
 from dragoman.handover.coordinator import LockRequester
@@ -25,7 +27,7 @@ from dragoman.model.errors import Failure
 from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
 from dragoman.model.services import Claims, Sandboxes
-from dragoman_hookspecs import DragomanError, HealthReport, JsonObject, Taint
+from dragoman_hookspecs import DragomanError, JsonObject, Taint
 
 if TYPE_CHECKING:
     from dragoman.app.components import Components
@@ -44,8 +46,8 @@ async def node_configs(settings: Settings, client: KubeClient) -> list[JsonObjec
 
 
 @hookspec
-def settings_extension(settings: Settings, installed: Installed) -> Callable[[Settings], Settings]:
-    """Return the ``LiveSettings.extend`` to start with."""
+def settings_extension(settings: Settings, installed: Installed) -> SettingsExtension | None:
+    """Return the extension to start with."""
 
 
 @hookspec
@@ -79,11 +81,6 @@ def wrap_claims(claims: Claims) -> Claims:
 @hookspec
 def wrap_sandboxes(sandboxes: Sandboxes) -> Sandboxes:
     """Wrap the service that the runtime calls."""
-
-
-@hookspec
-def parameter_completer() -> Callable[[JsonObject], Awaitable[JsonObject]]:
-    """Return a function that adds what only the cluster knows to a device's parameters. Its errors fail the prepare."""
 
 
 @hookspec
@@ -133,11 +130,6 @@ def settings_changed() -> None:
 
 
 @hookspec
-def node_config_seen(node_config: JsonObject | None) -> None:
-    """The node's NodeConfig was read, with its status; None if there is none."""
-
-
-@hookspec
 def devices_changed() -> None:
     """The inventory, the ledger's rows or a device's health has changed."""
 
@@ -181,45 +173,10 @@ def problems_reported(problems: Sequence[Problem]) -> None:
 
 
 @hookspec
-def extended_settings() -> Loaded:
-    """Return the settings as the plugins get them, with the origins of what was added."""
-
-
-@hookspec
-def entry_origins() -> Mapping[str, str]:
-    """Return what the user wrote, by the name of each entry that was generated from it."""
-
-
-@hookspec
-def withheld_entries() -> Mapping[str, str]:
-    """Return why entries that were added to the settings give no device, by their name."""
-
-
-@hookspec
 def device_taints() -> Mapping[str, Taint]:
     """Return the taints to publish, by device."""
 
 
 @hookspec
-def device_health() -> Sequence[HealthReport]:
-    """Return the health of the devices."""
-
-
-@hookspec
-def claim_problems() -> Sequence[Problem]:
-    """Return the problems of claims and pods that no allocation shows. Called only while the ledger is open."""
-
-
-@hookspec
-def pods_waiting() -> int:
-    """Count the pods that wait for a device. Called only while the ledger is open."""
-
-
-@hookspec
 def own_problem() -> Problem | None:
     """Return what is wrong with the built-in itself."""
-
-
-@hookspec
-def monitoring_port() -> int | None:
-    """Return the port at which metrics are served."""

@@ -10,6 +10,7 @@ from loguru import logger
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.app.kept_sections import KeptSections
+from dragoman.app.settings_extension import DevicePlacement, SettingsExtension
 from dragoman.config import Settings, SettingsError, last_good
 from dragoman.config.environment import PREFIX
 from dragoman.config.kinds import NODE_CONFIG
@@ -51,7 +52,7 @@ class LiveSettings:
         self.observed: JsonObject | None = None
         self.file_error = self.node_config_error = ""
         self.need_restart: tuple[str, ...] = ()
-        self.extend: Callable[[Settings], Settings] = lambda settings: settings
+        self.extension: SettingsExtension | None = None
         self.changing = asyncio.Lock()
         self.on_change: list[Callable[[], None]] = []
 
@@ -59,6 +60,19 @@ class LiveSettings:
     def now(self) -> Settings:
         """The settings in force."""
         return self.loaded.settings
+
+    def extend(self, settings: Settings) -> Settings:
+        """Return the settings with the entries of the extension in force."""
+        return self.extension.extend(settings) if self.extension else settings
+
+    def placement(self) -> DevicePlacement | None:
+        """Return the rules for the devices of the extension in force."""
+        return self.extension.placement(self.now) if self.extension else None
+
+    def notify(self) -> None:
+        """Call the listeners in ``on_change``."""
+        for callback in self.on_change:
+            callback()
 
     def request_reload(self) -> None:
         """Read the files again, and retry a rejected NodeConfig."""

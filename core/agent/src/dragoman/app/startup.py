@@ -64,9 +64,7 @@ async def _run(source: Source, *, debug: bool) -> None:
         if not await run_until(stopped, client.connect()):
             return
         builtins, installed = load_builtins(live.now), loader.plugins.installed
-        live.extend = (
-            builtins.first(hookspecs.settings_extension, settings=live.now, installed=installed) or live.extend
-        )
+        live.extension = builtins.first(hookspecs.settings_extension, settings=live.now, installed=installed)
         found = await builtins.call_async(hookspecs.node_configs, settings=live.now, client=client)
         live.start_with(found[0] if found else [None], installed, loader.accept)
         plugins = loader.finish()

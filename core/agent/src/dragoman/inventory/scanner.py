@@ -84,6 +84,7 @@ class NodeInventory:
         clock: Clock,
         times: ScanTimes | None = None,
         last: ListStore | None = None,
+        adjust: Adjust = lambda lists, *_: lists,
     ) -> None:
         self._hooks = hooks
         self._read_topology = topology
@@ -99,7 +100,7 @@ class NodeInventory:
         self._reconfigured = Wakeup()
         self._first_scans_done = asyncio.Event()
         self._listeners: list[Callable[[], None]] = []
-        self.adjust: Adjust = lambda lists, *_: lists
+        self._adjust = adjust
         hooks.on_change(self.hint)
 
     def on_change(self, callback: Callable[[], None]) -> None:
@@ -181,7 +182,7 @@ class NodeInventory:
 
     def _lists(self) -> Mapping[str, Inventory]:
         lists = {type_: each.listing for type_, each in self._managers.items() if each.listing}
-        return self.adjust(lists, self._rows(), self._topology)
+        return self._adjust(lists, self._rows(), self._topology)
 
     def _load(self, type_: str) -> _Manager:
         listing = self._store.load(type_) if self._store else None

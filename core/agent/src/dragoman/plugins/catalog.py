@@ -10,7 +10,7 @@ from importlib.metadata import EntryPoint
 from packaging.utils import canonicalize_name
 
 from dragoman.model.installed import Installed
-from dragoman.plugins.entrypoints import PluginState, PluginStatus, in_name_order, inspect, installed
+from dragoman.plugins.entrypoints import PluginState, PluginStatus, blocked_reason, in_name_order, inspect, installed
 from dragoman.plugins.hookcheck import KINDS
 from dragoman.plugins.importing import Rejected, check_descriptor, import_descriptors
 from dragoman.plugins.sections import section_path
@@ -65,7 +65,7 @@ class Catalog:
     def _import(self, entry: EntryPoint, status: PluginStatus) -> Iterator[Entry]:
         try:
             if is_named(status, self._blocked):
-                raise Rejected("it is listed in blockedPlugins", PluginState.BLOCKED)
+                raise Rejected(blocked_reason(entry), PluginState.BLOCKED)
             if status.state is not PluginState.FOUND:
                 raise Rejected(status.reason, status.state)
             self._claim(entry, status, f"the name {entry.name}", f"the object {entry.value}")

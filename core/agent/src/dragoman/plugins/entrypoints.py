@@ -109,6 +109,13 @@ def inspect(entry: EntryPoint) -> PluginStatus:
     return status
 
 
+def blocked_reason(entry: EntryPoint) -> str:
+    """Return what is lost by blocking a plugin. It is never imported, so only its package can describe it."""
+    reason = "it is listed in blockedPlugins, so the agent and the controller run without it"
+    summary = _metadata(entry.dist).summary if entry.dist else ""
+    return f"{reason} ({summary})" if summary else reason
+
+
 def _distribution(entry: EntryPoint) -> tuple[str, str]:
     if entry.dist is None:
         return "", ""
@@ -121,6 +128,7 @@ class _Metadata:
     name: str
     version: str
     requires: Sequence[str]
+    summary: str
 
 
 @functools.lru_cache
@@ -128,7 +136,7 @@ def _metadata(distribution: Distribution) -> _Metadata:
     """Each access would parse the file again, with the README in it. A new scan has new objects, and reads anew."""
     fields = distribution.metadata
     requires = fields.get_all("Requires-Dist") or distribution.requires or ()
-    return _Metadata(fields["Name"] or "", fields["Version"] or "", requires)
+    return _Metadata(fields["Name"] or "", fields["Version"] or "", requires, "".join(fields.get_all("Summary") or ()))
 
 
 @functools.cache

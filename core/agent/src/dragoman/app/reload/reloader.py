@@ -46,8 +46,7 @@ class Reloader:
             await live.requested.wait(self._clock)
             async with live.changing:
                 await self._reload(await asyncio.to_thread(self._find_plugins))
-            for callback in live.on_change:
-                callback()
+            live.notify()
             if not live.file_error and not live.node_config_error:
                 waiting = ", ".join(live.need_restart)
                 logger.info("settings are reloaded{}", f"; a restart is needed for {waiting}" if waiting else "")

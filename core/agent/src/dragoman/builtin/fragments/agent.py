@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-import functools
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from packaging.utils import canonicalize_name
@@ -12,17 +11,17 @@ from packaging.utils import canonicalize_name
 from dragoman.aio.tasks import Background
 from dragoman.aio.wakeup import Wakeup
 from dragoman.app.components import Components
-from dragoman.app.reload.apply import apply_sections
+from dragoman.app.settings_extension import ApplyExtension, SettingsExtension
 from dragoman.builtin.fragments import saved
 from dragoman.builtin.fragments.client import FragmentClient
-from dragoman.builtin.fragments.composition import Composition, compose, is_usable
+from dragoman.builtin.fragments.composition import is_usable
+from dragoman.builtin.fragments.extension import FragmentExtension
 from dragoman.builtin.fragments.fragment import KIND, Fragment, parse
-from dragoman.builtin.fragments.placement import Placement
 from dragoman.builtin_registry import hookimpl
 from dragoman.config import Loaded, Settings
 from dragoman.model.installed import MANAGER_PART, Installed
 from dragoman.model.problems import Problem
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_hookspecs import Fault, JsonObject
 
 REASON = "FragmentNotApplied"
 SETTLE = 0.2
@@ -30,45 +29,33 @@ SETTLE = 0.2
 
 
 @hookimpl
-def settings_extension(settings: Settings, installed: Installed) -> Callable[[Settings], Settings]:
-    return _Extension(saved.read(settings.paths.state_dir, installed))
+def settings_extension(settings: Settings, installed: Installed) -> SettingsExtension | None:
+    fragments = saved.read(settings.paths.state_dir, installed)
+    return FragmentExtension(fragments, installed) if fragments else None
 
 
 @hookimpl
 def extend_agent(agent: Components) -> object:
-    return _Fragments(agent)
+    return Fragments(agent)
 
 
-class _Extension:
-    """Adds some fragments to any settings, and remembers its last result."""
+class Fragments:
+    """Watches the fragments, and passes the core a new extension when this node's have changed."""
 
-    def __init__(self, fragments: Sequence[Fragment]) -> None:
-        self.fragments = fragments
-        self._last: tuple[Settings, Composition] | None = None
-
-    def __call__(self, settings: Settings) -> Settings:
-        return self.compose(settings).settings
-
-    def compose(self, settings: Settings) -> Composition:
-        last = self._last
-        if last is None or last[0] != settings:
-            last = self._last = settings, compose(settings, self.fragments)
-        return last[1]
-
-
-class _Fragments:
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._changed = Wakeup()
         self._client = FragmentClient(agent.side_client, agent.clock, self._changed.set)
-        self._in_force = agent.live.extend if isinstance(agent.live.extend, _Extension) else _Extension(())
+        self._empty = self._extension(())
         self._parsed = {each.name: each for each in self._in_force.fragments}
         self._refused: dict[Fragment, Sequence[Fault]] = {}
         """Those that a manager's settings class accepts, but not the manager itself."""
-        self._placing = False
-        self._placement: Placement | None = None
         agent.devices.facts.on_change(self._changed.set)
-        self._place()
+
+    @property
+    def _in_force(self) -> FragmentExtension:
+        extension = self._agent.live.extension
+        return extension if isinstance(extension, FragmentExtension) else self._empty
 
     @hookimpl
     def activating(self, tasks: Background) -> None:
@@ -76,11 +63,10 @@ class _Fragments:
 
     @hookimpl
     def settings_changed(self) -> None:
-        self._place()
         self._changed.set()  # a plugin may have been installed
 
-    @hookimpl
     def extended_settings(self) -> Loaded:
+        """Return the settings as the plugins get them, with the origins of what was added."""
         loaded = self._agent.live.loaded
         composition, origins = self._in_force.compose(loaded.settings), dict(loaded.origins)
         for added in composition.added.values():
@@ -89,16 +75,16 @@ class _Fragments:
             origins[path] = f"{origins[path]}, {source}" if path in origins else source
         return replace(loaded, settings=composition.settings, origins=origins)
 
-    @hookimpl
     def entry_origins(self) -> Mapping[str, str]:
+        """Return what the user wrote, by the name of each entry that was generated from it."""
         added = self._in_force.compose(self._agent.live.now).added
         return {name: origin for (_, name), each in added.items() if (origin := each.origin)}
 
-    @hookimpl
     def withheld_entries(self) -> Mapping[str, str]:
+        """Return why entries that were added to the settings give no device, by their name."""
         settings = self._agent.live.now
         composition = self._in_force.compose(settings)
-        found = dict(self._placement.conflicts) if self._placement else {}
+        found = dict(self._in_force.placement(settings).conflicts)
         for fragment in self._in_force.fragments:
             for key in fragment.unknown:
                 found |= dict.fromkeys(fragment.entry_names, f"the node has no plugin for {key}, or blocks it")
@@ -114,7 +100,7 @@ class _Fragments:
         agent = self._agent
         await agent.devices.facts.wait_first()  # without its labels, the node would match the wrong selectors
         while True:
-            self._report()
+            agent.problems.report("fragments", self._problems())
             await self._changed.wait(agent.clock)
             await agent.clock.sleep(SETTLE)
             if self._client.current is None:
@@ -124,10 +110,8 @@ class _Fragments:
             self._refused = {each: self._refused[each] for each in selected if each in self._refused}
             wanted = sorted((each for each in selected if each not in self._refused), key=lambda each: each.age)
             if wanted != list(self._in_force.fragments):
-                async with agent.live.changing:
-                    await self._change(wanted, tasks)
-                for callback in agent.live.on_change:
-                    callback()
+                async with agent.changing_extension(tasks) as apply:
+                    await self._change(wanted, apply)
                 await asyncio.to_thread(saved.write, agent.live.now.paths.state_dir, self._in_force.fragments)
 
     def _parse(self, sources: Mapping[str, JsonObject]) -> dict[str, Fragment]:
@@ -139,47 +123,29 @@ class _Fragments:
             for name, source in sources.items()
         }
 
-    async def _change(self, wanted: Sequence[Fragment], tasks: Background) -> None:
-        if not await self._apply(wanted, tasks):
-            return
-        # Only a manager itself can say which of the new fragments it refuses.
-        good = set(self._in_force.fragments) & set(wanted)
-        await self._apply([each for each in wanted if each in good], tasks)
-        for new in [each for each in wanted if each not in good]:
-            if faults := await self._apply([each for each in wanted if each in good or each is new], tasks):
-                self._refused[new] = faults
+    async def _change(self, wanted: Sequence[Fragment], apply: ApplyExtension) -> None:
+        if self._agent.live.extension is None:
+            # A scan may list the first fragments' devices before they are in force. Keep them out of the node's pools.
+            await apply(self._extension(()))
+        faults = await apply(self._extension(wanted))
+        if faults:
+            await self._add_one_by_one(wanted, apply)
+
+    async def _add_one_by_one(self, wanted: Sequence[Fragment], apply: ApplyExtension) -> None:
+        """Find out which of the new fragments a manager refuses, and put the others in force."""
+        known = set(self._in_force.fragments)
+        accepted = [each for each in wanted if each in known]
+        await apply(self._extension(accepted))
+        for fragment in wanted:
+            if fragment in known:
+                continue
+            if faults := await apply(self._extension([*accepted, fragment])):
+                self._refused[fragment] = faults
             else:
-                good.add(new)
+                accepted.append(fragment)
 
-    async def _apply(self, fragments: Sequence[Fragment], tasks: Background) -> Sequence[Fault]:
-        """Put the fragments in force, or return why a manager refuses them."""
-        agent, extension = self._agent, _Extension(fragments)
-
-        def recover(manager: str) -> None:
-            tasks.start(functools.partial(agent.recover_manager, manager))
-
-        new = await asyncio.to_thread(extension, agent.live.now)
-        self._placing = True
-        self._place()  # from now on a scan may list their devices
-        try:
-            await apply_sections(agent.hooks, agent.plugins, agent.live, new, recover)
-        except InvalidConfig as error:
-            return error.faults
-        agent.live.extend = self._in_force = extension
-        self._place()
-        return ()
-
-    def _place(self) -> None:
-        self._placing |= bool(self._in_force.fragments)
-        if self._placing:
-            agent = self._agent
-            placement = self._placement = Placement(
-                agent.live.now, self._in_force.compose(agent.live.now), agent.plugins.installed
-            )
-            agent.devices.inventory.adjust, agent.devices.own_pools = placement.adjust, placement.pools
-
-    def _report(self) -> None:
-        self._agent.problems.report("fragments", self._problems())
+    def _extension(self, fragments: Sequence[Fragment]) -> FragmentExtension:
+        return FragmentExtension(sorted(fragments, key=lambda each: each.age), self._agent.plugins.installed)
 
     def _problems(self) -> Iterator[Problem]:
         settings, fragments = self._agent.live.now, self._in_force.fragments

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 
 from dragoman.aio.tasks import Background
 from dragoman.app.components import Components
@@ -12,18 +12,20 @@ from dragoman.builtin.health.store import LastHealth
 from dragoman.builtin.health.streams import health_services
 from dragoman.builtin_registry import hookimpl
 from dragoman.kubelet.rpc import Handler
-from dragoman_hookspecs import HealthReport, Taint
+from dragoman_hookspecs import Taint
 
 
 @hookimpl
 def extend_agent(agent: Components) -> object:
-    return _Health(agent)
+    return DeviceHealth(agent)
 
 
-class _Health:
+class DeviceHealth:
+    """Passes lost devices to the board, and its reports to the kubelet and the slices."""
+
     def __init__(self, agent: Components) -> None:
         self._agent = agent
-        self._board = HealthBoard(
+        self.board = HealthBoard(
             hooks=agent.hooks,
             inventory=agent.devices.inventory,
             clock=agent.clock,
@@ -31,28 +33,24 @@ class _Health:
             times=HealthTimes(resend=agent.live.now.health.interval),
             last=LastHealth(agent.ledger.meta, agent.ledger.set_meta),
         )
-        self._board.on_change(agent.devices_changed)
+        self.board.on_change(agent.devices_changed)
 
     @hookimpl
     def kubelet_services(self, stopping: asyncio.Event) -> Mapping[str, Handler]:
-        return health_services(self._board, self._agent.live.now.node, self._agent.clock, stopping)
+        return health_services(self.board, self._agent.live.now.node, self._agent.clock, stopping)
 
     @hookimpl
     def activating(self, tasks: Background) -> None:
-        tasks.start(self._board.run)
+        tasks.start(self.board.run)
 
     @hookimpl
     def devices_lost(self, lost: Mapping[str, str]) -> None:
-        self._board.set_lost(lost)
+        self.board.set_lost(lost)
 
     @hookimpl
     def devices_attached_late(self, devices: Iterable[str]) -> None:
-        self._board.touch(devices)
+        self.board.touch(devices)
 
     @hookimpl
     def device_taints(self) -> Mapping[str, Taint]:
-        return self._board.taints()
-
-    @hookimpl
-    def device_health(self) -> Sequence[HealthReport]:
-        return self._board.reports()
+        return self.board.taints()

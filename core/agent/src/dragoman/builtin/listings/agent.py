@@ -7,13 +7,13 @@ from collections.abc import Mapping
 
 from loguru import logger
 
-from dragoman.app import hookspecs
 from dragoman.app.components import Components
+from dragoman.builtin import peers
 from dragoman.builtin.status.inspector import Inspector, query
 from dragoman.builtin_registry import hookimpl
 from dragoman.config.redaction import redact_settings
 from dragoman.control.server import Call, Handler
-from dragoman.reporting.blocked import blocked_builtins, ineffective_blocks
+from dragoman.reporting.blocked import blocked_builtins
 from dragoman_hookspecs import JsonObject
 
 
@@ -21,8 +21,6 @@ from dragoman_hookspecs import JsonObject
 def extend_agent(agent: Components) -> object:
     settings = redact_settings(agent.live.loaded.effective(), agent.plugins.descriptors)
     logger.info("effective settings: {}", json.dumps(settings))
-    for warning in ineffective_blocks(agent.live.now.blocked_plugins, agent.plugins.installed):
-        logger.warning("{}", warning)
     return _Listings(agent)
 
 
@@ -33,7 +31,7 @@ class _Listings:
     @hookimpl
     def control_methods(self) -> Mapping[str, Handler]:
         inspector = Inspector(self._agent)
-        blocked = blocked_builtins(self._agent.live.now.blocked_plugins)
+        blocked = list(blocked_builtins(self._agent.live.now.blocked_plugins))
         return {
             "plugins": query(lambda: [*inspector.plugins(), *blocked]),
             "devices": query(inspector.devices),
@@ -42,7 +40,8 @@ class _Listings:
         }
 
     async def _settings(self, call: Call) -> JsonObject:
-        loaded = self._agent.builtins.first(hookspecs.extended_settings) or self._agent.live.loaded
+        extended = self._agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.extended_settings())
+        loaded = extended or self._agent.live.loaded
         values = loaded.effective()
         if call.params.get("redact"):
             values = redact_settings(values, self._agent.plugins.descriptors)

@@ -6,8 +6,8 @@ import asyncio
 from collections.abc import Mapping
 
 from dragoman.aio.tasks import Background
-from dragoman.app import hookspecs
 from dragoman.app.components import Components
+from dragoman.builtin import peers
 from dragoman.builtin.monitoring.listeners import Listeners
 from dragoman.builtin.monitoring.measured import MeasuredClaims, MeasuredSandboxes
 from dragoman.builtin.monitoring.metrics import AgentMetrics, Snapshot
@@ -22,15 +22,17 @@ from dragoman.model.services import Claims, Sandboxes
 
 @hookimpl
 def extend_agent(agent: Components) -> object:
-    return _Monitoring(agent)
+    return Monitoring(agent)
 
 
-class _Monitoring:
+class Monitoring:
+    """Opens and closes the listeners as the agent's role and settings change."""
+
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._inspector = Inspector(agent)
         self._metrics = AgentMetrics()
-        self._listeners = Listeners(
+        self.listeners = Listeners(
             self._metrics,
             agent.clock,
             address=lambda: agent.live.now.monitoring.listen,
@@ -52,27 +54,23 @@ class _Monitoring:
 
     @hookimpl
     def starting(self, tasks: Background) -> None:
-        tasks.start(self._listeners.serve_port, lambda: self._listeners.serve_probes(self._agent.live.now.pod_uid))
+        tasks.start(self.listeners.serve_port, lambda: self.listeners.serve_probes(self._agent.live.now.pod_uid))
 
     @hookimpl
     def serving(self) -> None:
-        self._listeners.set_passive(False)
+        self.listeners.set_passive(False)
 
     @hookimpl
     def deactivating(self) -> None:
-        self._listeners.set_passive(True)
+        self.listeners.set_passive(True)
 
     @hookimpl
     def settings_changed(self) -> None:
-        self._listeners.refresh()
+        self.listeners.refresh()
 
     @hookimpl
     def own_problem(self) -> Problem | None:
-        return self._listeners.problem
-
-    @hookimpl
-    def monitoring_port(self) -> int | None:
-        return self._listeners.port
+        return self.listeners.problem
 
     async def _text(self, _: Call) -> str:
         return await asyncio.to_thread(self._metrics.text, self._snapshot())
@@ -80,7 +78,9 @@ class _Monitoring:
     def _snapshot(self) -> Snapshot:
         agent, live, state = self._agent, self._agent.live, self._inspector.state()
         ledger = agent.ledger.opened
-        waiting = agent.builtins.first(hookspecs.pods_waiting) if state.active else None
+        waiting = None
+        if state.active:
+            waiting = agent.builtins.use(peers.CLAIM_PROBLEMS, lambda claims: claims.tracker().pods_waiting())
         return Snapshot(
             problems=state.problems,
             plugins=self._inspector.plugins(),

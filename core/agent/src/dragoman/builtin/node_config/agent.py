@@ -8,8 +8,8 @@ from loguru import logger
 
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background
-from dragoman.app import hookspecs
 from dragoman.app.components import Components
+from dragoman.builtin import peers
 from dragoman.builtin.node_config import last_applied
 from dragoman.builtin.node_config.client import NodeConfigClient
 from dragoman.builtin_registry import hookimpl
@@ -65,4 +65,4 @@ class _NodeConfig:
 
     def _seen(self) -> None:
         self._agent.live.offer(self._client.current)
-        self._agent.builtins.notify(hookspecs.node_config_seen, node_config=self._client.current)
+        self._agent.builtins.use(peers.NODE_STATUS, lambda status: status.node_config_seen(self._client.current))

@@ -19,7 +19,7 @@ from dragoman_hookspecs import DragomanError, JsonObject
 
 @hookimpl
 def extend_agent(agent: Components) -> object:
-    return _NodeStatus(agent)
+    return NodeStatus(agent)
 
 
 @hookimpl
@@ -29,7 +29,9 @@ async def start_failed(local: LocalLayers, error: DragomanError) -> None:
         await report_exit(settings, error, error.previous if isinstance(error, DriverChanged) else "")
 
 
-class _NodeStatus:
+class NodeStatus:
+    """Wakes the writer when something that it reports may have changed."""
+
     def __init__(self, agent: Components) -> None:
         self._writer = NodeStatusWriter(agent)
 
@@ -45,8 +47,8 @@ class _NodeStatus:
     def devices_changed(self) -> None:
         self._writer.refresh()
 
-    @hookimpl
     def node_config_seen(self, node_config: JsonObject | None) -> None:
+        """Record the node's NodeConfig as it was read, with its status; None if there is none."""
         self._writer.node_config = node_config
         self._writer.refresh()
 

@@ -13,8 +13,8 @@ import msgspec
 from loguru import logger
 
 from dragoman.aio.wakeup import LogOnce, Wakeup
-from dragoman.app import hookspecs
 from dragoman.app.components import Components
+from dragoman.builtin import peers
 from dragoman.builtin.node_config.client import PATH
 from dragoman.builtin.node_status.causes import device_causes
 from dragoman.builtin.node_status.client import NodeReportClient
@@ -123,7 +123,7 @@ class NodeStatusWriter:
         devices = self._inspector.devices()
         self._of_devices = self._inspector.device_problems(devices)
         decisions = self._agent.devices.advertised.publication().decisions
-        withheld = self._agent.builtins.first(hookspecs.withheld_entries) or {}
+        withheld = self._agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.withheld_entries()) or {}
         self._causes = device_causes(links, decisions, devices, withheld)
         pools = pool_usage((pool.name for pool in self._agent.live.now.pools), devices)
         counts = DeviceCounts(

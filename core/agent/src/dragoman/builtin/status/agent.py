@@ -6,8 +6,8 @@ import os
 from collections.abc import Mapping
 from dataclasses import asdict
 
-from dragoman.app import hookspecs
 from dragoman.app.components import Components
+from dragoman.builtin import peers
 from dragoman.builtin.status.inspector import Inspector, query
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Handler
@@ -59,7 +59,7 @@ class _Status:
             published=_json(agent.devices.publisher.state),
             settings=SettingsState(error=live.file_error or live.node_config_error, need_restart=live.need_restart),
             problems=tuple(map(ProblemView.of, agent.problems.current())),
-            monitoring_port=agent.builtins.first(hookspecs.monitoring_port),
+            monitoring_port=agent.builtins.use(peers.MONITORING, lambda monitoring: monitoring.listeners.port),
             waiting_sandboxes=engine.sandboxes.waiting(),
             pending_status=engine.context.status.pending,
             api_requests=agent.clients.kube.client.requests,

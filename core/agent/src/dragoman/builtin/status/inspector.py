@@ -6,8 +6,8 @@ import contextlib
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
-from dragoman.app import hookspecs
 from dragoman.app.components import Components
+from dragoman.builtin import peers
 from dragoman.control.server import Call, Handler
 from dragoman.handover.state import State
 from dragoman.ledger.ledger import Ledger
@@ -54,7 +54,7 @@ class Inspector:
     def devices(self) -> list[DeviceView]:
         """Return the rows of ``dragoman devices``."""
         ledger, devices = self.ledger, self.agent.devices
-        health = self.agent.builtins.first(hookspecs.device_health) or ()
+        health = self.agent.builtins.use(peers.HEALTH, lambda health: health.board.reports()) or ()
         decisions = devices.advertised.publication().decisions
         return device_views(decisions, devices.inventory.degraded(), health, ledger.of_device)
 
@@ -93,12 +93,12 @@ class Inspector:
     def device_problems(self, devices: Sequence[DeviceView]) -> list[Problem]:
         """Return what is wrong with the devices and pools."""
         known = [(each.device, each.manager) for each in self.agent.devices.inventory.merged().devices]
-        by_entry = self.agent.builtins.first(hookspecs.entry_origins) or {}
+        by_entry = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.entry_origins()) or {}
         origins = {
             each.name: origin for each, _ in known if (origin := by_entry.get(str(each.attributes.get(ATTRIBUTE))))
         }
-        if own_pools := self.agent.devices.own_pools:
-            known = [each for each in known if not own_pools(*each)]
+        if placement := self.agent.live.placement():
+            known = [each for each in known if not placement.pools(*each)]
         return [
             *diagnosis.device_problems(devices, origins),
             *diagnosis.pool_problems(self.agent.live.now.pools, known),
@@ -107,7 +107,7 @@ class Inspector:
     def claim_problems(self) -> list[Problem]:
         """Return what is wrong with claims. Raises as ``ledger``."""
         engine = self.agent.current.engine
-        others = self.agent.builtins.first(hookspecs.claim_problems) or ()
+        others = self.agent.builtins.use(peers.CLAIM_PROBLEMS, lambda claims: claims.tracker().current()) or ()
         return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
 
     def _readiness_problems(self) -> Iterator[Problem]:

@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.builtin.fragments import fragment
-from dragoman.builtin_registry import core_blocks
 from dragoman.cli.check import fragments, values
 from dragoman.cli.check.results import Results
 from dragoman.config import DEFAULT_FILE, Settings, SettingsError, Source, files
@@ -19,7 +18,7 @@ from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, layer_name
 from dragoman.model.installed import Installed, section_schemas
-from dragoman.reporting.blocked import ineffective_blocks
+from dragoman.reporting.blocked import block_effects, ineffective_blocks
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests
@@ -87,7 +86,7 @@ class SettingsInputs:
         self._results.notes += report.notes
         self._results.warnings += report.verdict.warnings
         if loaded := report.verdict.loaded:
-            self._results.warnings += core_blocks(loaded.settings.blocked_plugins)
+            self._results.notes += block_effects(loaded.settings.blocked_plugins)
             self._results.warnings += ineffective_blocks(loaded.settings.blocked_plugins, self._installed)
             for each in values.invisible_characters(loaded.raw):
                 origin = loaded.origin(each.path)

@@ -1,1 +1,0 @@
-"""Finds the networks that ``keepClusterRoutes`` keeps on the cluster's link."""

@@ -1,0 +1,38 @@
+"""A set of fragments as the core's ``SettingsExtension``."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from dragoman.builtin.fragments.composition import Composition, compose
+from dragoman.builtin.fragments.fragment import Fragment
+from dragoman.builtin.fragments.placement import Placement
+from dragoman.config import Settings
+from dragoman.model.installed import Installed
+
+
+class FragmentExtension:
+    """Adds its fragments to any settings, and caches the results for the last ones."""
+
+    def __init__(self, fragments: Sequence[Fragment], installed: Installed) -> None:
+        self.fragments = fragments
+        self._installed = installed
+        self._composed: tuple[Settings, Composition] | None = None
+        self._placed: tuple[Settings, Placement] | None = None
+
+    def extend(self, settings: Settings) -> Settings:
+        """Return the settings with the entries that fit."""
+        return self.compose(settings).settings
+
+    def compose(self, settings: Settings) -> Composition:
+        """Return the extended settings, with what was added and what was left out."""
+        last = self._composed
+        if last is None or last[0] != settings:
+            last = self._composed = settings, compose(settings, self.fragments)
+        return last[1]
+
+    def placement(self, settings: Settings) -> Placement:
+        """Return the pools and the precedence of the fragments' devices."""
+        if self._placed is None or self._placed[0] is not settings:
+            self._placed = settings, Placement(settings, self.compose(settings), self._installed)
+        return self._placed[1]
