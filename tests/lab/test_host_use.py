@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.host.topology import read_topology
+from dragoman.linux.topology import read_topology
 from tests.lab.hardware import sh
 from tests.lab.node import eventually
 from tests.lab.sriov import vfs

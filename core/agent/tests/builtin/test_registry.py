@@ -6,7 +6,7 @@ import textwrap
 
 import pytest
 
-from dragoman.app import hookspecs
+from dragoman.app import builtin_hooks
 from dragoman.builtin_registry import Builtins, Peer
 
 ANSWER = "@hookimpl\ndef own_problem(): return {}"
@@ -25,7 +25,7 @@ def load(tmp_path, monkeypatch):
             (tmp_path / name / "__init__.py").touch()
             header = "from dragoman.builtin_registry import hookimpl\n"
             (tmp_path / name / "agent.py").write_text(header + textwrap.dedent(source))
-        builtins = Builtins(hookspecs)
+        builtins = Builtins(builtin_hooks)
         builtins.load(blocked=blocked, package=package)
         return builtins
 
@@ -35,7 +35,7 @@ def load(tmp_path, monkeypatch):
 @pytest.mark.parametrize(("blocked", "answers"), [((), [1, 2]), (["Builtin-A", "b"], [2]), (["builtin"], [])])
 def test_built_ins_answer_in_name_order_unless_they_are_blocked(load, blocked, answers):
     builtins = load(blocked, b=ANSWER.format(2), a=ANSWER.format(1))
-    assert (builtins.call(hookspecs.own_problem), builtins.failures) == (answers, {})
+    assert (builtins.call(builtin_hooks.own_problem), builtins.failures) == (answers, {})
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_built_ins_answer_in_name_order_unless_they_are_blocked(load, blocked, a
 )
 def test_a_broken_built_in_is_recorded_and_the_others_answer(load, source, where):
     builtins = load(a=source, b=ANSWER.format(2))
-    assert builtins.call(hookspecs.own_problem) == [2]
+    assert builtins.call(builtin_hooks.own_problem) == [2]
     assert list(builtins.failures) == [("builtin.a", where)]
 
 
@@ -65,7 +65,7 @@ def test_a_broken_built_in_is_recorded_and_the_others_answer(load, source, where
 )
 def test_a_call_to_another_built_in_never_fails_its_caller(load, source, blocked, answer, failed):
     builtins = load(blocked, a=source)
-    builtins.instantiate(hookspecs.extend_agent, agent=None)
+    builtins.instantiate(builtin_hooks.extend_agent, agent=None)
     assert builtins.use(Peer("builtin.a"), lambda peer: peer["port"]) == answer
     assert [name for name, _ in builtins.failures] == failed
 
@@ -85,10 +85,10 @@ async def test_a_failure_of_a_created_object_lasts_until_its_hook_succeeds(load)
             return Once()
     """
     builtins = load(a=source)
-    builtins.instantiate(hookspecs.extend_agent, agent=None)
-    await builtins.call_async(hookspecs.closing)
+    builtins.instantiate(builtin_hooks.extend_agent, agent=None)
+    await builtins.call_async(builtin_hooks.closing)
     assert builtins.failures == {("builtin.a", "closing"): "closing raised OSError: not yet"}
-    await builtins.call_async(hookspecs.closing)
+    await builtins.call_async(builtin_hooks.closing)
     assert builtins.failures == {}
 
 

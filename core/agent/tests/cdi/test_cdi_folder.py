@@ -1,7 +1,7 @@
 import json
 from pathlib import Path
 
-from dragoman.host.cdi import CdiFolder, device_name
+from dragoman.linux.cdi import CdiFolder, device_name
 from dragoman.model.allocations.records import AllocationKey
 from dragoman_hookspecs import ContainerEdits, Netns
 

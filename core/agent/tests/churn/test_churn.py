@@ -20,8 +20,8 @@ import pytest
 from loguru import logger
 
 from dragoman.hooks import Hooks
-from dragoman.host.cdi import CdiFolder
 from dragoman.ledger.ledger import Ledger
+from dragoman.linux.cdi import CdiFolder
 from dragoman.model.allocations.plan import Known
 from dragoman.model.claims.claim import AllocationResult, Claim, Consumer
 from dragoman.model.claims.parameters import Kind

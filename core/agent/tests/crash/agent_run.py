@@ -13,9 +13,9 @@ from dragoman.handover.coordinator import Handover
 from dragoman.handover.gate import Gate
 from dragoman.handover.services import GatedClaims, GatedSandboxes
 from dragoman.hooks import Limits
-from dragoman.host.links import HostLinks
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
+from dragoman.linux.links import HostLinks
 from dragoman.model.allocations.plan import Known
 from dragoman.model.claims.claim import Claim, ClaimRef, PrepareAnswer
 from dragoman.model.claims.parameters import Kind

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from dragoman.host.cdi import CdiFolder
+from dragoman.linux.cdi import CdiFolder
 from dragoman.model.claims.claim import AllocationResult, Claim, Consumer, OpaqueConfig
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import Route

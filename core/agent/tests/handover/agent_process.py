@@ -20,9 +20,9 @@ from dragoman.control.server import Call, ControlServer, Handler
 from dragoman.handover.coordinator import Handover
 from dragoman.handover.gate import Gate
 from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalServices
-from dragoman.host.links import HostLinks
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
+from dragoman.linux.links import HostLinks
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer

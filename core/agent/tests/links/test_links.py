@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from dragoman.host.links import HostLinks
+from dragoman.linux.links import HostLinks
 from dragoman.reconcile.ports import Links
 from dragoman_hookspecs import DeviceError, ForeignLink, Link, LinkMissing, Netns, Parameters
 from dragoman_kit.netlink import Netlink

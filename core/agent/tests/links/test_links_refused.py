@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from dragoman.host.links import HostLinks
+from dragoman.linux.links import HostLinks
 from dragoman_hookspecs import DeviceError, Netns
 
 OWN = "/proc/self/ns/net"

@@ -4,7 +4,7 @@ import subprocess
 
 import pytest
 
-from dragoman.host.topology import read_topology
+from dragoman.linux.topology import read_topology
 from dragoman.model.devices.host_links import as_prepared, conflict
 from dragoman_hookspecs import Device, Link, LinkSource
 from dragoman_testkit import netns as namespaces

@@ -10,9 +10,9 @@ WINNER, LOSER = (
     for name in ("winner", "loser")
 )
 CASES = {
-    "the newer one": ({"started": 2}, {"started": 1, "holds": True, "chosen": True}),
+    "the newer one": ({"started": 2}, {"started": 1, "has_devices": True, "chosen": True}),
     "the newer one while its lost link is restored": ({"started": 2, "leaving": True}, {"started": 1}),
-    "after a restart, the one that has them": ({"holds": True}, {}),
+    "after a restart, the one that has them": ({"has_devices": True}, {}),
     # Recovery runs before the runtime lists its sandboxes, so it has chosen the only one in the ledger.
     "after a restart, the one they were moving to": ({}, {"leaving": True, "chosen": True}),
     "otherwise the previous choice": ({"chosen": True}, {}),

@@ -75,10 +75,10 @@ def delay_reports(node):
     """Return a future for each pod's name, which ends its report."""
     reports = defaultdict(asyncio.get_running_loop().create_future)
 
-    async def holds(sandbox, seconds):
+    async def container_blockers(sandbox, seconds):
         return [] if await finished(node.clock, seconds, reports[sandbox.pod_name]) else ["its networks to be reported"]
 
-    node.engine = Engine(replace(node.context, holds=holds), orphan_grace=300)
+    node.engine = Engine(replace(node.context, container_blockers=container_blockers), orphan_grace=300)
     node.claims, node.sandboxes = node.engine.claims, node.engine.sandboxes
     return reports
 

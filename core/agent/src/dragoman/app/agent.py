@@ -14,7 +14,7 @@ import gc
 from loguru import logger
 
 from dragoman.aio.tasks import Background, run_until
-from dragoman.app import hookspecs
+from dragoman.app import builtin_hooks
 from dragoman.app.components import Components
 from dragoman.app.live_settings import LiveSettings
 from dragoman.app.reload.reloader import Reloader
@@ -60,7 +60,7 @@ class Agent:
     async def _start(self) -> None:
         parts = self._parts
         await parts.clients.kube.client.connect()
-        self._builtins.notify(hookspecs.starting, tasks=self._until_shutdown)
+        self._builtins.notify(builtin_hooks.starting, tasks=self._until_shutdown)
         reloader = Reloader(parts.live, parts.clock, self._find_plugins, self._apply_settings)
         self._until_shutdown.start(reloader.watch_files, reloader.run)
         await (parts.takeover.run() if parts.takeover else parts.handover.take())
@@ -85,17 +85,17 @@ class Agent:
         """Connect to the runtime, register with the kubelet, then publish."""
         parts, tasks, engine = self._parts, self._while_active, self._parts.current.engine
         tasks.start(parts.devices.facts.run, parts.devices.inventory.run, engine.context.status.run)
-        parts.ledger_checks.begin()
-        self._builtins.notify(hookspecs.activating, tasks=tasks)
+        parts.ledger_check.begin()
+        self._builtins.notify(builtin_hooks.activating, tasks=tasks)
         await (self.catch_up() if self._runtime else self._connect_runtime())
         await parts.devices.inventory.wait_first()
-        await self._builtins.call_async(hookspecs.before_serving, tasks=tasks)
+        await self._builtins.call_async(builtin_hooks.before_serving, tasks=tasks)
         self._save_settings()
         await parts.kubelet.serve()
         parts.kubelet.register()
         self._serving = True
-        tasks.start(lambda: self._publish(engine), *engine.background(), parts.ledger_checks.run)
-        self._builtins.notify(hookspecs.serving)
+        tasks.start(lambda: self._publish(engine), *engine.background(), parts.ledger_check.run)
+        self._builtins.notify(builtin_hooks.serving)
         gc.collect()
         gc.freeze()  # what start-up allocated lives as long as the process; collecting it costs 100 ms each time
         logger.info("node {} is served as driver {}", parts.live.now.node, parts.live.now.driver_name)
@@ -130,7 +130,7 @@ class Agent:
     def _settings_changed(self) -> None:
         self._parts.devices.inventory.managers_changed()
         self._parts.devices.publisher.schedule()
-        self._builtins.notify(hookspecs.settings_changed)
+        self._builtins.notify(builtin_hooks.settings_changed)
         self._save_settings()
 
     def _save_settings(self) -> None:
@@ -147,8 +147,8 @@ class Agent:
     async def become_passive(self) -> None:
         """Stop everything that changes devices, slices or claim status. The sockets stay open."""
         parts = self._parts
-        self._builtins.notify(hookspecs.deactivating)
-        parts.ledger_checks.end()
+        self._builtins.notify(builtin_hooks.deactivating)
+        parts.ledger_check.end()
         parts.pod_reports.cancel()
         await self._while_active.stop()
         await parts.kubelet.pause()
@@ -179,6 +179,6 @@ class Agent:
             await self.become_passive()
         await parts.handover.stop()
         await parts.control.close()
-        await self._builtins.call_async(hookspecs.closing)
+        await self._builtins.call_async(builtin_hooks.closing)
         await parts.clients.kube.close()
         logger.info("the agent has stopped; devices, files and slices stay as they are")

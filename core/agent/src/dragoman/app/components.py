@@ -10,10 +10,9 @@ from importlib.metadata import version
 
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background
-from dragoman.app import hookspecs, wiring
+from dragoman.app import builtin_hooks, wiring
 from dragoman.app.current_ledger import CurrentLedger
 from dragoman.app.devices import NodeDevices
-from dragoman.app.ledger_checks import LedgerChecks
 from dragoman.app.live_settings import LiveSettings
 from dragoman.app.pod_reports import PodReports
 from dragoman.app.problems import ReportedProblems
@@ -35,6 +34,7 @@ from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.kubelet.sockets import has_live_agent, is_listening
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
+from dragoman.ledger_check.runner import LedgerCheckRunner
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
@@ -46,7 +46,7 @@ from dragoman_hookspecs import Fault, InvalidConfig
 
 def load_builtins(settings: Settings) -> Builtins:
     """Import the built-ins that are not blocked."""
-    builtins = Builtins(hookspecs)
+    builtins = Builtins(builtin_hooks)
     builtins.load(blocked=settings.blocked_plugins)
     return builtins
 
@@ -66,18 +66,18 @@ class Components:
         self.hooks = Hooks(plugins, wiring.limits(live.now), cluster=self.cluster)
         self.ledger = CurrentLedger(live.now)
         self.current = CurrentEngine()
-        self.ledger_checks = LedgerChecks(self.current, self.hooks.addresses, self.clients.kube.node_claims)
+        self.ledger_check = LedgerCheckRunner(self.current, self.hooks.addresses, self.clients.kube.node_claims)
         self.pod_reports = PodReports(self.current, self.hooks, self.cluster, self.clients.cdi, self.clock)
         self.gate = Gate()
-        self.problems = ReportedProblems(lambda new: builtins.call(hookspecs.problems_reported, problems=new))
+        self.problems = ReportedProblems(lambda new: builtins.call(builtin_hooks.problems_reported, problems=new))
         self.devices = NodeDevices(
-            live, self.clients, self.hooks, self.ledger, lambda: builtins.merged(hookspecs.device_taints)
+            live, self.clients, self.hooks, self.ledger, lambda: builtins.merged(builtin_hooks.device_taints)
         )
         self._networks = NetworkFinder(self.clients.kube.client, self.clock, lambda: self.devices.facts.current)
         self.devices.inventory.on_change(self.devices_changed)
         self.devices.inventory.on_change(self.current.retry_now)
         self.clients.kube.versions.on_server_change(lambda _: self._retry_status())
-        builtins.instantiate(hookspecs.extend_agent, agent=self)
+        builtins.instantiate(builtin_hooks.extend_agent, agent=self)
         self._build_adapters()
         self._build_handover(node)
 
@@ -88,12 +88,12 @@ class Components:
         self.sandboxes = GatedSandboxes(self.gate, self.current, active, clock)
         self.kubelet = KubeletPlugin(
             wiring.kubelet(settings, settings.node),
-            builtins.first(hookspecs.wrap_claims, claims=claims) or claims,
-            lambda stopping: builtins.merged(hookspecs.kubelet_services, stopping=stopping),
+            builtins.first(builtin_hooks.wrap_claims, claims=claims) or claims,
+            lambda stopping: builtins.merged(builtin_hooks.kubelet_services, stopping=stopping),
             clock,
         )
         self.nri = NriPlugin(
-            builtins.first(hookspecs.wrap_sandboxes, sandboxes=self.sandboxes) or self.sandboxes,
+            builtins.first(builtin_hooks.wrap_sandboxes, sandboxes=self.sandboxes) or self.sandboxes,
             socket=settings.paths.nri_socket,
             name=settings.nri.name,
             idx=settings.nri.index,
@@ -102,7 +102,7 @@ class Components:
 
     def _build_handover(self, node: Node) -> None:
         settings, socket = self.live.now, wiring.control_socket(self.live.now)
-        self.takeover = self.builtins.first(hookspecs.takeover)
+        self.takeover = self.builtins.first(builtin_hooks.takeover)
         self.handover = Handover(
             node=node,
             gate=self.gate,
@@ -119,7 +119,7 @@ class Components:
         self.control = ControlServer(
             socket,
             {
-                **self.builtins.merged(hookspecs.control_methods),
+                **self.builtins.merged(builtin_hooks.control_methods),
                 **forwarding.handlers(local),
                 **control_handover.handlers(self.handover),
             },
@@ -132,34 +132,34 @@ class Components:
             self.clients.engine_context(ledger, self.hooks, settings.node, devices.advertised.find, events=self),
             on_rows_changed=self.devices_changed,
             on_freed=devices.inventory.returned,
-            on_late_attach=lambda names: builtins.notify(hookspecs.devices_attached_late, devices=names),
-            on_lost=lambda lost: builtins.notify(hookspecs.devices_lost, lost=lost),
+            on_late_attach=lambda names: builtins.notify(builtin_hooks.devices_attached_late, devices=names),
+            on_lost=lambda lost: builtins.notify(builtin_hooks.devices_lost, lost=lost),
             on_reconciled=self._claim_reconciled,
-            holds=self.pod_reports.holds,
+            container_blockers=self.pod_reports.container_blockers,
             resync_runtime=self.nri.resync,
             complete_parameters=self._networks.complete,
         )
         self.hooks.set_records(context.records)
         engine = Engine(context, orphan_grace=settings.orphans.grace_time)
         engine.claims.on_prepared = lambda ref, claim, failure: builtins.notify(
-            hookspecs.prepare_ended, ref=ref, claim=claim, failure=failure
+            builtin_hooks.prepare_ended, ref=ref, claim=claim, failure=failure
         )
-        engine.claims.on_unprepare = lambda ref: builtins.notify(hookspecs.unprepare_started, ref=ref)
+        engine.claims.on_unprepare = lambda ref: builtins.notify(builtin_hooks.unprepare_started, ref=ref)
         return engine
 
     def own_problems(self) -> list[Problem]:
         """Return what is wrong with the ledger check, the pod reports and each built-in."""
-        of_core = filter(None, (self.ledger_checks.problem(), self.pod_reports.problem()))
-        return [*of_core, *self.builtins.call(hookspecs.own_problem)]
+        of_core = filter(None, (self.ledger_check.problem(), self.pod_reports.problem()))
+        return [*of_core, *self.builtins.call(builtin_hooks.own_problem)]
 
     def enqueue(self, event: Event) -> None:
         """Emit a Kubernetes event."""
-        self.builtins.notify(hookspecs.emit_event, event=event)
+        self.builtins.notify(builtin_hooks.emit_event, event=event)
 
     def devices_changed(self) -> None:
         """Publish again, and notify the built-ins."""
         self.devices.publisher.schedule()
-        self.builtins.notify(hookspecs.devices_changed)
+        self.builtins.notify(builtin_hooks.devices_changed)
 
     async def apply_settings(self, extended: Settings, tasks: Background) -> None:
         """Pass settings to the plugins, and recover recreated managers in ``tasks``. Raises ``InvalidConfig``."""
@@ -194,7 +194,7 @@ class Components:
 
     def _claim_reconciled(self, uid: str) -> None:
         self.pod_reports.claim_reconciled(uid)
-        self.builtins.notify(hookspecs.claim_reconciled, uid=uid)
+        self.builtins.notify(builtin_hooks.claim_reconciled, uid=uid)
 
     def _retry_status(self) -> None:
         with contextlib.suppress(Unavailable):

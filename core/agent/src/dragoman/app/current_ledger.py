@@ -10,8 +10,8 @@ from dragoman.aio.threads import DaemonThreads
 from dragoman.app import wiring
 from dragoman.app.live_settings import KEPT_LAYER
 from dragoman.config import Loaded, Settings
-from dragoman.host.cdi import CdiFolder
 from dragoman.ledger.ledger import Ledger
+from dragoman.linux.cdi import CdiFolder
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman_hookspecs import DragomanError

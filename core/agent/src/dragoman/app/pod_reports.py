@@ -11,7 +11,7 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock, finished
 from dragoman.hooks import Hooks
-from dragoman.host.cdi import CdiFolder
+from dragoman.linux.cdi import CdiFolder
 from dragoman.model.allocations.descriptions import is_available, metadata_device
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.sandboxes import Sandbox
@@ -60,7 +60,7 @@ class PodReports:
         for sandbox in users.values():
             self._update(sandbox)
 
-    async def holds(self, sandbox: Sandbox, seconds: float) -> Sequence[str]:
+    async def container_blockers(self, sandbox: Sandbox, seconds: float) -> Sequence[str]:
         """Wait up to so long for the pod's report. Return what its first container must still wait for."""
         running = self._current.engine.context.sandboxes.running.get(sandbox.id)
         if (running and running.has_containers) or (pod := self._update(sandbox)) is None:
@@ -92,7 +92,7 @@ class PodReports:
         rows = {row.key: row for row in engine.sandboxes.rows(sandbox) if _is_reported(row)}.values()
         ordered = sorted(rows, key=lambda row: (row.pod_claim_name or row.claim.name, row.position))
         found = ((row, engine.context.ledger.attached(row.key)) for row in ordered)
-        devices = [(row, at) for row, at in found if at or not engine.context.cover(row)]
+        devices = [(row, at) for row, at in found if at or not engine.context.redundant_link(row)]
         here = (is_available(row, at) and (at is None or at.key.sandbox_id == sandbox.id) for row, at in devices)
         if not devices or not all(here) or engine.workers.draining:
             return None

@@ -12,7 +12,7 @@ from loguru import logger
 from dragoman import logs
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import run_until
-from dragoman.app import hookspecs, wiring
+from dragoman.app import builtin_hooks, wiring
 from dragoman.app.agent import Agent
 from dragoman.app.components import load_builtins
 from dragoman.app.current_ledger import DriverChanged
@@ -37,7 +37,7 @@ def main(source: Source, *, debug: bool) -> None:
         with contextlib.suppress(DragomanError):
             local = LocalLayers(source)
             asyncio.run(
-                load_builtins(local.load().settings).call_async(hookspecs.start_failed, local=local, error=error)
+                load_builtins(local.load().settings).call_async(builtin_hooks.start_failed, local=local, error=error)
             )
         raise
 
@@ -64,8 +64,8 @@ async def _run(source: Source, *, debug: bool) -> None:
         if not await run_until(stopped, client.connect()):
             return
         builtins, installed = load_builtins(live.now), loader.plugins.installed
-        live.extension = builtins.first(hookspecs.settings_extension, settings=live.now, installed=installed)
-        found = await builtins.call_async(hookspecs.node_configs, settings=live.now, client=client)
+        live.extension = builtins.first(builtin_hooks.settings_extension, settings=live.now, installed=installed)
+        found = await builtins.call_async(builtin_hooks.node_configs, settings=live.now, client=client)
         live.start_with(found[0] if found else [None], installed, loader.accept)
         plugins = loader.finish()
         configure_logs()

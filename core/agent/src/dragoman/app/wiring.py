@@ -10,8 +10,6 @@ from dragoman.aio.clock import Clock
 from dragoman.config import Settings
 from dragoman.hooks import Hooks
 from dragoman.hooks.calls import Limits
-from dragoman.host.cdi import CdiFolder
-from dragoman.host.links import HostLinks
 from dragoman.inventory.scanner import ScanTimes
 from dragoman.kube.client.access import Access
 from dragoman.kube.clients import KubeClients
@@ -19,6 +17,8 @@ from dragoman.kubelet.plugin import KubeletOptions
 from dragoman.kubelet.podresources import PodResourcesClient
 from dragoman.kubelet.registration import Retry
 from dragoman.ledger.ledger import Ledger
+from dragoman.linux.cdi import CdiFolder
+from dragoman.linux.links import HostLinks
 from dragoman.model.allocations.plan import Known
 from dragoman.plugins import PluginSet, contexts, load
 from dragoman.plugins.sections import Sections

@@ -19,7 +19,7 @@ from dragoman_hookspecs import DragomanError
 from dragoman_kit.commands.terminal import printable
 
 
-class Failure(click.ClickException):
+class OneLineError(click.ClickException):
     """An error as the user sees it: one line, exit code 1."""
 
     def __init__(self, message: str) -> None:
@@ -80,18 +80,18 @@ class Program(LazyGroup):
         try:
             return super().invoke(ctx)
         except DragomanError as error:
-            raise Failure(str(error)) from error
+            raise OneLineError(str(error)) from error
         except (click.ClickException, click.exceptions.Exit, click.Abort, BrokenPipeError):
             raise
         except Exception as error:
             if ctx.params["debug"] or (isinstance(error, OSError) and error.errno in FULL and not error.filename):
                 raise
             if isinstance(error, MemoryError):
-                raise Failure("out of memory: use a smaller input, or allow more memory") from None
+                raise OneLineError("out of memory: use a smaller input, or allow more memory") from None
             if isinstance(error, RecursionError):
-                raise Failure("the input is nested too deeply (dragoman --debug … shows where)") from None
+                raise OneLineError("the input is nested too deeply (dragoman --debug … shows where)") from None
             what = f"{type(error).__name__}: {error}".rstrip(": ")
-            raise Failure(f"unexpected {what} (dragoman --debug … shows where)") from error
+            raise OneLineError(f"unexpected {what} (dragoman --debug … shows where)") from error
 
     def _of_plugins(self, ctx: click.Context) -> Mapping[str, click.Command]:
         # click resolves commands before the group's callback runs.

@@ -49,7 +49,7 @@ class Request(msgspec.Struct, frozen=True, kw_only=True):
     params: JsonObject = {}
 
 
-class _Failure(msgspec.Struct, frozen=True):
+class _ErrorBody(msgspec.Struct, frozen=True):
     kind: str
     message: str
 
@@ -57,7 +57,7 @@ class _Failure(msgspec.Struct, frozen=True):
 class _Answer(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     version: int
     result: Any = msgspec.UNSET
-    error: _Failure | msgspec.UnsetType = msgspec.UNSET
+    error: _ErrorBody | msgspec.UnsetType = msgspec.UNSET
 
 
 def request(method: str, params: JsonObject) -> bytes:
@@ -92,7 +92,7 @@ def result(value: object) -> bytes:
 
 def failure(kind: str, message: str) -> bytes:
     """Encode an error as one line."""
-    return msgspec.json.encode(_Answer(version=VERSION, error=_Failure(kind, message))) + b"\n"
+    return msgspec.json.encode(_Answer(version=VERSION, error=_ErrorBody(kind, message))) + b"\n"
 
 
 def parse_answer(line: bytes) -> Any:
@@ -101,6 +101,6 @@ def parse_answer(line: bytes) -> Any:
         answer = msgspec.json.decode(line, type=_Answer)
     except (msgspec.MsgspecError, ValueError, RecursionError) as error:
         raise RemoteError("BadAnswer", f"the agent's answer cannot be read: {error}") from error
-    if isinstance(answer.error, _Failure):
+    if isinstance(answer.error, _ErrorBody):
         raise RemoteError(answer.error.kind, answer.error.message)
     return None if answer.result is msgspec.UNSET else answer.result

@@ -10,7 +10,7 @@ from typing import Any
 from loguru import logger
 
 from dragoman.hooks.results import result_errors, without_secrets
-from dragoman.hooks.workers import Call, Inline, NotStarted, Runner, StillRunning, TimedOut, Worker
+from dragoman.hooks.workers import Call, EarlierCallHangs, Inline, NotStarted, Runner, TimedOut, Worker
 from dragoman.plugins import LoadedPlugin
 from dragoman_hookspecs import Allocation, AttachPending, DragomanError, InvalidConfig
 from dragoman_kit.redaction import described
@@ -192,7 +192,7 @@ class PluginCalls:
         except NotStarted as busy:
             message = f"{what} did not begin within {queue:g} s: the plugin is busy with {busy.args[0]}"
             raise PluginTimeout(message) from None
-        except StillRunning as earlier:
+        except EarlierCallHangs as earlier:
             message = f"{what} must wait: {earlier.args[0]} has not returned yet"
             raise PluginTimeout(message) from None
         return _answer(call, what)

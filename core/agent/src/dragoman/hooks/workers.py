@@ -21,7 +21,7 @@ class Runner(Protocol):
     """Executes calls."""
 
     async def run(self, call: Call) -> None:
-        """Execute the call, which stores its outcome. Raises ``StillRunning``, ``NotStarted`` or ``TimedOut``."""
+        """Execute the call, which stores its outcome. Raises ``EarlierCallHangs``, ``NotStarted`` or ``TimedOut``."""
 
     def close(self) -> None:
         """Stop idle threads."""
@@ -38,7 +38,7 @@ class NotStarted(Exception):
     """The call timed out in the queue and will not run. ``args[0]`` names the calls that held the threads."""
 
 
-class StillRunning(Exception):
+class EarlierCallHangs(Exception):
     """An abandoned call with the same key is still running. ``args[0]`` names it."""
 
 
@@ -144,12 +144,12 @@ class Worker:
         deadline = time.monotonic() + (call.timeout if call.wait_for_abandoned else call.queue)
         while call.key is not None and (earlier := self._by_key.get(call.key)) is not None:
             if earlier.abandoned and not call.wait_for_abandoned:
-                raise StillRunning(earlier.name)
+                raise EarlierCallHangs(earlier.name)
             try:
                 async with asyncio.timeout(deadline - time.monotonic()):
                     await (earlier.finished if call.wait_for_abandoned else earlier.settled).wait()
             except TimeoutError:
-                raise StillRunning(earlier.name) from None
+                raise EarlierCallHangs(earlier.name) from None
 
     def _submit(self, call: Call) -> None:
         if call.key is not None:

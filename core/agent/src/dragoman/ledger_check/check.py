@@ -71,7 +71,7 @@ class LedgerCheck:
                 await context.clock.sleep(backoff.next())
         await self._addresses.scan(self._engine.sandboxes.running())
         context.hooks.addresses.unrecorded = self._addresses.current
-        rows = [row for row in context.held() if "addressFrom" in row.parameters]
+        rows = [row for row in context.owning_rows() if "addressFrom" in row.parameters]
         self._inherited = {row.claim.uid for row in rows}
         self._done.set()  # an assignment waits for its own provider only
         await context.hooks.addresses.recover([context.record(row) for row in rows], complete=True)
@@ -79,10 +79,10 @@ class LedgerCheck:
     async def retry_device_classes(self) -> None:
         """Read the claims that ``run`` could not, while a device lacks the class that a network policy needs."""
         context, backoff = self._context, Backoff(_FIRST_RETRY, _LAST_CLASS_RETRY)
-        while self._has_unreadable and not all(row.device_class for row in context.held()):
+        while self._has_unreadable and not all(row.device_class for row in context.owning_rows()):
             await context.clock.sleep(backoff.next())
             with contextlib.suppress(DragomanError):  # the first failure has been logged
-                read = await self._read_claims(_claims_with_class(context.held()))
+                read = await self._read_claims(_claims_with_class(context.owning_rows()))
                 for claim in read.claims:
                     await self._rows.add_device_classes(claim)
                 self._has_unreadable = bool(read.unreadable)

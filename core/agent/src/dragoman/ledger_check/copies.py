@@ -18,7 +18,11 @@ from dragoman_kit.netlink import Netlink, step
 async def delete_copies(context: EngineContext) -> None:
     """Delete the host links that have the tag of a link in a pod. Never raises."""
     ledger = context.ledger
-    links = {row.key: row.target for row in context.held() if isinstance(row.target, Link) and ledger.attached(row.key)}
+    links = {
+        row.key: row.target
+        for row in context.owning_rows()
+        if isinstance(row.target, Link) and ledger.attached(row.key)
+    }
     try:
         on_host = await asyncio.to_thread(_host_tags) if links else {}
         for key, link in links.items():

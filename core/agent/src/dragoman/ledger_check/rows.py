@@ -69,7 +69,7 @@ class Rows:
 
     async def drop_displaced(self) -> None:
         """Drop the rows of devices that another claim has in a pod. Freeing them would reset the device there."""
-        exclusive = [row for row in self._context.held() if not row.key.share_id]
+        exclusive = [row for row in self._context.owning_rows() if not row.key.share_id]
         in_use = {row.key for row in exclusive if self._is_in_use(row)}
         devices = {key.device for key in in_use}
         if displaced := {row.key for row in exclusive if row.key.device in devices} - in_use:

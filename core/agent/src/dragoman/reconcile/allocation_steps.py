@@ -70,7 +70,7 @@ async def _plan(context: EngineContext, claim: Claim, planned: Sequence[Planned]
         check_held(each, context.ledger.of_device(each.key.device))
         manager, plan = each.known.kind.type, {}
         if not each.allocation.admin_access:
-            others = [row for row in (*context.held(), *rows) if row.manager == manager and not row.admin_access]
+            others = [row for row in (*context.owning_rows(), *rows) if row.manager == manager and not row.admin_access]
             plan = await context.hooks.plan_device(manager, each.allocation, LazyRecords(others, context.record))
         rows.append(each.row(claim, plan))
     return rows
@@ -81,7 +81,7 @@ async def _assign_addresses(context: EngineContext, row: AllocationRow) -> Alloc
         return row
     name, uid = next(((each.name, each.uid) for each in row.reserved_for if each.resource == "pods"), ("", ""))
     allocation, own_mac = context.record(row).allocation, context.hooks.manager(row.manager).own_mac
-    rows, host = context.held(), context.links.host_addresses
+    rows, host = context.owning_rows(), context.links.host_addresses
     in_use = [address for each in rows for address in unleased_addresses(each, context.ledger.attachment(each.key))]
     gateways = [hop for each in rows for route in each.parameters.get("routes", ()) if (hop := route.get("gateway"))]
     assigned = await context.hooks.addresses.assign(

@@ -61,7 +61,7 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
 async def finish_attach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
     """Call the attach hooks that have not succeeded yet. May be repeated after ``AttachPending``."""
     record, netns, sandbox = context.record(row, attachment), attachment.netns, attachment.sandbox
-    context.links.held.hold(row.key, netns)
+    context.links.held_namespaces.hold(row.key, netns)
     attached = attachment.attached or await context.hooks.attach_device(
         row.manager, context.with_siblings(row, record), netns
     )
@@ -102,7 +102,7 @@ async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox,
 async def is_present(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> bool:
     """Return whether the link is in the pod. Its name or its identity is enough: the pod may change either."""
     netns = _netns(context, attachment.sandbox)
-    context.links.held.hold(row.key, attachment.netns)  # the previous run's hold ended with it
+    context.links.held_namespaces.hold(row.key, attachment.netns)  # the previous run's hold ended with it
     if not isinstance(row.target, Link):
         return True  # only its manager can tell
     if attachment.interface in await context.links.interfaces(netns):
@@ -113,7 +113,7 @@ async def is_present(context: EngineContext, row: AllocationRow, attachment: Att
 async def detach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
     """Return a device to the host. After a failure the row keeps its snapshot, however late the link comes back."""
     ledger = context.ledger
-    if context.cover(row):
+    if context.redundant_link(row):
         await context.cdi.write_device(row.key, ContainerEdits())  # its device nodes may become another device's
     else:
         await context.cdi.close_guard(row.key)
@@ -121,7 +121,7 @@ async def detach(context: EngineContext, row: AllocationRow, attachment: Attachm
     ledger.put_attachments([attachment])
     try:
         has_path = context.links.find_netns(attachment.netns_path) == attachment.netns
-        netns = attachment.netns if has_path else context.links.held.find(row.key)
+        netns = attachment.netns if has_path else context.links.held_namespaces.find(row.key)
         # A plugin's failure must not keep the link in a namespace that is about to end.
         errors = await link_steps.undo(context, "before_detach", row, attachment, netns)
         await _move_back(context, row, attachment, netns)
@@ -133,7 +133,7 @@ async def detach(context: EngineContext, row: AllocationRow, attachment: Attachm
         raise
     finally:
         # Also after a failure: the end of the namespace returns hardware to the host.
-        context.links.held.release(row.key)
+        context.links.held_namespaces.release(row.key)
     ledger.delete_attachments([attachment.key])
     _log(row, attachment.sandbox, f"is detached {'from its pod' if netns else 'after its network namespace had ended'}")
 

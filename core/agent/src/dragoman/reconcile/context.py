@@ -18,6 +18,7 @@ from dragoman.model.claims.parameters import Kind
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import Topology, conflict, needs_topology
 from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
+from dragoman.reconcile.runtime_calls import ContainerBlockers, RuntimeCalls
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Device, DeviceError, JsonObject, Record
 
@@ -47,14 +48,12 @@ class EngineContext:
     on_lost: Callable[[Mapping[str, str]], None] = lambda _: None
     """Gets all lost devices, each with the reason."""
     on_reconciled: Callable[[str], None] = lambda _: None
-    holds: Callable[[Sandbox, float], Awaitable[Sequence[str]]] = lambda *_: asyncio.sleep(0, ())
-    """Returns, within so many seconds, what a pod's containers wait for besides its devices."""
+    container_blockers: ContainerBlockers = lambda *_: asyncio.sleep(0, ())
     resync_runtime: Callable[[], None] = lambda: None
     complete_parameters: Callable[[JsonObject], Awaitable[JsonObject]] | None = None
 
     sandboxes: SandboxTable = field(default_factory=SandboxTable)
-    runtime_calls: dict[str, asyncio.Event] = field(default_factory=dict)
-    """By the id of a sandbox that the runtime waits for. Setting the event lets the runtime go on."""
+    runtime_calls: RuntimeCalls = field(default_factory=RuntimeCalls)
     freed: Changes = field(default_factory=Changes)
     planning: KeyedLocks = field(default_factory=KeyedLocks)
     """Held by manager from ``plan_device`` until the rows are visible, so that each plan sees all earlier ones."""
@@ -80,7 +79,7 @@ class EngineContext:
         attached = {each.key: self.ledger.attached(each.key) for each in others}
         return replace(record, siblings=LazyRecords(others, lambda each: self.record(each, attached[each.key])))
 
-    def cover(self, row: AllocationRow) -> AttachmentRow | None:
+    def redundant_link(self, row: AllocationRow) -> AttachmentRow | None:
         """Return the attachment of a link that works without this device, because another of its ports is there."""
         rows, attached = self.ledger.of_claim(row.claim.uid), self.ledger.attached
         for link in (each for each in rows if each.serves_pods and each.has_redundant_port(row)):
@@ -91,10 +90,12 @@ class EngineContext:
 
     def records(self, manager: str) -> Sequence[Record]:
         """Return the records of one manager."""
-        return [self.record(row, self.ledger.attachment(row.key)) for row in self.held() if row.manager == manager]
+        return [
+            self.record(row, self.ledger.attachment(row.key)) for row in self.owning_rows() if row.manager == manager
+        ]
 
-    def held(self) -> list[AllocationRow]:
-        """Return the rows that hold their device; admin access holds nothing."""
+    def owning_rows(self) -> list[AllocationRow]:
+        """Return the rows that own their device or a share of it, which are all but those with admin access."""
         return [row for row in self.ledger.allocations() if not row.admin_access]
 
     def users(self, row: AllocationRow) -> list[Sandbox]:
@@ -119,4 +120,4 @@ class EngineContext:
                     raise DeviceError(f"device {device.name} cannot be used: {reason}")
 
     def _in_use_with(self, devices: Sequence[Device]) -> list[Device]:
-        return [*devices, *(row.device for row in self.held())]
+        return [*devices, *(row.device for row in self.owning_rows())]

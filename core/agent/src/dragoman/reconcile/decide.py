@@ -92,7 +92,7 @@ class DeviceState:
     presence: Presence | None = None
     misplaced: bool = False
     """It is attached to another sandbox than the one that should have the claim."""
-    covered: bool = False
+    redundant: bool = False
     """It is a redundant port that is not in the pod, of a link that works there without it."""
     guard_open: bool | None = False
     """None: unknown."""
@@ -253,7 +253,7 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
     DeviceRule(
         Action.CLOSE_GUARD,
         "the guard of a device that is in no pod may be open, unless it is a redundant port",
-        lambda _, d: d.attachable and d.attachment is None and not d.covered and d.guard_open is not False,
+        lambda _, d: d.attachable and d.attachment is None and not d.redundant and d.guard_open is not False,
     ),
     DeviceRule(
         Action.CLOSE_GUARD,
@@ -269,7 +269,7 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
         Action.OPEN_GUARD,
         "the link is in the right pod, or is a redundant port of one that works there, and the files are written",
         lambda c, d: (
-            (d.covered or (d.presence is Presence.PRESENT and not d.misplaced))
+            (d.redundant or (d.presence is Presence.PRESENT and not d.misplaced))
             and not (d.guard_open or d.unprotected)
             and c.files_written
             and c.prepared

@@ -25,7 +25,7 @@ async def write_files(context: EngineContext, rows: Sequence[AllocationRow]) -> 
     for row in rows:
         attachment = context.ledger.attached(row.key)
         record = context.record(row, attachment)
-        if row.admin_access or (attachment is None and context.cover(row)):
+        if row.admin_access or (attachment is None and context.redundant_link(row)):
             specs[row.key] = ContainerEdits()
         elif not row.failure:  # the device nodes of a lost device may be another device's by now
             specs[row.key] = await context.hooks.container_edits(row.manager, record)

@@ -63,7 +63,7 @@ class Engine:
             self.sandboxes.lookup.cancel(sandbox)
         await self.workers.drain()
         self.context.sandboxes.clear()
-        self.context.links.held.release_all()
+        self.context.links.held_namespaces.release_all()
 
 
 class CurrentEngine:

@@ -184,7 +184,7 @@ class Observer:
             sandbox=sandbox,
             visible=namespace is Presence.PRESENT,
             started=running.started if running else 0,
-            holds=AttachmentState.ATTACHED in states,
+            has_devices=AttachmentState.ATTACHED in states,
             chosen=self._sandbox is not None and self._sandbox.id == sandbox.id,
             leaving=AttachmentState.DETACHING in states,
         )
@@ -202,7 +202,7 @@ class Observer:
             drifted=bool(cached.drift or cached.link_drift),
             unprotected=link_steps.is_unprotected(self._context, cached.link_drift),
             opened=row.device_nodes_only and used,
-            covered=self._context.ledger.attached(row.key) is None and self._context.cover(row) is not None,
+            redundant=self._context.ledger.attached(row.key) is None and self._context.redundant_link(row) is not None,
             guard_open=cached.guard_open,
         )
         if attachment is not None:

@@ -77,7 +77,7 @@ class Links(Protocol):
     """The kernel's links and network namespaces. Every method may raise ``DeviceError``."""
 
     @property
-    def held(self) -> Namespaces:
+    def held_namespaces(self) -> Namespaces:
         """The namespaces that devices are in."""
 
     def is_host(self, namespace: Netns) -> bool:

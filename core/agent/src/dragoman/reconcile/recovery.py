@@ -46,7 +46,7 @@ class NodeRecovery:
         self._workers.draining = False
         self._workers.publish_lost()
         self._distrust_earlier_boot()
-        records = [context.record(row) for row in context.held() if "addressFrom" in row.parameters]
+        records = [context.record(row) for row in context.owning_rows() if "addressFrom" in row.parameters]
         await context.hooks.addresses.recover(records, complete=not ledger.rebuilt)
         for info in context.hooks.managers():
             await self._recover_devices(info.type)
@@ -59,7 +59,7 @@ class NodeRecovery:
     async def recover_manager(self, type_: str) -> None:
         """Recover the devices of one manager."""
         await self._recover_devices(type_)
-        await self._reconcile(row for row in self._context.held() if row.manager == type_)
+        await self._reconcile(row for row in self._context.owning_rows() if row.manager == type_)
 
     async def prune_files(self) -> None:
         """Remove the CDI specs and metadata of claims that have no rows."""
@@ -109,7 +109,9 @@ class NodeRecovery:
     async def _recover_devices(self, type_: str) -> None:
         context, ledger = self._context, self._context.ledger
         async with context.managers.exclusive(type_):
-            rows = [row for row in context.held() if row.manager == type_ and row.state is AllocationState.PREPARED]
+            rows = [
+                row for row in context.owning_rows() if row.manager == type_ and row.state is AllocationState.PREPARED
+            ]
             if ledger.rebuilt and not rows:
                 return
             records = [context.with_siblings(row, context.record(row, ledger.attachment(row.key))) for row in rows]

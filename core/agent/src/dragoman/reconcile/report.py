@@ -98,7 +98,7 @@ class Reporter:
         self, rows: Sequence[AllocationRow], absent: Collection[AllocationKey], failed: Mapping[Step, Failure]
     ) -> Iterator[Failure]:
         """Yield the failures that hold containers back, with their devices named as the user knows them."""
-        redundant = {row.key for row in rows if row.key in absent and self._context.cover(row)}
+        redundant = {row.key for row in rows if row.key in absent and self._context.redundant_link(row)}
         titles = {row.key: _title(row) for row in rows}
         for step, failure in failed.items():
             if step.action in (Action.CHECK, Action.REPAIR) or step.device in redundant:

@@ -66,14 +66,11 @@ class SandboxService:
         deadline = self._context.clock.monotonic() + budget
         running = self._add(sandbox)
         running.started, running.runtime_waits = next(self._table.starts), True
-        released = self._context.runtime_calls[sandbox.id] = asyncio.Event()
-        try:
+        with self._context.runtime_calls.open(sandbox) as released:
             in_time = await self._wait(self._workers.request(self._claims(sandbox)), deadline, released)
             if self.lookup.may_be_consumer(sandbox):
                 await self._wait(self.lookup.pending(sandbox), deadline, released)
                 in_time = await self._wait(self._passes(sandbox), deadline, released)
-        finally:
-            self._context.runtime_calls.pop(sandbox.id, None)
         if not in_time and not released.is_set():
             logger.bind(pod=sandbox.label).warning("{}: still attaching after {:.1f} s", sandbox, budget)
         running.runtime_waits = False
@@ -105,8 +102,8 @@ class SandboxService:
         }
         if missing := sorted(row.key.device for row in self._needed(sandbox) if row.key not in inside):
             return f"{waits} {', '.join(missing)}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
-        if holds := await self._context.holds(sandbox, deadline - self._context.clock.monotonic()):
-            return f"{waits} {holds[0]}"
+        if blockers := await self._context.container_blockers(sandbox, deadline - self._context.clock.monotonic()):
+            return f"{waits} {blockers[0]}"
         if running:
             running.has_containers = True
         return None
@@ -172,7 +169,9 @@ class SandboxService:
             self._context.events.enqueue(Event.on_pod(sandbox, "StartedWithoutDevice", message))
 
     def _without_sandbox(self) -> set[str]:
-        return {row.claim.uid for row in self._context.held() if row.wants_sandbox and not self._table.users([row])}
+        return {
+            row.claim.uid for row in self._context.owning_rows() if row.wants_sandbox and not self._table.users([row])
+        }
 
     def _add(self, sandbox: Sandbox) -> RunningSandbox:
         if sandbox.id not in self._table.running:
@@ -202,9 +201,11 @@ class SandboxService:
 
     def _needed(self, sandbox: Sandbox) -> list[AllocationRow]:
         """Return the devices that must be in the sandbox before a container starts."""
-        context = self._context
-        covered = {row.key for row in self.rows(sandbox) if (by := context.cover(row)) and by.sandbox.id == sandbox.id}
-        return [row for row in self.rows(sandbox) if row.target and row.key not in covered]
+        return [row for row in self.rows(sandbox) if row.target and not self._is_redundant(row, sandbox)]
+
+    def _is_redundant(self, row: AllocationRow, sandbox: Sandbox) -> bool:
+        link = self._context.redundant_link(row)
+        return link is not None and link.sandbox.id == sandbox.id
 
     def _claims(self, sandbox: Sandbox) -> list[str]:
         attached = [each.key.allocation.claim_uid for each in self._context.ledger.attachments_in(sandbox.id)]

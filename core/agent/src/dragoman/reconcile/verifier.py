@@ -60,7 +60,7 @@ class Verifier:
         links = self._context.links
         for each in self._context.ledger.attachments():
             with suppress(DeviceError):
-                if links.held.find(each.key.allocation) and links.find_netns(each.netns_path) != each.netns:
+                if links.held_namespaces.find(each.key.allocation) and links.find_netns(each.netns_path) != each.netns:
                     yield each.key.allocation.claim_uid
 
     async def _round(self, manager: str) -> None:

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from dragoman.aio.backoff import Backoff
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
-from dragoman.model.claims.sandboxes import DeviceUse, Sandbox
+from dragoman.model.claims.sandboxes import DeviceUse
 from dragoman.model.errors import ClaimInUse, Failure
 from dragoman.reconcile import allocation_steps, attachment_steps, describe, link_steps
 from dragoman.reconcile.context import EngineContext
@@ -23,9 +23,8 @@ FIRST_RETRY, LAST_RETRY = 0.5, 10.0
 """Seconds until a pass with failed steps is repeated; the delay doubles from the first to the last."""
 PENDING_RETRY = 1.0
 """Seconds until an attach that waits for the network is continued."""
-HOLD_TIMEOUT = 2.0
-BRIEF_HOLD = 0.25
-"""Seconds that the runtime, which starts no other pod meanwhile, waits for a pod's report to the API server."""
+REPORT_TIMEOUT = 2.0
+"""Seconds that a pass waits for its pod's report before it leaves the guard to a retry."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,7 +143,7 @@ class Worker:
             case Action.ATTACH, _:
                 await self._attach(row, attachment, outcome)
             case Action.DETACH, AttachmentRow():
-                if not context.cover(row):
+                if not context.redundant_link(row):
                     observer.record_guard(key, is_open=False)
                 observer.record_link_drift(key, {})
                 await attachment_steps.detach(context, row, attachment)
@@ -157,7 +156,7 @@ class Worker:
             case Action.REPAIR, _:
                 await self._repair(row)
             case Action.OPEN_GUARD, _:
-                await self._open_guard(key, context.ledger.attached(key) or context.cover(row))
+                await self._open_guard(key, context.ledger.attached(key) or context.redundant_link(row))
             case Action.CLOSE_GUARD, _:
                 await (context.cdi.close_guard(key) if row.target else context.cdi.remove_device(key))
                 observer.record_guard(key, is_open=False)
@@ -165,24 +164,14 @@ class Worker:
     async def _open_guard(self, key: AllocationKey, attachment: AttachmentRow | None) -> None:
         context = self._context
         assert attachment is not None
-        if holds := await self._wait_for_report(attachment.sandbox):
-            raise AttachPending(f"{attachment.sandbox} waits for {holds[0]}")
+        await context.runtime_calls.release_if_slow(attachment.sandbox, context.container_blockers)
+        if blockers := await context.container_blockers(attachment.sandbox, REPORT_TIMEOUT):
+            raise AttachPending(f"{attachment.sandbox} waits for {blockers[0]}")
         await context.cdi.open_guard(key, attachment.netns)
         self.observer.record_guard(key, is_open=True)
         running = context.sandboxes.running.get(attachment.key.sandbox_id)
         if running is not None and not running.runtime_waits:
             context.on_late_attach([key.device])
-
-    async def _wait_for_report(self, sandbox: Sandbox) -> Sequence[str]:
-        """Return what the pod still waits for. The runtime waits briefly, and not at all if the last one was slow."""
-        context, table = self._context, self._context.sandboxes
-        if (call := context.runtime_calls.get(sandbox.id)) and await context.holds(sandbox, 0):
-            if table.reports_are_slow:
-                call.set()
-            table.reports_are_slow = bool(await context.holds(sandbox, BRIEF_HOLD))
-            if table.reports_are_slow:
-                call.set()
-        return await context.holds(sandbox, HOLD_TIMEOUT)
 
     async def _attach(self, row: AllocationRow, pending: AttachmentRow | None, outcome: Outcome) -> None:
         observer = self.observer

@@ -45,7 +45,7 @@ class MemoryLinks:
         self.cookies: dict[str, str] = {}
         self.uplinks: frozenset[str] = frozenset()
         self.restored: list[JsonObject] = []
-        self.held = _HeldNamespaces()
+        self.held_namespaces = _HeldNamespaces()
         self.host_paths: set[str] = set()
         """The paths of ``namespaces`` that lead to the host's."""
         self.auto = True

@@ -16,8 +16,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from dragoman.host.cdi import CdiFolder
 from dragoman.ledger.ledger import Ledger
+from dragoman.linux.cdi import CdiFolder
 from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import AllocationResult, Claim, Consumer, OpaqueConfig, PrepareAnswer

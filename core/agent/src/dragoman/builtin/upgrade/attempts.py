@@ -14,7 +14,7 @@ FIRST_PAUSE, LONGEST_PAUSE = 30.0, 1800.0
 """Seconds before the next takeover. The first covers several readiness probes, which reset the old agent's failures."""
 
 
-class Failure(msgspec.Struct, frozen=True):
+class FailedAttempt(msgspec.Struct, frozen=True):
     """How often an agent has taken over without keeping the node, and what ended the last attempt."""
 
     agent: str
@@ -33,14 +33,14 @@ class Attempts:
     def __init__(self, run_dir: Path) -> None:
         self._path = run_dir / "takeover.json"
 
-    def last(self, agent: str) -> Failure | None:
+    def last(self, agent: str) -> FailedAttempt | None:
         """Return the record, unless it is another agent's."""
         with suppress(OSError, ValueError, msgspec.MsgspecError):
-            failure = msgspec.json.decode(self._path.read_bytes(), type=Failure)
+            failure = msgspec.json.decode(self._path.read_bytes(), type=FailedAttempt)
             return failure if failure.agent == agent else None
         return None
 
-    def record(self, failure: Failure) -> None:
+    def record(self, failure: FailedAttempt) -> None:
         """Replace the record."""
         try:
             files.write_atomic(self._path, msgspec.json.encode(failure), mode=0o600, durable=False)

@@ -16,9 +16,9 @@ from dragoman.builtin.upgrade import access
 from dragoman.builtin.upgrade.baseline import Baseline
 from dragoman.config import Settings
 from dragoman.config.model import Paths
-from dragoman.host.cdi import CdiFolder
 from dragoman.kube.client.rest import KubeClient
 from dragoman.ledger.lock import NodeLock
+from dragoman.linux.cdi import CdiFolder
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.problems import Problem
 from dragoman.nri.plugin import NriPlugin

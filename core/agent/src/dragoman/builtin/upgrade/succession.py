@@ -35,7 +35,7 @@ class _Outcome(msgspec.Struct, frozen=True, rename="camel"):
     need_restart: tuple[str, ...] = ()
 
 
-class _Problem(msgspec.Struct, frozen=True):
+class _StatusEntry(msgspec.Struct, frozen=True):
     reason: str
 
 
@@ -49,7 +49,7 @@ class _Status(msgspec.Struct, frozen=True):
     nri: _Nri = _Nri()
     published: _Outcome = _Outcome()
     settings: _Outcome = _Outcome()
-    problems: tuple[_Problem, ...] = ()
+    problems: tuple[_StatusEntry, ...] = ()
 
 
 class _Values(msgspec.Struct, frozen=True):

@@ -26,7 +26,7 @@ from dragoman.app import wiring
 from dragoman.app.components import Components
 from dragoman.builtin.status.inspector import Inspector
 from dragoman.builtin.upgrade import baseline
-from dragoman.builtin.upgrade.attempts import Attempts, Failure
+from dragoman.builtin.upgrade.attempts import Attempts, FailedAttempt
 from dragoman.builtin.upgrade.baseline import BLOCKED, Baseline, KnownPlugin
 from dragoman.builtin.upgrade.candidate import CandidateChecks, moved_paths
 from dragoman.builtin.upgrade.namespace_check import CheckedLockRequest, NamespaceMismatch
@@ -145,14 +145,14 @@ class Takeover:
 
     def _begin(self, attempt: _Attempt) -> None:
         self._show(())
-        self._attempts.record(Failure(attempt.agent, attempt.count, "it exited; see the log of its previous run"))
+        self._attempts.record(FailedAttempt(attempt.agent, attempt.count, "it exited; see the log of its previous run"))
         self._handed_over.set_result(attempt)
 
     def _identity(self) -> str:
         """The settings include the pod's UID, so a new pod or corrected settings start without a record."""
         return hashlib.sha256(json.dumps(self._live.loaded.effective(), sort_keys=True).encode()).hexdigest()
 
-    def _pause(self, failure: Failure | None) -> Iterator[Problem]:
+    def _pause(self, failure: FailedAttempt | None) -> Iterator[Problem]:
         if failure and self._clock.monotonic() - self._started < failure.pause:
             message = f"it gave the node back after takeover {failure.count}, because {failure.cause}"
             yield Problem(reason="GaveBack", message=message, advice=f"it tries again after {failure.pause:g} s")
@@ -178,13 +178,13 @@ class Takeover:
             self._attempts.clear()
             raise
         except Exception as error:
-            self._attempts.record(Failure(attempt.agent, attempt.count, f"it could not start: {error}"))
+            self._attempts.record(FailedAttempt(attempt.agent, attempt.count, f"it could not start: {error}"))
             raise
         finally:
             faulthandler.cancel_dump_traceback_later()
             await cancel_and_wait(old_agent)
         if cause:
-            self._attempts.record(Failure(attempt.agent, attempt.count, cause))
+            self._attempts.record(FailedAttempt(attempt.agent, attempt.count, cause))
             logger.error("giving the node back to the old agent, because {}", cause)
             faulthandler.dump_traceback_later(EXIT_TIMEOUT, exit=True)
             raise GaveBack(f"this agent gave the node back to the old one, because {cause}")

@@ -42,7 +42,7 @@ def redact(text: bytes, secrets: Iterable[str]) -> bytes:
     return text
 
 
-class Cause(msgspec.Struct, frozen=True, kw_only=True):
+class StatusCause(msgspec.Struct, frozen=True, kw_only=True):
     """One entry of ``details.causes``: field path, ``FieldValue…`` reason, and what is wrong."""
 
     field: str = ""
@@ -56,7 +56,7 @@ class Cause(msgspec.Struct, frozen=True, kw_only=True):
 class _Details(msgspec.Struct, rename="camel"):
     kind: str | None = None
     retry_after_seconds: int | None = None
-    causes: list[Cause] | None = None
+    causes: list[StatusCause] | None = None
 
 
 class _Status(msgspec.Struct):
@@ -74,7 +74,14 @@ class ApiError(ApiRefused):
     """
 
     def __init__(
-        self, status: int, reason: str, message: str, causes: tuple[Cause, ...] = (), *, kind: str = "", what: str = ""
+        self,
+        status: int,
+        reason: str,
+        message: str,
+        causes: tuple[StatusCause, ...] = (),
+        *,
+        kind: str = "",
+        what: str = "",
     ) -> None:
         """``what`` names the request if the server's message does not."""
         answered = " ".join(["the API server answered", str(status), *filter(None, [reason])])

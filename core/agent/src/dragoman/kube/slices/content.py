@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 
-from dragoman.kube.client.errors import ApiError, Cause
+from dragoman.kube.client.errors import ApiError, StatusCause
 from dragoman.kube.client.versions import Api
 from dragoman.kube.slices import legacy as slice_legacy
 from dragoman.kube.slices.compare import comparable, dropped, flat, within
@@ -150,7 +150,7 @@ class DesiredSlices:
             content["devices"] = [device for device in content["devices"] if device.get("name") in wanted]
         return content
 
-    def _explain(self, index: int, cause: Cause) -> str:
+    def _explain(self, index: int, cause: StatusCause) -> str:
         found = _DEVICE_PATH.match(cause.field)
         devices = self._contents[index].get("devices") or []
         if found is None or int(found[1]) >= len(devices):

@@ -30,8 +30,6 @@ class SandboxTable:
         self.running: dict[str, RunningSandbox] = {}
         self.complete = False
         self.starts = itertools.count(1)
-        self.reports_are_slow = False
-        """Whether the last pod's report to the API server took longer than the runtime may wait."""
 
     def clear(self) -> None:
         """Forget everything until the runtime's next list."""
@@ -53,7 +51,7 @@ class Candidate:
     sandbox: Sandbox
     visible: bool = True
     started: int = 0
-    holds: bool = False
+    has_devices: bool = False
     chosen: bool = False
     """It was the previous choice."""
     leaving: bool = False
@@ -67,6 +65,8 @@ def choose_sandbox(candidates: Sequence[Candidate]) -> Sandbox | None:
     """
     if not candidates:
         return None
-    pod = max(candidates, key=lambda each: (each.holds, each.visible, each.chosen)).sandbox.pod_uid
+    pod = max(candidates, key=lambda each: (each.has_devices, each.visible, each.chosen)).sandbox.pod_uid
     of_pod = (each for each in candidates if each.sandbox.pod_uid == pod)
-    return max(of_pod, key=lambda each: (each.visible, each.started, each.holds, not each.leaving, each.chosen)).sandbox
+    return max(
+        of_pod, key=lambda each: (each.visible, each.started, each.has_devices, not each.leaving, each.chosen)
+    ).sandbox

@@ -8,9 +8,9 @@ from typing import ParamSpec, TypeVar
 
 from dragoman.aio.shared_reader import SharedReader
 from dragoman.aio.threads import DaemonThreads
-from dragoman.host.held_namespaces import HeldNamespaces
-from dragoman.host.link_events import Removed, watch_removed_links
-from dragoman.host.topology import read_topology
+from dragoman.linux.held_namespaces import HeldNamespaces
+from dragoman.linux.link_events import Removed, watch_removed_links
+from dragoman.linux.topology import read_topology
 from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
 from dragoman_kit import netns, pod
@@ -36,7 +36,7 @@ class HostLinks:
         self._host = host or HostPaths()
         self._threads = DaemonThreads("links", threads)
         self._view = HostView()
-        self.held = HeldNamespaces()
+        self.held_namespaces = HeldNamespaces()
         # The pods of a job start together, and a reading is the largest part of a claim's work with the kernel.
         self._topology = {
             each: SharedReader(partial(self._run, read_topology, self._host.sys, other_namespaces=each))
@@ -48,7 +48,7 @@ class HostLinks:
         """Let the threads exit after their current calls."""
         self._threads.close()
         self._view.close()
-        self.held.release_all()
+        self.held_namespaces.release_all()
 
     def find_netns(self, path: str) -> Netns | None:
         """Return the namespace behind a path, or None. Takes no kernel lock, so it needs no thread."""

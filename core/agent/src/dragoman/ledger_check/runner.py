@@ -11,7 +11,7 @@ from dragoman.model.problems import Problem
 from dragoman.reconcile.engine import CurrentEngine
 
 
-class LedgerChecks:
+class LedgerCheckRunner:
     """The agent calls ``begin`` when it has recovered, ``run`` once it serves, and ``end`` when it turns passive."""
 
     def __init__(self, current: CurrentEngine, addresses: AddressHooks, claims: NodeClaimReader) -> None:

@@ -1,0 +1,44 @@
+"""The runtime's calls for new sandboxes, and how long a pod's report to the API server may delay them."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from contextlib import contextmanager
+
+from dragoman.model.claims.sandboxes import Sandbox
+
+REPORT_GRACE = 0.25
+"""Seconds that the runtime, which starts no other pod meanwhile, waits for a report."""
+
+ContainerBlockers = Callable[[Sandbox, float], Awaitable[Sequence[str]]]
+"""Returns, within so many seconds, what a pod's containers wait for besides its devices."""
+
+
+class RuntimeCalls:
+    """The calls that have not been answered yet."""
+
+    def __init__(self) -> None:
+        self._released: dict[str, asyncio.Event] = {}
+        self._last_report_was_slow = False
+
+    @contextmanager
+    def open(self, sandbox: Sandbox) -> Iterator[asyncio.Event]:
+        """Record a call. The event is set when it should be answered, although its work goes on."""
+        released = self._released[sandbox.id] = asyncio.Event()
+        try:
+            yield released
+        finally:
+            self._released.pop(sandbox.id, None)
+
+    async def release_if_slow(self, sandbox: Sandbox, blockers: ContainerBlockers) -> None:
+        """Release the call if the pod's report exceeds ``REPORT_GRACE``, or at once if the previous one did."""
+        released = self._released.get(sandbox.id)
+        if released is None or not await blockers(sandbox, 0):
+            return
+        if self._last_report_was_slow:
+            released.set()
+        # Also after a release, to notice that reports are quick again.
+        self._last_report_was_slow = bool(await blockers(sandbox, REPORT_GRACE))
+        if self._last_report_was_slow:
+            released.set()
