@@ -77,17 +77,32 @@ def test_a_generated_claim_is_never_to_be_changed(explain):
     assert explain(*world, records=GENERATED).endswith("would help: remove taint k from the device\n")
 
 
-def test_a_failure_on_the_node_is_told_without_the_kubelets_words_and_generated_names(explain):
-    words = (
-        f"Failed to prepare dynamic resources: {DRIVER}: NodePrepareResources of claim default/mine: device d1 broke"
-    )
+def test_a_failure_on_the_node_is_told_without_the_kubelets_words(explain):
+    words = f"Failed to prepare dynamic resources: {DRIVER}: NodePrepareResources of claim default/mine: no cable"
     web = pod("web", {"name": "a", "resourceClaimName": "mine"}, nodeName="node-a")
     mine = held("mine", "d1", users=[{"resource": "pods", "name": "web", "uid": "uid-web"}])
     world = node(), device_class(), slice_(device("d1")), web, mine, event("FailedPrepareDynamicResources", words)
     assert explain(*world, records=GENERATED, subject="pod/web") == (
-        "pod default/web: stuck on node node-a because its devices cannot be prepared: "
-        "the device of network lan broke\n"
+        "pod default/web: stuck on node node-a because its devices cannot be prepared: no cable\n"
     )
+
+
+@pytest.mark.parametrize("message", ["no lease", "stop what uses claim mine: (nic): d1; class nic"])
+def test_a_generated_device_is_called_by_its_network_and_the_nodes_message_stays_as_it_is(explain, message):
+    web = pod("web", {"name": "a", "resourceClaimName": "mine"}, nodeName="node-a")
+    mine = held("mine", "d1", users=[{"resource": "pods", "name": "web", "uid": "uid-web"}])
+    failed = {"type": "NetworkReady", "status": "False", "message": message}
+    mine["status"]["devices"] = [{"driver": DRIVER, "pool": "p", "device": "d1", "conditions": [failed]}]
+    world = node(), device_class(), slice_(device("d1")), web, mine, event("DeviceNotAttached", f"d1: {message}")
+    assert explain(*world, records=GENERATED, subject="pod/web") == (
+        f"pod default/web: stuck on node node-a because the device of network lan is not attached: {message}\n"
+    )
+
+
+def test_the_holder_of_a_generated_claims_device_is_called_a_pod(explain):
+    theirs = held("theirs", "d1", users=[{"resource": "pods", "name": "db", "uid": "u"}])
+    shown = explain(node(), device_class(), slice_(device("d1")), claim(), theirs, records=GENERATED)
+    assert shown.endswith("would help: stop the pod that has it: kubectl -n default delete pods/db\n")
 
 
 @pytest.mark.parametrize(("stopped", "wanted"), [(DRIVER, DRIVER), ("other", DRIVER), (DRIVER, "other")])

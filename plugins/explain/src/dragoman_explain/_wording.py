@@ -1,17 +1,29 @@
-"""Rewrites a report for people: the cause comes first, and nothing that was generated is named."""
+"""The brief form of a report: the cause comes first, and nothing that was generated is named."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from dragoman_allocator.allocation import Check
-from dragoman_allocator.reasons import DeviceReasons, Remedy, RequestReasons
+from dragoman_allocator.allocation import Check, DeviceId
+from dragoman_allocator.allocation.target import claim_name
+from dragoman_allocator.errors import Reason
+from dragoman_allocator.reasons import DeviceReasons, Finding, Remedy, RequestReasons
 from dragoman_allocator.reasons.survey import parts
 from dragoman_allocator.reasons.words import count, shortfall
-from dragoman_explain.report import NodeReport, Report, State
+from dragoman_explain import _headlines
+from dragoman_explain._phrases import (
+    Mention,
+    Phrase,
+    Titles,
+    device_mention,
+    mentions_any,
+    of_reason,
+    with_titles,
+)
+from dragoman_explain.node_failures import NodeFailure
+from dragoman_explain.report import Held, NodeReport, Report, State
 from dragoman_hookspecs import Cause
 
 _WORDS: Final = {
@@ -20,11 +32,6 @@ _WORDS: Final = {
     Check.CAPACITY_USED: "full",
     Check.TAINT: "tainted",
 }
-_OF_THE_KUBELET: Final = re.compile(
-    r"the node reports a failure \(FailedPrepareDynamicResources\): (Failed to prepare dynamic resources: )?"
-    r"(.*?NodePrepareResources (of|failed for) (claim|ResourceClaim) \S+ )?"
-)
-_OF_THE_GUARD: Final = re.compile(r"unresolvable CDI devices \S+/guard=")
 
 
 def class_title(report: Report, name: str) -> str:
@@ -50,66 +57,98 @@ def with_cause_first(report: Report) -> Report:
 
 def simplified(report: Report, devices: int) -> Report:
     """Leave out the nodes that a cause explains, generated names, and devices of other classes."""
-    rename, cause = _renamer(report), report.main_cause
-    explained = {name for each in report.causes for name in each.nodes}
-    hidden = cause is not None and not cause.nodes
-    nodes = [_node(report, each, devices) for each in report.nodes if not hidden and each.node not in explained]
-    # What is said about a generated object or the guard repeats the cause.
-    others = [str(each) for each in report.blocked if not _OF_THE_GUARD.search(each.text)]
-    also = [f"also, {each}" for each in others if cause and rename(each) == each]
-    claims = _origins(report, "ResourceClaim")
-    held = [each for each in report.held if each.claim.partition("/")[2] not in claims or each.waits or each.causes]
-    text = _without_echoes(report)
-    if cause is None and report.state is State.STUCK and not report.blocked and not any(n.fatal for n in report.nodes):
-        first = _node(report, report.nodes[0], devices)
-        where = (
-            f"all {len(report.nodes)} nodes; on the nearest, {first.node},"
-            if report.nodes[1:]
-            else f"node {first.node}"
-        )
-        text = f"stuck on {where} because {first.cause or first.text}"
+    titles = _titles(report)
+    notes = [with_titles(each, titles) for each in report.notes]
+    if report.main_cause:
+        notes = [*_other_reasons(report, titles), *notes]
     return replace(
         report,
-        text=rename(_OF_THE_KUBELET.sub("its devices cannot be prepared: ", text)),
-        notes=[*also, *map(rename, report.notes)],
-        held=() if report.running else held,
-        nodes=nodes,
+        text=with_titles(_headline(report, titles), titles),
+        notes=notes,
+        held=() if report.running else [each for each in report.held if _is_of_interest(each, titles)],
+        nodes=[_node(report, each, devices) for each in _unexplained_nodes(report)],
     )
-
-
-def _without_echoes(report: Report) -> str:
-    """A failure on the node shows in the claim's status, in an event, and in the guard that holds back containers."""
-    text = report.text
-    for index, reason in enumerate(report.blocked):
-        earlier = {each.text.partition("): ")[2] for each in report.blocked[:index] if each.claim} - {""}
-        if earlier and (_OF_THE_GUARD.search(reason.text) or reason.text.endswith(tuple(earlier))):
-            text = text.replace(f"; {reason}", "")
-    for name in _origins(report, "ResourceClaim"):
-        text = text.replace(f"because claim {report.key.namespace}/{name}: device ", "because device ")
-    return text
 
 
 def _origins(report: Report, kind: str) -> dict[str, str]:
     return {each.name: each.text for each in report.origins if each.kind == kind}
 
 
-def _renamer(report: Report) -> Callable[[str], str]:
-    """Return a function that replaces the names of generated objects, and of their devices, in a text."""
-    names = {each.name: each.text for each in report.origins} | dict(_devices(report))
-    if not names:
-        return str
-    kinds = r"(?:(?:device class|class|claim|template|device|ResourceClaim|ResourceClaimTemplate) )?(?:[\w.-]+/)*"
-    pattern = re.compile(rf"(?<![\w./-]){kinds}({'|'.join(map(re.escape, names))})(?![\w-]|\.\w)")
-    return lambda text: pattern.sub(lambda found: names[found[1]], text)
+def _titles(report: Report) -> Titles:
+    """Return the titles of the generated objects, and of the devices of generated classes."""
+    titles = {}
+    for origin in report.origins:
+        name = f"{report.key.namespace}/{origin.name}" if origin.kind == "ResourceClaim" else origin.name
+        titles[origin.kind, name] = origin.text
+    for device, device_class in _allocated_devices(report):
+        if title := titles.get(("DeviceClass", device_class)):
+            titles[device.kind, device.name] = f"the device of {title}"
+    return titles
 
 
-def _devices(report: Report) -> Iterator[tuple[str, str]]:
-    classes = _origins(report, "DeviceClass")
+def _allocated_devices(report: Report) -> Iterator[tuple[Mention, str]]:
+    """Yield each device with the class of its request."""
     for claim in report.claims:
+        if claim.status.allocation is None:
+            continue
         requests = dict(part for whole in claim.spec.devices.requests or () for part in parts(whole))
-        for result in (claim.status.allocation.devices.results if claim.status.allocation else None) or ():
-            if result.request in requests and (origin := classes.get(requests[result.request].device_class_name)):
-                yield result.device, f"the device of {origin}"
+        for result in claim.status.allocation.devices.results or ():
+            if request := requests.get(result.request):
+                yield device_mention(result.driver, result.pool, result.device), request.device_class_name
+
+
+def _headline(report: Report, titles: Titles) -> str:
+    if report.is_stuck_on_nodes:
+        first, total = report.nodes[0], len(report.nodes)
+        where = f"all {total} nodes; on the nearest, {first.node}," if total > 1 else f"node {first.node}"
+        return Phrase(f"stuck on {where} because ", _cause_on(report, first))
+    if report.blocked and not report.main_cause:
+        reasons = [_reason(report, each, titles) for each in _without_echoes(report.blocked)]
+        return _headlines.blocked(reasons, report.bound_to, report.nodes)
+    return report.text
+
+
+def _other_reasons(report: Report, titles: Titles) -> Iterator[str]:
+    """A reason about a generated object or the guard only repeats the main cause."""
+    for reason in _without_echoes(report.blocked):
+        if not _is_guard(reason) and not mentions_any(of_reason(reason, None), titles):
+            yield f"also, {_reason(report, reason, titles)}"
+
+
+def _reason(report: Report, reason: Reason, titles: Titles) -> str:
+    if isinstance(reason, NodeFailure):
+        if reason.prepare_error:
+            reason = replace(reason, text=f"its devices cannot be prepared: {reason.prepare_error}")
+        if ("ResourceClaim", reason.claim) in titles:
+            reason = replace(reason, claim=None)  # the title of its device says more
+    return of_reason(reason, None if report.key.kind == "Pod" else claim_name(report.claims[0]))
+
+
+def _without_echoes(reasons: Sequence[Reason]) -> Iterator[Reason]:
+    """A failure on the node shows in the claim's status, in an event, and in the guard that holds back containers."""
+    in_claims: list[str] = []
+    for reason in reasons:
+        if isinstance(reason, NodeFailure):
+            if in_claims and (_is_guard(reason) or reason.quotes_any(in_claims)):
+                continue
+            if reason.claim and reason.message:
+                in_claims.append(reason.message)
+        yield reason
+
+
+def _is_guard(reason: Reason) -> bool:
+    return isinstance(reason, NodeFailure) and any("/guard=" in name for name in reason.missing_cdi_devices)
+
+
+def _is_of_interest(held: Held, titles: Titles) -> bool:
+    return ("ResourceClaim", held.claim) not in titles or bool(held.waits or held.causes)
+
+
+def _unexplained_nodes(report: Report) -> list[NodeReport]:
+    if report.main_cause and not report.main_cause.nodes:
+        return []
+    explained = {name for each in report.causes for name in each.nodes}
+    return [each for each in report.nodes if each.node not in explained]
 
 
 def _node(report: Report, node: NodeReport, devices: int) -> NodeReport:
@@ -118,19 +157,23 @@ def _node(report: Report, node: NodeReport, devices: int) -> NodeReport:
         return replace(node, text="it has all the devices")
     if not node.short or node.reasons is None:
         return node
-    cause, own = node.cause, [each for each in node.short if each.device_class not in classes]
-    for request in node.short:
-        cause = cause.replace(shortfall(request), _shortfall(request, class_title(report, request.device_class), node))
+    own = [each for each in node.short if each.device_class not in classes]
     # A selector is worth showing if the user wrote it, and it is the reason.
     rejected = {each.request for each in own if not _of_class(each) or Check.REQUEST_SELECTOR in each.causes}
     remedies = (_remedy(each, generated=bool(claims)) for each in node.reasons.remedies)
     return replace(
         node,
-        cause=re.sub("^no device matches the selector of the (request|class): ", "", cause),
+        cause=_cause_on(report, node),
         rejections=[each for each in node.rejections if each.request in rejected],
         details=[line for request in own for line in _near_misses(request, node, devices)],
         reasons=replace(node.reasons, remedies=list(filter(None, remedies))),
     )
+
+
+def _cause_on(report: Report, node: NodeReport) -> str:
+    if node.misfit is None:
+        return node.text
+    return node.misfit.text(lambda request: _shortfall(request, class_title(report, request.device_class), node))
 
 
 def _of_class(request: RequestReasons) -> Mapping[Check, int]:
@@ -141,7 +184,7 @@ def _of_class(request: RequestReasons) -> Mapping[Check, int]:
 def _shortfall(request: RequestReasons, title: str, node: NodeReport) -> str:
     counts = _of_class(request)
     if request.error or request.wanted is None or not (request.tally or request.fits):
-        return shortfall(request).replace(f"class {request.device_class}", title)
+        return shortfall(request, title)
     if not counts and not request.fits:
         return f"{title} has no device there"
     words = dict(_WORDS)
@@ -162,11 +205,16 @@ def _checks(device: DeviceReasons) -> set[Check]:
 def _near_misses(request: RequestReasons, node: NodeReport, devices: int) -> Iterator[str]:
     near = (each for each in request.devices if each.findings and not each.foreign)
     for device in [each for each in near if Check.REQUEST_SELECTOR not in _checks(each)][:devices]:
-        texts = [" ".join(each.text.split()) for each in device.ranked]
-        if device.device in node.unhealthy:
-            health, why = f"taint {device.device[0]}/unhealthy=", node.unhealthy[device.device]
-            texts = [f"unhealthy{why and f': {why}'}" if each.startswith(health) else each for each in texts]
+        texts = [_finding(each, device.device, node) for each in device.ranked]
         yield f"{device.device[2]}: {'; '.join(texts)}"
+
+
+def _finding(finding: Finding, device: DeviceId, node: NodeReport) -> str:
+    is_health = finding.check is Check.TAINT and finding.data["taint"].get("key") == f"{device[0]}/unhealthy"
+    if is_health and device in node.unhealthy:
+        why = node.unhealthy[device]
+        return f"unhealthy: {why}" if why else "unhealthy"
+    return " ".join(finding.text.split())
 
 
 def _remedy(remedy: Remedy, *, generated: bool) -> Remedy | None:
@@ -175,6 +223,6 @@ def _remedy(remedy: Remedy, *, generated: bool) -> Remedy | None:
         return remedy
     if remedy.kind == "tolerate":
         return replace(remedy, text=f"remove taint {remedy.data['toleration'].get('key')} from the device")
-    if remedy.kind != "release":
-        return None
-    return replace(remedy, text=re.sub(r"^stop what uses claim \S+:", "stop the pod that has it:", remedy.text))
+    if "users" in remedy.data:
+        return replace(remedy, text=f"stop the pod that has it: {remedy.data['command']}")
+    return remedy if remedy.kind == "release" else None

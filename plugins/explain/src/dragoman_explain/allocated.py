@@ -8,6 +8,10 @@ from dragoman_allocator.accounting import Claims
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.eviction import Eviction, causes, evictions
 from dragoman_allocator.objects import DeviceResult, ResourceClaim
+from dragoman_explain._phrases import (
+    Phrase,
+    device_mention,
+)
 from dragoman_explain.report import Held
 from dragoman_explain.scope import selector_text
 from dragoman_explain.store import Key
@@ -45,7 +49,9 @@ def unpublished(world: World, claim: ResourceClaim) -> Iterator[str]:
         return
     for result in (claim.status.allocation.devices.results if claim.status.allocation else None) or ():
         if (world.slices or not world.store.from_files) and not world.slices_of(result):
-            yield f"device {result.driver}/{result.pool}/{result.device} is in no ResourceSlice: check its driver"
+            yield Phrase(
+                device_mention(result.driver, result.pool, result.device), " is in no ResourceSlice: check its driver"
+            )
 
 
 def _waits(claim: ResourceClaim) -> Iterator[str]:

@@ -9,6 +9,7 @@ import msgspec
 
 from dragoman_allocator import reasons
 from dragoman_allocator.decode import encode, to_json
+from dragoman_allocator.errors import Reason
 from dragoman_allocator.eviction import Cause, Eviction
 from dragoman_explain import _running_text
 from dragoman_explain.naming import short
@@ -48,20 +49,24 @@ def _too_deep(answer: Answer, output: str) -> str:
 def _report(report: Report) -> JsonObject:
     key = report.key
     members: JsonObject = {"kind": key.kind, "namespace": key.namespace, "name": key.name}
-    members |= {"state": report.state.value, "text": report.text}
+    members |= {"state": report.state.value, "text": str(report.text)}
     more: JsonObject = {
         "before": report.before.value if report.before is not None else None,
-        "blockedBy": [_filled(asdict(each)) for each in report.blocked],
+        "blockedBy": [_reason(each) for each in report.blocked],
         "causes": [_filled(asdict(each)) for each in report.causes],
         "origins": [asdict(each) for each in report.origins],
         "facts": [_filled(asdict(each)) for each in report.facts],
-        "notes": list(report.notes),
+        "notes": list(map(str, report.notes)),
         "allocated": [_held(each) for each in report.held],
         "evictions": [_eviction(each) for each in report.evictions],
         "nodes": [_node(each) for each in report.nodes],
         **(_running_text.to_json(report.running) if report.running else {}),
     }
     return members | _filled(more)
+
+
+def _reason(reason: Reason) -> JsonObject:
+    return _filled({"text": str(reason.text), "claim": reason.claim, "part": reason.part})
 
 
 def _held(held: Held) -> JsonObject:
@@ -95,13 +100,13 @@ def _node(node: NodeReport) -> JsonObject:
     stuck = node.reasons is not None and node.reasons.results is None
     more: JsonObject = {
         "permanent": node.permanent,
-        "notes": list(node.notes),
+        "notes": list(map(str, node.notes)),
         "selectors": [_filled(asdict(each)) for each in node.rejections],
         "allocations": {name: to_json(each) for name, each in node.allocations.items()},
         "nodeAllocatableResourceClaimStatuses": [to_json(each) for each in node.charges],
         "reasons": reasons.to_json(node.reasons) if node.reasons is not None and stuck else None,
     }
-    return {"node": node.node, "state": node.state.value, "text": node.text} | _filled(more)
+    return {"node": node.node, "state": node.state.value, "text": str(node.text)} | _filled(more)
 
 
 def _filled(members: dict[str, Any]) -> JsonObject:

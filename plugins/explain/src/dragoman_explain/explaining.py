@@ -7,7 +7,11 @@ from dataclasses import replace
 
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import AllocatorError
-from dragoman_explain import holders, rights, scheduling
+from dragoman_explain import _headlines, holders, rights, scheduling
+from dragoman_explain._phrases import (
+    Phrase,
+    of_reason,
+)
 from dragoman_explain.allocated import evicted, held, unpublished
 from dragoman_explain.naming import short
 from dragoman_explain.nodes import NodeTrial, at_all
@@ -57,6 +61,7 @@ def _report(world: World, found: Subject, nearest: int | None, check: ParameterC
         state=State.ALLOCATED,
         text=_allocated_text(found),
         notes=list(dict.fromkeys([*found.notes, *notes])),
+        bound_to=found.node,
         held=held(world, found),
         evictions=evicted(world, found),
     )
@@ -91,19 +96,17 @@ def _allocated_text(found: Subject) -> str:
 
 def _verdict(found: Subject, nodes: Sequence[NodeReport]) -> tuple[State, str]:
     itself = claim_name(found.claims[0]) if found.pod is None else None
-    fits = [each for each in nodes if each.state is State.FITS]
     # Such an error aborts the scheduling attempt, whatever the other nodes offer.
     fatal = next((each.reasons.failure for each in nodes if each.fatal and each.reasons), None)
     if found.blocked:
-        then = f"; once that is fixed, it would fit on {_on(fits, nodes)}" if fits and fatal is None else ""
-        why = "; ".join(each.about(itself) for each in dict.fromkeys(found.blocked))
-        return State.STUCK, f"stuck {f'on node {found.node} ' if found.node else ''}because {why}{then}"
+        reasons = [of_reason(each, itself) for each in dict.fromkeys(found.blocked)]
+        return State.STUCK, _headlines.blocked(reasons, found.node, nodes)
     if _lacks_rights(found, nodes):
         return State.UNDECIDED, "undecided: the answer depends on what you may not read"
     if fatal is not None:
-        return State.STUCK, f"stuck on every node because {fatal.about(itself)}"
-    if fits:
-        return State.FITS, f"would be allocated on {_on(fits, nodes)}"
+        return State.STUCK, Phrase("stuck on every node because ", of_reason(fatal, itself))
+    if any(each.state is State.FITS for each in nodes):
+        return State.FITS, f"would be allocated on {_headlines.fitting_nodes(nodes)}"
     if any(each.state is State.UNDECIDED for each in nodes):
         return State.UNDECIDED, "undecided: the search is too large on some nodes and the claims fit on no other"
     where = f"all {len(nodes)} nodes, on the nearest, {nodes[0].node}," if len(nodes) > 1 else f"node {nodes[0].node}"
@@ -112,12 +115,6 @@ def _verdict(found: Subject, nodes: Sequence[NodeReport]) -> tuple[State, str]:
 
 def _lacks_rights(found: Subject, nodes: Sequence[NodeReport]) -> bool:
     return bool(found.hidden) or any(each.doubtful for each in nodes)
-
-
-def _on(fits: Sequence[NodeReport], nodes: Sequence[NodeReport]) -> str:
-    if len(nodes) == 1:
-        return f"node {nodes[0].node}"
-    return f"{len(fits)} of {len(nodes)} nodes, first {fits[0].node}"
 
 
 def _devices(world: World) -> int:

@@ -11,6 +11,10 @@ from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.objects import ResourceClaim
 from dragoman_allocator.pool_status.consumers import ConsumerState
 from dragoman_allocator.reasons import Remedy
+from dragoman_explain._phrases import (
+    Phrase,
+    claim_mention,
+)
 from dragoman_explain.naming import short
 from dragoman_explain.world import World
 
@@ -20,6 +24,7 @@ _STATES: Final = {
     ConsumerState.REPLACED: "is gone (a newer pod has its name)",
     ConsumerState.GONE: "is gone",
 }
+_STILL_USING: Final = (None, ConsumerState.ACTIVE, ConsumerState.TERMINATING)
 _DEALLOCATE: Final = '{"status":{"allocation":null,"reservedFor":null,"devices":null}}'
 
 
@@ -27,14 +32,16 @@ def notes(world: World, claim: ResourceClaim) -> Iterator[str]:
     """Yield what is unusual about an allocated claim and its pods."""
     name = claim_name(claim)
     if name in world.planned:
-        yield f"claim {name} is not allocated yet, but {short(world.planned[name].key)} is scheduled first"
+        yield Phrase(
+            claim_mention(name), f" is not allocated yet, but {short(world.planned[name].key)} is scheduled first"
+        )
         return
     if when := claim.metadata.deletion_timestamp:
-        yield f"claim {name} was deleted at {when}, but keeps its devices until it is deallocated"
+        yield Phrase(claim_mention(name), f" was deleted at {when}, but keeps its devices until it is deallocated")
     for consumer, state in world.consumers(claim):
         if state in _STATES:
             doubt = " (or missing from the files)" if state is ConsumerState.GONE and world.store.from_files else ""
-            yield f"claim {name} is reserved for pod {consumer.name}, which {_STATES[state]}{doubt}"
+            yield Phrase(claim_mention(name), f" is reserved for pod {consumer.name}, which {_STATES[state]}{doubt}")
 
 
 def advice(world: World, remedy: Remedy) -> Remedy:
@@ -45,23 +52,20 @@ def advice(world: World, remedy: Remedy) -> Remedy:
     if name in world.planned:
         return replace(remedy, text=f"leave out {short(world.planned[name].key)}, which is scheduled first")
     claim = world.claim(name)
-    step, arguments = _release(world, claim)
+    users = [f"{each.resource}/{each.name}" for each, state in world.consumers(claim) if state in _STILL_USING]
+    step, arguments = (f"stop what uses claim {name}", ["delete", *users]) if users else _release_unused(world, claim)
     command = shlex.join(["kubectl", "-n", claim.metadata.namespace, *arguments])
-    return replace(remedy, text=f"{step}: {command}", data={**remedy.data, "command": command})
+    data = {**remedy.data, "command": command}
+    if users:
+        data["users"] = users
+    return replace(remedy, text=f"{step}: {command}", data=data)
 
 
-def _release(world: World, claim: ResourceClaim) -> tuple[str, list[str]]:
+def _release_unused(world: World, claim: ResourceClaim) -> tuple[str, list[str]]:
     """The scheduler counts a device as used while ``status.allocation`` names it, whatever the node has released."""
     name, consumers = claim_name(claim), world.consumers(claim)
     # Files may simply lack a running pod, and deallocating its claim would give its device to a second pod.
     maybe_running = (ConsumerState.GONE,) if world.store.from_files else ()
-    users = [
-        f"{each.resource}/{each.name}"
-        for each, state in consumers
-        if state in (None, ConsumerState.ACTIVE, ConsumerState.TERMINATING)
-    ]
-    if users:
-        return f"stop what uses claim {name}", ["delete", *users]
     if not consumers and not claim.metadata.deletion_timestamp:
         return f"delete claim {name}, which no pod uses", ["delete", "resourceclaim", claim.metadata.name]
     unsure = any(state in maybe_running for _, state in consumers)

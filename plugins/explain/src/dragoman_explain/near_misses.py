@@ -9,10 +9,10 @@ from dataclasses import replace
 from dragoman_allocator.allocation import Check
 from dragoman_allocator.decode import encode, to_json
 from dragoman_allocator.objects import DeviceResult
-from dragoman_allocator.reasons import DeviceReasons, NodeReasons, RequestReasons, gist
+from dragoman_allocator.reasons import DeviceReasons, NodeReasons, RequestReasons
 from dragoman_allocator.reasons.words import nearest
 from dragoman_explain import holders
-from dragoman_explain.report import NodeReport, State
+from dragoman_explain.report import Misfit, NodeReport, State
 from dragoman_explain.world import World
 
 
@@ -23,9 +23,8 @@ def describe(world: World, now: NodeReasons, idle: NodeReasons | None, devices: 
     """
     main = idle or now
     short = _short_requests(main)
-    cause = f"{_no_match(short)}{gist(main)}"
-    if idle is not None and idle is not now:
-        cause += " (even with every device free)"
+    misfit = Misfit(reasons=main, assumes_idle=main is not now)
+    cause = f"{_no_match(short)}{misfit.text()}"
     details: list[str] = []
     held: dict[str, None] = {}
     for request in short:
@@ -41,6 +40,7 @@ def describe(world: World, now: NodeReasons, idle: NodeReasons | None, devices: 
         state=State.STUCK,
         text="; nearest: ".join(filter(None, [cause, *map(nearest, short[:1])])),
         reasons=replace(now, remedies=[holders.advice(world, each) for each in now.remedies]),
+        misfit=misfit,
         cause=cause,
         details=details,
         notes=[note for name in held for note in holders.notes(world, world.claim(name))],

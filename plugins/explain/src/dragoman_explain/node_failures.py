@@ -4,11 +4,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from typing import Final
 
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import ResourceClaim
+from dragoman_explain._phrases import (
+    Phrase,
+    device_mention,
+)
 from dragoman_explain.pods import ContainerStatus, Detail, Event, PodDetails
 
 _STEPS: Final = {"Ready": "is not ready", "NetworkReady": "is not attached"}
@@ -18,27 +23,55 @@ _AFTER_SANDBOX: Final = ("Pulling", "Pulled", "Created", "Started")
 _STARTING: Final = ("", "ContainerCreating", "PodInitializing")
 _RUNTIME_ERRORS: Final = ("CreateContainerError", "RunContainerError", "StartError")
 _ABOUT_DEVICES: Final = re.compile(r"\b(?:CDI|NRI|DRA)\b|(?i:resource ?claim|claim info|dynamic resources)")
+# The kubelet and the runtime report only text.
+_KUBELETS_PREFIX: Final = re.compile(
+    r"^(Failed to prepare dynamic resources: )?(.*?NodePrepareResources (of|failed for) (claim|ResourceClaim) \S+ )?"
+)
+_UNRESOLVABLE: Final = "unresolvable CDI devices "
 
 
-def of_claim(claim: ResourceClaim) -> Iterator[Reason]:
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeFailure(Reason):
+    """A failure with the ``reason`` and ``message`` of its condition, event or container state."""
+
+    reason: str
+    message: str
+
+    @property
+    def prepare_error(self) -> str:
+        """The driver's own words if the kubelet could not prepare a claim, otherwise ""."""
+        return _KUBELETS_PREFIX.sub("", self.message) if self.reason == "FailedPrepareDynamicResources" else ""
+
+    @property
+    def missing_cdi_devices(self) -> list[str]:
+        """The CDI devices for which the runtime has no spec."""
+        _, found, names = self.message.partition(_UNRESOLVABLE)
+        return names.split(", ") if found else []
+
+    def quotes_any(self, messages: Iterable[str]) -> bool:
+        """Return whether it passes on one of these messages, whatever they say."""
+        return any(each in self.message for each in messages)
+
+
+def of_claim(claim: ResourceClaim) -> Iterator[NodeFailure]:
     """Yield the failures that drivers report in ``status.devices``."""
     for device in claim.status.devices or ():
         for each in device.conditions or ():
             if each.type in _STEPS and each.status == "False" and each.reason != _NO_SANDBOX_YET:
-                text = f"device {device.driver}/{device.pool}/{device.device} {_STEPS[each.type]}"
-                yield Reason(_sentence(text, each.reason, each.message), claim_name(claim))
+                what = Phrase(device_mention(device.driver, device.pool, device.device), f" {_STEPS[each.type]}")
+                yield _reported(what, each.reason, each.message, claim_name(claim))
 
 
-def of_pod(pod: PodDetails, events: Iterable[Event]) -> Iterator[Reason]:
+def of_pod(pod: PodDetails, events: Iterable[Event]) -> Iterator[NodeFailure]:
     """Yield the failures that still keep a container from starting; ``events`` are the pod's, oldest first."""
     failed = {each.name: failure for each in pod.containers if (failure := _failure(each))}
     starting = any(each.state.waiting and each.state.waiting.reason in _STARTING for each in pod.containers)
     if failed or starting or (not pod.containers and pod.status.phase != "Running"):
         for event in _current(pod, events):
             if not any(failure.message and failure.message in event.text for failure in failed.values()):
-                yield Reason(_sentence("the node reports a failure", event.reason, event.text))
+                yield _reported("the node reports a failure", event.reason, event.text)
     for name, failure in failed.items():
-        yield Reason(_sentence(f"container {name} cannot start", failure.reason, failure.message))
+        yield _reported(f"container {name} cannot start", failure.reason, failure.message)
 
 
 def other_waits(pod: PodDetails) -> Iterator[str]:
@@ -77,5 +110,9 @@ def _has_sandbox(pod: PodDetails) -> bool:
     return ready or any(each.state.running is not None for each in pod.containers)
 
 
-def _sentence(text: str, reason: str, message: str) -> str:
-    return text + (f" ({reason})" if reason else "") + (f": {' '.join(message.split())}" if message else "")
+def _reported(what: str, reason: str, message: str, claim: str | None = None) -> NodeFailure:
+    return NodeFailure(_sentence(what, reason, message), claim, reason=reason, message=" ".join(message.split()))
+
+
+def _sentence(what: str, reason: str, message: str) -> str:
+    return Phrase(what, f" ({reason})" if reason else "", f": {' '.join(message.split())}" if message else "")

@@ -20,6 +20,9 @@ from dragoman_allocator.objects.pods import NodeAllocatableClaimStatus
 from dragoman_allocator.reasons import Explainer, NodeReasons, summary
 from dragoman_allocator.reasons.model import TEMPORARY
 from dragoman_explain import near_misses, scope, selectors
+from dragoman_explain._phrases import (
+    joined,
+)
 from dragoman_explain.pods import PodDetails
 from dragoman_explain.report import NodeReport, State
 from dragoman_explain.subjects import Subject
@@ -61,7 +64,7 @@ class NodeTrial:
         """Try one node. Raises ``InvalidInput``."""
         name = node.metadata.name
         obstacles = [scope.excludes(self._details, node), *(scope.misses(claim, node) for claim in self._given)]
-        if text := "; ".join(filter(None, obstacles)):
+        if text := joined("; ", filter(None, obstacles)):
             return NodeReport(node=name, state=State.STUCK, text=text, permanent=True)
         try:
             wanted = [*self._wanted, *self._extended(node)]

@@ -11,6 +11,10 @@ from dragoman_allocator.decode import to_json
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import AllocationResult, Device, ResourceClaim
 from dragoman_allocator.reasons.survey import parts
+from dragoman_explain._phrases import (
+    Phrase,
+    claim_mention,
+)
 from dragoman_explain.report import NodeReport
 from dragoman_explain.subjects import Subject
 from dragoman_explain.world import World
@@ -42,9 +46,9 @@ class ParameterCheck:
                 managers = self._managers(world, claim, allocation)
                 found = self.check(body, list(map(to_json, classes)), driver=self.driver, managers=managers)
             except RecursionError:
-                notes.append(f"claim {name}: its parameters are nested too deeply to be checked")
+                notes.append(Phrase(claim_mention(name), ": its parameters are nested too deeply to be checked"))
                 continue
-            notes += [f"claim {name}: {each}" for each in found.warnings]
+            notes += [Phrase(claim_mention(name), f": {each}") for each in found.warnings]
             # The node has given its own verdict then, and its plugins may be newer than those installed here.
             if not running and not any(each.driver == self.driver for each in claim.status.devices or ()):
                 errors += [Reason(f"the node refuses its parameters: {each}", name) for each in found.errors]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import IntEnum, StrEnum
 
@@ -13,7 +13,7 @@ from dragoman_allocator.errors import Reason
 from dragoman_allocator.eviction import Cause, Eviction
 from dragoman_allocator.objects import AllocationResult, ResourceClaim
 from dragoman_allocator.objects.pods import NodeAllocatableClaimStatus
-from dragoman_allocator.reasons import NodeReasons, RequestReasons
+from dragoman_allocator.reasons import NodeReasons, RequestReasons, gist
 from dragoman_explain._pod_network import Running
 from dragoman_explain.store import Key
 
@@ -49,6 +49,18 @@ class Rejection:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Misfit:
+    """Why claims do not fit on a node. With ``assumes_idle``, the reasons count the devices in use as free."""
+
+    reasons: NodeReasons
+    assumes_idle: bool
+
+    def text(self, describe: Callable[[RequestReasons], str] | None = None) -> str:
+        """Return a clause. ``describe`` returns that for a request that lacks devices."""
+        return gist(self.reasons, describe) + (" (even with every device free)" if self.assumes_idle else "")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class NodeReport:
     """One node: what would be allocated there by claim (``namespace/name``), or why not.
 
@@ -64,6 +76,7 @@ class NodeReport:
     allocations: Mapping[str, AllocationResult] = field(default_factory=dict)
     reasons: NodeReasons | None = None
     charges: Sequence[NodeAllocatableClaimStatus] = ()
+    misfit: Misfit | None = None
     cause: str = ""
     details: Sequence[str] = ()
     notes: Sequence[str] = ()
@@ -105,6 +118,7 @@ class Report:
     """One subject; ``nodes`` are sorted: where it fits, then near misses. ``before``: its state without the changes.
 
     ``causes``, ``origins`` and ``facts`` are from the plugins' explainers. ``text`` has the ``main_cause``.
+    ``bound_to`` is a pod's node.
     """
 
     key: Key
@@ -115,6 +129,7 @@ class Report:
     evictions: Sequence[Eviction] = ()
     nodes: Sequence[NodeReport] = ()
     blocked: Sequence[Reason] = ()
+    bound_to: str = ""
     before: State | None = None
     claims: Sequence[ResourceClaim] = ()
     causes: Sequence[hookspecs.Cause] = ()
@@ -122,6 +137,12 @@ class Report:
     facts: Sequence[hookspecs.Fact] = ()
     main_cause: hookspecs.Cause | None = None
     running: Running | None = None
+
+    @property
+    def is_stuck_on_nodes(self) -> bool:
+        """Whether each node has its own reason, so that ``text`` has that of the nearest."""
+        has_other_cause = self.main_cause or self.blocked or any(node.fatal for node in self.nodes)
+        return self.state is State.STUCK and not has_other_cause
 
 
 def exit_code(reports: Sequence[Report]) -> Exit:

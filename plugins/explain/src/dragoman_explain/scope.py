@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from dragoman_allocator.allocation.node_match import selector_matches
+from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.objects import (
     AllocationResult,
@@ -13,6 +14,10 @@ from dragoman_allocator.objects import (
     NodeSelector,
     NodeSelectorRequirement,
     ResourceClaim,
+)
+from dragoman_explain._phrases import (
+    Phrase,
+    claim_mention,
 )
 from dragoman_explain.pods import PodDetails
 
@@ -39,9 +44,9 @@ def misses(claim: ResourceClaim, node: Node) -> str | None:
         if selector_matches(allocation.node_selector, node):
             return None
     except InvalidInput as error:
-        return f"claim {claim.metadata.namespace}/{claim.metadata.name}: {error}"
+        return Phrase(claim_mention(claim_name(claim)), f": {error}")
     where = selector_text(allocation.node_selector)
-    return f"claim {claim.metadata.namespace}/{claim.metadata.name} is allocated already, for {where} only"
+    return Phrase(claim_mention(claim_name(claim)), f" is allocated already, for {where} only")
 
 
 def excludes(pod: PodDetails, node: Node) -> str:

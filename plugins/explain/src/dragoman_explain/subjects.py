@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
@@ -21,6 +22,11 @@ from dragoman_allocator.reasons.survey import parts
 from dragoman_allocator.validation.manifests import problems
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_explain import bound, node_failures
+from dragoman_explain._phrases import (
+    Mention,
+    Phrase,
+    of_reason,
+)
 from dragoman_explain.store import CLUSTER, PLURALS, Key
 from dragoman_explain.world import ADMIN_LABEL, FINISHED, World
 
@@ -97,7 +103,7 @@ def _claim(found: Subject, world: World, claim: ResourceClaim) -> None:
         if state is ConsumerState.ACTIVE:
             pod = world.details(Key("Pod", found.key.namespace, consumer.name))
             failures = node_failures.of_pod(pod, world.events_of(pod))
-            found.blocked += [Reason(each.text, part=f"pod {consumer.name}") for each in failures]
+            found.blocked += [dataclasses.replace(each, part=f"pod {consumer.name}") for each in failures]
 
 
 def _add_claim(found: Subject, world: World, claim: ResourceClaim) -> None:
@@ -118,7 +124,8 @@ def _add_claim(found: Subject, world: World, claim: ResourceClaim) -> None:
             found.cannot_read(f"DeviceClass {name}")
         elif name:
             hint = f" (did you mean {similar}?)" if (similar := closest(name, known)) else ""
-            found.stop(Reason(f"device class {name} does not exist{hint}", claim_name(claim), f"request {request}"))
+            missing = Phrase(Mention("DeviceClass", name, f"device class {name}"), f" does not exist{hint}")
+            found.stop(Reason(missing, claim_name(claim), f"request {request}"))
 
 
 def _generate(found: Subject, world: World, template: Key, metadata: Metadata) -> None:
@@ -154,7 +161,7 @@ def _on_node(found: Subject, world: World) -> None:
     found.blocked += [each for claim in found.claims for each in bound.obstacles(world, pod, found.node, claim)]
     if pod.status.phase == "Running":
         # The kubelet has prepared the claims, so what is missing now does not stop the pod.
-        found.notes += map(str, found.blocked)
+        found.notes += [of_reason(each, None) for each in found.blocked]
         found.blocked.clear()
     if found.uses_devices:
         found.blocked += [each for claim in found.claims for each in node_failures.of_claim(claim)]
@@ -204,7 +211,8 @@ def _from_template(found: Subject, world: World, pod: Pod, wanted: PodClaim, *, 
         found.cannot_read(template)
         return None
     if template not in world.templates:
-        found.stop(Reason(f"{cannot}: {template} does not exist{_why_missing(found, world, template)}"))
+        named = Mention(template.kind, template.name, str(template))
+        found.stop(Reason(Phrase(f"{cannot}: ", named, f" does not exist{_why_missing(found, world, template)}")))
         return None
     if refusal := _refusal(found, world, template):
         found.stop(Reason(f"{cannot} from template {template.name}: {refusal[0]}"))
@@ -212,8 +220,9 @@ def _from_template(found: Subject, world: World, pod: Pod, wanted: PodClaim, *, 
     details = world.details(found.key)
     if not new and (details.metadata.uid or details.status.phase):
         failures = [each.text for each in world.events_of(details) if each.reason == "FailedResourceClaimCreation"]
-        waiting = f"the claim controller has not generated claim {wanted.name} from template {template.name}"
-        found.blocked.append(Reason(f"ResourceClaim not created yet: {failures[-1] if failures else waiting}"))
+        named = Mention(template.kind, template.name, f"template {template.name}")
+        waiting = Phrase(f"the claim controller has not generated claim {wanted.name} from ", named)
+        found.blocked.append(Reason(Phrase("ResourceClaim not created yet: ", failures[-1] if failures else waiting)))
     name, owner = f"{pod.metadata.name}-{wanted.name}-…", OwnerReference(uid=pod.metadata.uid, controller=True)
     metadata = Metadata(name=name, namespace=template.namespace, uid=f"made {name}", owner_references=[owner])
     _generate(found, world, template, metadata)

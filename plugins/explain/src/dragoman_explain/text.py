@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 
 from dragoman_allocator.eviction import Cause
@@ -60,7 +61,7 @@ def _report(report: Report, shown: int) -> Iterator[str]:
     groups = _grouped(report.nodes, lambda node: "\n".join(_node(node)))
     for first, *same in list(groups.values())[:shown]:
         headline, *details = _node(first)
-        if len(report.nodes) == 1 and details[:1] and report.text.endswith(details[0]):
+        if len(report.nodes) == 1 and report.is_stuck_on_nodes:
             yield from (f"  {line}" for line in details[1:])  # the first line has the node and the reason
             continue
         yield f"  node {first.node}: {headline}"
@@ -131,7 +132,7 @@ def _grouped(nodes: Sequence[NodeReport], describe: Callable[[NodeReport], str])
     """Group nodes with equal descriptions. Pools are usually named after their node, which is no difference."""
     groups: dict[str, list[NodeReport]] = {}
     for node in nodes:
-        text = describe(node).replace(f"/{node.node}/", "/<node>/").replace(f"/{node.node} is ", "/<node> is ")
+        text = re.sub(rf"/{re.escape(node.node)}(?![\w.-])", "/<node>", describe(node))
         groups.setdefault(text, []).append(node)
     return groups
 

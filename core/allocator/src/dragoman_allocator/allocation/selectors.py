@@ -8,6 +8,7 @@ import msgspec
 
 from dragoman_allocator.allocation.devices import DeviceRecord
 from dragoman_allocator.cel import CompileError, Environment, EvaluationError, Program
+from dragoman_allocator.cel.errors import NoSuchKey
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.objects import Device
 
@@ -80,7 +81,8 @@ class Chain:
             except CompileError as problem:
                 raise SelectorFailed(f"selector #{index}: CEL compile error: {problem}", of_class=of_class) from problem
             except EvaluationError as problem:
-                text = f"selector #{index} on device {device.path}: CEL runtime error: {_hinted(str(problem))}"
+                hint = _MISSING_KEY_HINT if isinstance(problem, NoSuchKey) else ""
+                text = f"selector #{index} on device {device.path}: CEL runtime error: {problem}{hint}"
                 raise SelectorFailed(text, of_class=of_class) from problem
         return None
 
@@ -110,7 +112,3 @@ class SelectorCache:
             selector = Selector(expression, self._environment, hide_sharing=self._hide_sharing)
             self._selectors[expression] = selector
         return selector
-
-
-def _hinted(text: str) -> str:
-    return text + _MISSING_KEY_HINT if "no such key:" in text and _MISSING_KEY_HINT not in text else text

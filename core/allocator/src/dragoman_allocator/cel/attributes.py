@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from typing import TypeAlias
 
 from dragoman_allocator.cel.costs import Frame
-from dragoman_allocator.cel.errors import EvaluationError
+from dragoman_allocator.cel.errors import EvaluationError, NoSuchKey
 from dragoman_allocator.cel.values import (
     INT_MAX,
     INT_MIN,
@@ -166,8 +166,9 @@ def step_to(value: Value, key: Value) -> Value:
     """Return the entry or element. Raises ``EvaluationError`` if there is none."""
     found = find(value, key)
     if found is MISSING:
-        missing = "index out of bounds" if type(value) in LISTS else "no such key"
-        raise EvaluationError(f"{missing}: {printed(key)}")
+        if type(value) in LISTS:
+            raise EvaluationError(f"index out of bounds: {printed(key)}")
+        raise NoSuchKey(f"no such key: {printed(key)}")
     return found
 
 

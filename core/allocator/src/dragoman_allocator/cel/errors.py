@@ -27,6 +27,10 @@ class EvaluationError(AllocatorError):
     """The expression has no value for this device, for instance because an attribute is missing."""
 
 
+class NoSuchKey(EvaluationError):
+    """A map, such as the attributes of a domain, lacks a key."""
+
+
 class Aborted(EvaluationError):
     """The evaluation was ended: it cost too much, its values were too large, or upstream could not go on either."""
 

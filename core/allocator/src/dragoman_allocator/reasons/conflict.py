@@ -75,21 +75,25 @@ def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals,
     ]
     reasons = [each for each in surveyed if RequestName(claim=each.claim, request=_parent(each.request)) in names]
     constraints = [_constraint(core.claims[n], index, reasons, values) for n, index in core.constraints]
+    shortfalls: tuple[RequestReasons, ...] = ()
     if constraints:
         text = words.unsatisfied(names, constraints)
+    elif len(names) == 1 and all(each.missing or each.error for each in reasons):
+        shortfalls = tuple(reasons)
+        text = "; ".join(map(words.shortfall, shortfalls))
     else:
         # A device that is shared, or looked at by an administrator, may serve several requests.
         alone = not core.administers() and not any(map(values.shareable, reasons))
         text = _cause(names, reasons, _refused(reasons, refusals), alone=alone)
-    return Conflict(requests=tuple(names), constraints=tuple(constraints), minimal=core.minimal, text=text)
+    return Conflict(
+        requests=tuple(names), constraints=tuple(constraints), minimal=core.minimal, text=text, shortfalls=shortfalls
+    )
 
 
 def _cause(
     names: Sequence[RequestName], reasons: Sequence[RequestReasons], refused: Mapping[Check, int], *, alone: bool
 ) -> str:
     """Say why requests do not fit together; ``alone``: each device is for one of them only."""
-    if len(names) == 1 and all(each.missing or each.error for each in reasons):
-        return "; ".join(words.shortfall(each) for each in reasons)
     least = _least(reasons)
     if least > RESULTS_LIMIT and len({each.claim for each in names}) == 1:
         return words.over_limit(names, least)

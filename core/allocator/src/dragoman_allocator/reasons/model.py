@@ -114,12 +114,14 @@ class Conflict:
     """Requests and constraints that cannot be satisfied together on the node, although any subset can.
 
     ``minimal`` is False if the step limit was reached first, so the set may be larger than necessary.
+    ``shortfalls`` has the request, or its subrequests, if the conflict is only that they lack devices.
     """
 
     requests: tuple[RequestName, ...]
     constraints: tuple[ConstraintName, ...]
     minimal: bool
     text: str
+    shortfalls: tuple[RequestReasons, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

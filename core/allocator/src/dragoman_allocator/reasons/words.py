@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from dragoman_allocator.allocation import Check, DeviceId
 from dragoman_allocator.allocation.rules import RESULTS_LIMIT
@@ -23,31 +23,36 @@ def summary(reasons: NodeReasons) -> str:
     return "; nearest: ".join(filter(None, [gist(reasons), *near[:1]]))
 
 
-def gist(reasons: NodeReasons) -> str:
-    """Return the summary without the nearest device."""
+def gist(reasons: NodeReasons, describe: Callable[[RequestReasons], str] | None = None) -> str:
+    """Return the summary without the nearest device. ``describe`` returns the clause for a request that lacks some."""
     if reasons.results is not None:
         return "the claims fit"
-    parts = [reasons.error] if reasons.error is not None and reasons.everywhere else _parts(reasons)
+    parts = (
+        [reasons.error] if reasons.error is not None and reasons.everywhere else _parts(reasons, describe or shortfall)
+    )
     if reasons.undecided:
         parts.append(f"the search was given up after {reasons.steps} steps")
     return "; ".join(parts) or "the claims do not fit"
 
 
-def _parts(reasons: NodeReasons) -> list[str]:
-    if reasons.conflict is not None:
-        parts = [reasons.conflict.text]
+def _parts(reasons: NodeReasons, describe: Callable[[RequestReasons], str]) -> list[str]:
+    if reasons.conflict is None:
+        parts = [describe(each) for each in reasons.requests if each.missing or each.error]
+    elif reasons.conflict.shortfalls:
+        parts = [describe(each) for each in reasons.conflict.shortfalls]
     else:
-        parts = [shortfall(each) for each in reasons.requests if each.missing or each.error]
+        parts = [reasons.conflict.text]
     return [*parts, *(fault.text for fault in reasons.pools)]
 
 
-def shortfall(request: RequestReasons) -> str:
-    """Say how many devices a request lacks, and what is wrong with the others."""
+def shortfall(request: RequestReasons, title: str = "") -> str:
+    """Say how many devices a request lacks, and what is wrong with the others. ``title`` stands for its class."""
     if request.error is not None:
         return request.error
     wanted = "all devices" if request.wanted is None else count(request.wanted, "device")
     lacks = _lacks_some_of_all(request) if request.wanted is None else _lacks_some(request)
-    return f"request {request.request} wants {wanted} of class {request.device_class}, {lacks}"
+    title = title or f"class {request.device_class}"
+    return f"request {request.request} wants {wanted} of {title}, {lacks}"
 
 
 def _lacks_some_of_all(request: RequestReasons) -> str:

@@ -16,6 +16,7 @@ from dragoman_allocator.features import Features
 from dragoman_allocator.objects import Pod
 from dragoman_allocator.objects.meta import JsonObject
 from dragoman_allocator.validation import FieldError, check, pod_spec, unknown_fields
+from dragoman_allocator.validation.reading import UnknownKind
 from dragoman_allocator.validation.types import GROUP, KINDS
 
 POD_TEMPLATES: Final = {
@@ -114,8 +115,10 @@ def _dra_problems(body: JsonObject, features: Features | None, *, admin: bool) -
         if version == "v1alpha3" and kind not in KINDS[version]:
             body, version = conversion.to_v1beta1(kind, body), "v1beta1"
         report = check(_as_submitted(body), features=features, admin=admin)
+    except UnknownKind as error:
+        return [Problem("", error.summary)]
     except InvalidInput as error:
-        return [Problem("", str(error).partition(" in scheme ")[0])]
+        return [Problem("", str(error))]
     return [*(_unknown(kind, version, path) for path in report.unknown), *map(_problem, report.errors)]
 
 

@@ -40,6 +40,14 @@ class DecodeError(InvalidInput):
     """The object is not of the types that the API has; the text is the API server's."""
 
 
+class UnknownKind(DecodeError):
+    """The version has no such kind. ``summary`` leaves out the place in the API server's source."""
+
+    def __init__(self, kind: str, api_version: str) -> None:
+        self.summary = f'no kind "{kind}" is registered for version "{api_version}"'
+        super().__init__(f'{self.summary} in scheme "pkg/runtime/scheme.go:111"')
+
+
 class Map(dict[str, Any]):
     """A map of the API, as opposed to a struct."""
 
@@ -94,7 +102,7 @@ def _identity(raw: msgspec.Raw) -> tuple[str, str]:
         return kind, CORE
     group, _, version = api.rpartition("/")
     if group != GROUP or version == CORE or kind not in KINDS.get(version, ()):
-        raise DecodeError(f'no kind "{kind}" is registered for version "{api}" in scheme "pkg/runtime/scheme.go:111"')
+        raise UnknownKind(kind, api)
     return kind, version
 
 

@@ -1,0 +1,78 @@
+"""Text that keeps the objects that it mentions, so that a generated one can be called by what the user wrote."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from typing import Self
+
+from dragoman_allocator.errors import Reason
+
+Titles = Mapping[tuple[str, str], str]
+"""What the user calls generated objects, by their kind and name."""
+
+
+@dataclass(frozen=True, slots=True)
+class Mention:
+    """An object in a phrase. ``text`` stands for it unless it has a title."""
+
+    kind: str
+    name: str
+    text: str
+
+    def __str__(self) -> str:
+        return self.text
+
+
+class Phrase(str):
+    """The text of its ``parts``. Any other string is a phrase that mentions nothing."""
+
+    parts: tuple[str | Mention, ...]
+
+    def __new__(cls, *parts: str | Mention) -> Self:
+        phrase = super().__new__(cls, "".join(map(str, parts)))
+        phrase.parts = parts
+        return phrase
+
+
+def claim_mention(name: str) -> Mention:
+    """Mention the claim ``namespace/name``."""
+    return Mention("ResourceClaim", name, f"claim {name}")
+
+
+def device_mention(driver: str, pool: str, device: str) -> Mention:
+    """Mention a device."""
+    path = f"{driver}/{pool}/{device}"
+    return Mention("Device", path, f"device {path}")
+
+
+def joined(separator: str, parts: Iterable[str | Mention]) -> Phrase:
+    """Like ``str.join``."""
+    separated: list[str | Mention] = []
+    for part in parts:
+        separated += [separator, part]
+    return Phrase(*separated[1:])
+
+
+def of_reason(reason: Reason, subject: str | None) -> str:
+    """Like ``Reason.about``: the claim is left out if it is the ``subject``."""
+    about: list[str | Mention] = [reason.part] if reason.part else []
+    if reason.claim and reason.claim != subject:
+        about.insert(0, claim_mention(reason.claim))
+    return Phrase(joined(", ", about), ": ", reason.text) if about else reason.text
+
+
+def with_titles(text: str | Mention, titles: Titles) -> str:
+    """Return the text in which each object that has a title is called by it."""
+    if isinstance(text, Mention):
+        return titles.get((text.kind, text.name), text.text)
+    if isinstance(text, Phrase):
+        return "".join(with_titles(part, titles) for part in text.parts)
+    return text
+
+
+def mentions_any(text: str | Mention, titles: Titles) -> bool:
+    """Return whether the text mentions an object that has a title."""
+    if isinstance(text, Mention):
+        return (text.kind, text.name) in titles
+    return isinstance(text, Phrase) and any(mentions_any(part, titles) for part in text.parts)
