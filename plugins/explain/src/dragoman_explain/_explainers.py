@@ -10,6 +10,7 @@ from dragoman_allocator.decode import to_json
 from dragoman_allocator.objects import ResourceClaim
 from dragoman_explain._agents import with_agents
 from dragoman_explain._health import with_health
+from dragoman_explain._misspellings import Misspellings
 from dragoman_explain._wording import with_cause_first
 from dragoman_explain.report import Report, State
 from dragoman_explain.store import GROUP, Key
@@ -25,6 +26,7 @@ class Explainers:
     functions: Sequence[Explainer]
     objects: ObjectReader
     driver: str
+    misspellings: Misspellings
 
     def extend(self, world: World, report: Report) -> Report:
         """Return the report with the plugins' records. An explainer that fails leaves a note."""
@@ -58,6 +60,7 @@ class Explainers:
             facts=[each for each in found if isinstance(each, Fact)],
         )
         report = with_health(report, self.objects, self.driver)
+        report = self.misspellings.extend(report)
         return with_cause_first(with_agents(report, request))
 
 

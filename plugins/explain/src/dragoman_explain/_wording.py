@@ -13,6 +13,7 @@ from dragoman_allocator.reasons import DeviceReasons, Finding, Remedy, RequestRe
 from dragoman_allocator.reasons.survey import parts
 from dragoman_allocator.reasons.words import count, shortfall
 from dragoman_explain import _headlines
+from dragoman_explain._misspellings import Misspelling
 from dragoman_explain._phrases import (
     Mention,
     Phrase,
@@ -145,7 +146,8 @@ def _is_of_interest(held: Held, titles: Titles) -> bool:
 
 
 def _unexplained_nodes(report: Report) -> list[NodeReport]:
-    if report.main_cause and not report.main_cause.nodes:
+    cause = report.main_cause
+    if cause and not cause.nodes and not isinstance(cause, Misspelling):
         return []
     explained = {name for each in report.causes for name in each.nodes}
     return [each for each in report.nodes if each.node not in explained]

@@ -14,7 +14,7 @@ from dragoman_allocator.eviction import Cause, Eviction
 from dragoman_explain import _running_text
 from dragoman_explain.naming import short
 from dragoman_explain.question import Answer
-from dragoman_explain.report import Held, NodeReport, Report
+from dragoman_explain.report import Held, NodeReport, Rejection, Report
 from dragoman_explain.store import Unusable
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.documents import to_yaml
@@ -101,12 +101,17 @@ def _node(node: NodeReport) -> JsonObject:
     more: JsonObject = {
         "permanent": node.permanent,
         "notes": list(map(str, node.notes)),
-        "selectors": [_filled(asdict(each)) for each in node.rejections],
+        "selectors": [_rejection(each) for each in node.rejections],
         "allocations": {name: to_json(each) for name, each in node.allocations.items()},
         "nodeAllocatableResourceClaimStatuses": [to_json(each) for each in node.charges],
         "reasons": reasons.to_json(node.reasons) if node.reasons is not None and stuck else None,
     }
     return {"node": node.node, "state": node.state.value, "text": str(node.text)} | _filled(more)
+
+
+def _rejection(found: Rejection) -> JsonObject:
+    shown = ("claim", "request", "selector", "part", "error", "devices", "values")
+    return _filled({name: getattr(found, name) for name in shown})
 
 
 def _filled(members: dict[str, Any]) -> JsonObject:

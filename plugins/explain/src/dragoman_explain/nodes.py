@@ -72,6 +72,8 @@ class NodeTrial:
             return NodeReport(node=name, state=State.STUCK, text=str(error))
         reasons = self._explainer.explain(wanted, node, steps=self._steps, remedies=True)
         report = self._report(node, wanted, reasons)
+        if report.misfit and report.misfit.reasons.everywhere:
+            reasons = report.misfit.reasons  # a selector fails as soon as a device is free
         return replace(report, rejections=selectors.rejections(self._world, wanted, node, reasons))
 
     def _report(self, node: Node, wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> NodeReport:

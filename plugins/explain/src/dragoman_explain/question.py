@@ -14,6 +14,7 @@ from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.features import Features
 from dragoman_explain import _running_pod, _workloads, inputs, naming, rights
 from dragoman_explain._explainers import Explainers
+from dragoman_explain._misspellings import Misspellings
 from dragoman_explain._objects import Objects
 from dragoman_explain.explaining import explain
 from dragoman_explain.live import Live
@@ -110,7 +111,9 @@ def _with_explainers(question: Question, connect: Connect, world: World, reports
     """Connect again on demand: while a connection's thread runs, nodes cannot be tried in several processes."""
     with ExitStack() as stack:
         cluster = cache(lambda: stack.enter_context(_cluster(question, connect)))
-        explainers = Explainers(question.explainers, Objects(world.store, cluster, question.home), question.driver)
+        explainers = Explainers(
+            question.explainers, Objects(world.store, cluster, question.home), question.driver, Misspellings(world)
+        )
         return [_running_pod.extend(world, explainers.extend(world, each), question.driver) for each in reports]
 
 

@@ -37,7 +37,11 @@ class Exit(IntEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Rejection:
-    """A ``part`` of a selector that is false, or fails with ``error``, for so many ``devices`` with ``values``."""
+    """A ``part`` of a selector that is false, or fails with ``error``, for so many ``devices`` with ``values``.
+
+    ``program`` is the part as a whole expression, ``drivers`` are those of the devices, and ``device_class`` is empty
+    for a request's own selector.
+    """
 
     claim: str
     request: str
@@ -46,6 +50,9 @@ class Rejection:
     error: str
     devices: int
     values: Mapping[str, Sequence[str]]
+    program: str
+    drivers: frozenset[str]
+    device_class: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from dragoman_allocator.allocation import Check
 from dragoman_allocator.allocation.devices import DeviceRecord
@@ -20,8 +20,25 @@ from dragoman_explain.world import World
 
 _SELECTORS: Final = frozenset({Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR})
 
-_Selectors = Sequence[tuple[str, str]]
-"""Names, such as ``selector #0 of class nic``, and expressions, in the scheduler's order."""
+
+class _Selector(NamedTuple):
+    """``name`` is such as ``selector #0 of class nic``. A request's own selector has no ``device_class``."""
+
+    name: str
+    expression: str
+    device_class: str
+
+
+class _Failure(NamedTuple):
+    """The ``parts`` of the first selector that a device of ``driver`` fails. ``step`` is that selector's index."""
+
+    step: int
+    parts: Sequence[Part]
+    driver: str
+
+    @property
+    def progress(self) -> tuple[int, bool]:
+        return self.step, not _tests_driver(self.parts[0])
 
 
 def rejections(world: World, claims: Sequence[ResourceClaim], node: Node, reasons: NodeReasons) -> list[Rejection]:
@@ -40,50 +57,57 @@ def rejections(world: World, claims: Sequence[ResourceClaim], node: Node, reason
         return []  # an invalid selector or slice, which the reasons name
 
 
-def _selectors(world: World, claims: Sequence[ResourceClaim], request: RequestReasons) -> _Selectors:
+def _selectors(world: World, claims: Sequence[ResourceClaim], request: RequestReasons) -> Sequence[_Selector]:
     claim = next(each for each in claims if claim_name(each) == request.claim)
     own = dict(part for whole in claim.spec.devices.requests or () for part in parts(whole))[request.request]
     of_class = next((each.spec.selectors for each in world.classes if each.metadata.name == request.device_class), None)
-    return [*_named(of_class, f"class {request.device_class}"), *_named(own.selectors, f"request {request.request}")]
+    return [
+        *_named(of_class, f"class {request.device_class}", request.device_class),
+        *_named(own.selectors, f"request {request.request}"),
+    ]
 
 
-def _named(selectors: Sequence[DeviceSelector] | None, owner: str) -> Iterator[tuple[str, str]]:
+def _named(selectors: Sequence[DeviceSelector] | None, owner: str, device_class: str = "") -> Iterator[_Selector]:
     for index, selector in enumerate(selectors or ()):
         if selector.cel is not None:
-            yield f"selector #{index} of {owner}", selector.cel.expression
+            yield _Selector(f"selector #{index} of {owner}", selector.cel.expression, device_class)
 
 
 def _of(
-    cel: Environment, request: RequestReasons, selectors: _Selectors, devices: Sequence[DeviceRecord]
+    cel: Environment, request: RequestReasons, selectors: Sequence[_Selector], devices: Sequence[DeviceRecord]
 ) -> Iterator[Rejection]:
     failed = [first for device in devices if (first := _first_failure(cel, selectors, device))]
     if request.error:
-        failed = [(step, found) for step, found in failed if found[0].error]
+        failed = [each for each in failed if each.parts[0].error]
     # Devices that an earlier selector or the driver rules out are of less interest than those that came further.
-    furthest = max(map(_progress, failed), default=None)
+    furthest = max((each.progress for each in failed), default=None)
+    failed = [each for each in failed if each.progress == furthest]
     groups: defaultdict[tuple[int, str, str], list[Part]] = defaultdict(list)
-    for step, found in (each for each in failed if _progress(each) == furthest):
+    for step, found, _ in failed:
         for part in {each.text: each for each in found}.values():
             groups[step, part.text, part.error].append(part)
     for (step, text, error), same in groups.items():
         yield Rejection(
             claim=request.claim,
             request=request.request,
-            selector=selectors[step][0],
+            selector=selectors[step].name,
             part=text,
             error=error,
             devices=len(same),
             values={name: list(dict.fromkeys(each.values.get(name, "") for each in same)) for name in same[0].values},
+            program=same[0].program,
+            drivers=frozenset(each.driver for each in failed),
+            device_class=selectors[step].device_class,
         )
 
 
-def _first_failure(cel: Environment, selectors: _Selectors, device: DeviceRecord) -> tuple[int, list[Part]] | None:
-    for step, (_, expression) in enumerate(selectors):
-        if found := failing_parts(cel, expression, device.id[0], device.spec):
-            return step, [each for each in found if "device.driver" in each.text] or found
+def _first_failure(cel: Environment, selectors: Sequence[_Selector], device: DeviceRecord) -> _Failure | None:
+    driver = device.id[0]
+    for step, selector in enumerate(selectors):
+        if found := failing_parts(cel, selector.expression, driver, device.spec):
+            return _Failure(step, list(filter(_tests_driver, found)) or found, driver)
     return None
 
 
-def _progress(failure: tuple[int, Sequence[Part]]) -> tuple[int, bool]:
-    step, found = failure
-    return step, "device.driver" not in found[0].text
+def _tests_driver(part: Part) -> bool:
+    return "device.driver" in part.text

@@ -26,11 +26,15 @@ _CLOSING: Final = (")", "]", "}")
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """An operand that is false, or fails with ``error``. ``values``: what it reads of the device, by name, as text."""
+    """An operand that is false, or fails with ``error``. ``values``: what it reads of the device, by name, as text.
+
+    ``program`` is the operand as an expression of its own, with the names that are bound around it.
+    """
 
     text: str
     error: str
     values: Mapping[str, str]
+    program: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,7 +117,7 @@ class _Evaluation:
                 yield from self.failing(each)
         else:
             values = {name: shown for name, program in node.reads if (shown := self._shown(program))}
-            yield Part(node.text, verdict or "", values)
+            yield Part(node.text, verdict or "", values, node.program)
 
     def _verdict(self, node: _Node) -> bool | str:
         try:

@@ -132,7 +132,7 @@ class Checking:
         except InvalidInput:
             return  # as in _false
         if amounts is None:
-            yield Finding(check=Check.CAPACITY_UNFIT, text=self._unfit(device, request))
+            yield self._unfit(device, request)
         elif not amounts.fit(device.use):
             yield from self._used(device, amounts)
 
@@ -224,17 +224,18 @@ class Checking:
                 data={"attribute": attribute},
             )
 
-    def _unfit(self, device: DeviceRecord, request: Request) -> str:
+    def _unfit(self, device: DeviceRecord, request: Request) -> Finding:
         asked = (request.capacity.requests if request.capacity is not None else None) or {}
         published = device.spec.capacity or {}
         missing = [name for name in asked if name not in published]
         if self._facts.rules.since_1_38:
             missing = [name for name in missing if look_up(published, name, device.id[0]) is None]
         if missing:
-            return f"has no capacity {', '.join(missing)}"
+            text = f"has no capacity {', '.join(missing)}"
+            return Finding(check=Check.CAPACITY_UNFIT, text=text, data={"missing": missing})
         if self._target.passive:
-            return "has less capacity than is asked for"
-        return "its request policy does not allow the capacity asked for"
+            return Finding(check=Check.CAPACITY_UNFIT, text="has less capacity than is asked for")
+        return Finding(check=Check.CAPACITY_UNFIT, text="its request policy does not allow the capacity asked for")
 
 
 def _named(held: Sequence[Holder]) -> str:
