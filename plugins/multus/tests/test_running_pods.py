@@ -95,6 +95,23 @@ def test_a_link_from_multus_is_a_fact_and_so_is_any_finding_about_a_stuck_pod():
     assert list(map(type, explained(explain_annotation, edited(KEY, "wan"), [], stuck=True))) == [Fact]
 
 
+LEFT = {"name": "lan", "annotations": {"multus.dragoman.dev/status": "Left to Multus: it is listed"}}
+
+
+@pytest.mark.parametrize(
+    ("subject", "objects", "words"),
+    [
+        (pod({KEY: "lan"}, {"longhorn.io/component": "instance-manager"}), [], "Longhorn"),
+        (pod({KEY: "lan@lhnet1"}), [], "Longhorn"),
+        (pod({KEY: "lan", "kubernetes.io/config.mirror": "1"}), [], "static pod"),
+        (pod({KEY: "lan"}), [{"kind": "NetworkAttachmentDefinition", "metadata": LEFT}], "shop/lan needs Multus"),
+    ],
+)
+def test_a_pod_that_stays_with_multus_is_not_to_be_recreated(subject, objects, words):
+    (cause,) = explained(explain_annotation, subject, [*serving("shop"), *objects])
+    assert (words in cause.text, "added after" in cause.text, "recreate" in cause.advice) == (True, False, False)
+
+
 def static(gateway, **more):
     return {"type": "static", "addresses": [{"address": "192.0.2.7/24", "gateway": gateway}], **more}
 

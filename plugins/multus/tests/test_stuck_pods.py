@@ -140,3 +140,37 @@ def test_a_pod_without_a_claim_gets_the_cause(text, objects, words):
 def test_a_pod_in_a_file_gets_the_cause_and_a_note_that_its_claim_is_not_tried():
     cause, fact = explained(pod(), [definition(master="eht1"), report("a", "eth1")])
     assert ("needs link eht1" in cause.text, "when it is created" in fact.text) == (True, True)
+
+
+def typed_event(cause, network="shop/lan"):
+    facts = {"multus.dragoman.dev/cause": cause, "multus.dragoman.dev/network": network}
+    return event("any words") | {"metadata": {"namespace": "shop", "annotations": facts}}
+
+
+@pytest.mark.parametrize(
+    ("reported", "definitions", "is_repeated"),
+    [
+        (typed_event("missing-definition"), [definition()], False),
+        (event("NetworkAttachmentDefinition shop/lan does not exist"), [definition()], False),
+        (typed_event("unusable-definition"), [definition(annotations={STATUS: "Ready"})], False),
+        (typed_event("unusable-definition"), [definition()], True),  # an operator removes the status
+        (typed_event("missing-definition"), [], True),  # the user may not list definitions
+        (typed_event("of-a-later-release"), [definition(annotations={STATUS: "Ready"})], True),
+    ],
+)
+def test_an_event_is_repeated_unless_the_definition_disproves_it(reported, definitions, is_repeated):
+    [cause] = explained(admit(pod(), ()), [reported, *definitions], stuck=True)
+    assert (cause.text == reported["message"]) is is_repeated
+
+
+@pytest.mark.parametrize(
+    ("objects", "advice"),
+    [
+        ([definition(), typed_event("invalid-annotation", "")], "correct the annotation"),
+        ([definition(annotations={STATUS: "Refused: any words"})], "have an administrator"),
+        ([definition(mtu="chart value")], "correct NetworkAttachmentDefinition"),
+    ],
+)
+def test_advice_does_not_depend_on_the_words_of_a_refusal(objects, advice):
+    [cause] = explained(admit(pod(), ()), objects, stuck=True)
+    assert cause.advice.startswith(advice)

@@ -1,4 +1,4 @@
-"""What the test needs of a NetworkAttachmentDefinition. The class's name and the status are as in docs/multus.md."""
+"""What the test needs of a NetworkAttachmentDefinition. The class's name is as in docs/multus.md."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.networks import NetworkState, NetworkStatus
 
-_STATUS: Final = "multus.dragoman.dev/status"
 _NODE_SELECTOR: Final = "k8s.v1.cni.cncf.io/nodeSelector"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Definition:
-    """``name`` is ``namespace/name``. ``status`` is the controller's, or empty if it has written none."""
+    """``name`` is ``namespace/name``. ``status`` is the controller's, without a state if it has written none."""
 
     name: str
-    status: str
+    status: NetworkStatus
     node_label: tuple[str, str] | None
     is_static: bool
     names_gateway: bool
@@ -26,7 +26,7 @@ class Definition:
     @property
     def is_refused(self) -> bool:
         """Whether new pods cannot use it. Its class stays as long as old pods do."""
-        return bool(self.status) and not self.status.startswith("Ready")
+        return self.status.state in (NetworkState.REFUSED, NetworkState.LEFT_TO_MULTUS)
 
 
 def class_name(name: str) -> str:
@@ -42,7 +42,7 @@ def read(body: JsonObject) -> Definition:
     sections = _sections(str((body.get("spec") or {}).get("config", "")))
     return Definition(
         name=f"{metadata['namespace']}/{metadata['name']}",
-        status=annotations.get(_STATUS, ""),
+        status=NetworkStatus.of(body),
         node_label=(key.strip(), value.strip()) if key else None,
         is_static=any(each.get("type") == "static" for each in sections),
         names_gateway=any(each.get("gateway") for each in sections),

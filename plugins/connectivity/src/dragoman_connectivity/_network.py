@@ -88,7 +88,7 @@ def find(cluster: Cluster, text: str, namespace: str, driver: str) -> Network:
 def _of_definition(cluster: Cluster, definition: _definition.Definition, driver: str) -> Network:
     device_class = Resource(cluster, "deviceclasses").get(_definition.class_name(definition.name))
     unserved = f"Dragoman does not serve the definition {definition.name}"
-    if not device_class and not definition.status:
+    if not device_class and not str(definition.status):
         raise NoStatus(f"{unserved}: add its namespace to the chart's multus.namespaces, and run the controller")
     if not device_class or definition.is_refused:
         raise DragomanError(f"{unserved}: {definition.status}")
@@ -97,7 +97,7 @@ def _of_definition(cluster: Cluster, definition: _definition.Definition, driver:
         raise DragomanError(f"{definition.name} has static addresses, so none is free for the probes; {_USE_A_RANGE}")
     # host-local has a gateway even if the definition names none. Then it matters only if a route uses it.
     gateways = network.gateways if definition.names_gateway else ()
-    return replace(network, gateways=gateways, node_label=definition.node_label, status=definition.status)
+    return replace(network, gateways=gateways, node_label=definition.node_label, status=str(definition.status))
 
 
 def _of_class(cluster: Cluster, name: str, device_class: JsonObject, driver: str) -> Network:

@@ -8,9 +8,10 @@ from http import HTTPStatus
 from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
+from dragoman_kit.networks import STATUS_ANNOTATION
 from dragoman_multus._controller.definitions import DRIVER_LABEL
 from dragoman_multus._controller.watches import COLLECTIONS, annotated, annotation
-from dragoman_multus._names import DEFINITIONS, STATUS_ANNOTATION
+from dragoman_multus._names import DEFINITIONS
 from dragoman_multus._objects import DRA_VERSION
 from dragoman_multus._workloads import part
 

@@ -9,8 +9,8 @@ from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
 from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.networks import STATUS_ANNOTATION, NetworkStatus
 from dragoman_multus._convert import DEFINITION, POLICY
-from dragoman_multus._names import STATUS_ANNOTATION
 from dragoman_multus._workloads import mentions_multus
 
 CRD: Final = "CustomResourceDefinition"
@@ -118,7 +118,7 @@ def _definitions(reader: Reader) -> Iterator[JsonObject]:
     statuses = {
         event["involvedObject"].get("uid"): event["message"]
         for event in sorted(events, key=lambda each: each.get("lastTimestamp") or "")
-        if (event.get("message") or "").startswith(("Ready", "Refused: ", "Left to Multus: "))
+        if NetworkStatus.decode(event.get("message") or "").state
     }
     for body in definitions:
         metadata = body["metadata"]

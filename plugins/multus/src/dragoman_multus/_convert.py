@@ -8,12 +8,13 @@ from functools import partial
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.commands.manifests import Manifest, same
+from dragoman_kit.networks import NetworkState, NetworkStatus
 from dragoman_multus import _longhorn, _objects, _quota_check, _resources, _sriov_networks, _workloads
 from dragoman_multus._controller.conflicts import Footprint, Wire, conflicts, footprint, with_precedence
 from dragoman_multus._controller.rules import violations
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._go_json import Fields, Findings
-from dragoman_multus._names import STATUS_ANNOTATION, class_name, network_of
+from dragoman_multus._names import class_name, network_of
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._quotas import Quota
 from dragoman_multus._translate import located, name_of, translate
@@ -182,10 +183,10 @@ class _Converter:
 
 def _check_rules(body: JsonObject, network: Network, findings: Findings) -> None:
     """Raise the controller's refusal. If it has not looked at the definition, note the values that it would need."""
-    status = (body["metadata"].get("annotations") or {}).get(STATUS_ANNOTATION) or ""
-    if status.startswith("Refused"):
-        raise InvalidConfig.at("", status)
-    if not status:
+    status = NetworkStatus.of(body)
+    if status.state is NetworkState.REFUSED:
+        raise InvalidConfig.at("", str(status))
+    if status.state is None:
         findings.notes += (Fault("", f"by default, {each}") for each in violations(network, MultusSettings()))
 
 

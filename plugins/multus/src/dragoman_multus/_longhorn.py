@@ -20,10 +20,11 @@ _DEFAULT_SETTING: Final = re.compile(rf"""^ *({"|".join(_SETTINGS)}): *["']?[a-z
 
 def uses_multus(body: JsonObject) -> bool:
     """Return whether an object has an annotated pod of Longhorn, or sets one of its networks."""
-    return any(_is_pod(value) or _is_setting(value) for _, value in _workloads.objects(body))
+    return any(is_longhorn_pod(value) or _is_setting(value) for _, value in _workloads.objects(body))
 
 
-def _is_pod(value: JsonObject) -> bool:
+def is_longhorn_pod(value: JsonObject) -> bool:
+    """Return whether a value, which need not be valid, is a pod or pod template of Longhorn with a network."""
     annotations = part(value, "metadata", "annotations")
     if "containers" not in part(value, "spec") or not annotations.get(NETWORKS_ANNOTATION):
         return False

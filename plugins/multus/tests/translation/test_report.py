@@ -9,8 +9,9 @@ from click.testing import CliRunner
 
 from dragoman_hookspecs import ApiRefused
 from dragoman_kit import documents
+from dragoman_kit.networks import STATUS_ANNOTATION
 from dragoman_multus._command import command
-from dragoman_multus._names import NETWORKS_ANNOTATION, STATUS_ANNOTATION
+from dragoman_multus._names import NETWORKS_ANNOTATION
 
 from .definitions import MACVLAN, definition, ipam, manifest, pod, template
 

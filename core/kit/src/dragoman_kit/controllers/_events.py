@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import time
+from collections.abc import Mapping
 from http import HTTPStatus
 
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
@@ -12,14 +13,20 @@ from dragoman_kit.timestamps import format_time
 _MAX_MESSAGE = 1024
 
 
-def warn(cluster: Cluster, subject: JsonObject, reason: str, message: str) -> None:
+def warn(
+    cluster: Cluster, subject: JsonObject, reason: str, message: str, *, annotations: Mapping[str, str] | None = None
+) -> None:
     """Write a warning event, unless the same one still exists. Raises ``DragomanError``.
 
     ``subject`` is an object reference: ``apiVersion``, ``kind``, ``name``, ``uid`` and, if it has one, ``namespace``.
+    The event's ``annotations`` are for facts that a program needs.
     """
     digest = hashlib.sha256(repr((subject["uid"], reason, message)).encode()).hexdigest()
+    event = _event(digest[:20], subject, "Warning", reason, message)
+    if annotations:
+        event["metadata"]["annotations"] = dict(annotations)
     try:
-        _create(cluster, digest[:20], subject, "Warning", reason, message)
+        cluster.create(_collection(subject), event)
     except ApiRefused as error:
         if error.status != HTTPStatus.CONFLICT:
             raise
@@ -28,12 +35,12 @@ def warn(cluster: Cluster, subject: JsonObject, reason: str, message: str) -> No
 def record_event(cluster: Cluster, subject: JsonObject, reason: str, message: str, *, is_warning: bool = False) -> None:
     """Write a new event, as for a state of which the latest one counts. Otherwise like ``warn``."""
     type_ = "Warning" if is_warning else "Normal"
-    _create(cluster, f"{time.time_ns():x}", subject, type_, reason, message)
+    cluster.create(_collection(subject), _event(f"{time.time_ns():x}", subject, type_, reason, message))
 
 
-def _create(cluster: Cluster, suffix: str, subject: JsonObject, type_: str, reason: str, message: str) -> None:
+def _event(suffix: str, subject: JsonObject, type_: str, reason: str, message: str) -> JsonObject:
     now = format_time(time.time())
-    event = {
+    return {
         "apiVersion": "v1",
         "kind": "Event",
         "metadata": {"name": f"{reason.lower()}.{suffix}"},
@@ -46,4 +53,7 @@ def _create(cluster: Cluster, suffix: str, subject: JsonObject, type_: str, reas
         "firstTimestamp": now,
         "lastTimestamp": now,
     }
-    cluster.create(api_path("/api/v1/namespaces", subject.get("namespace", "default"), "events"), event)
+
+
+def _collection(subject: JsonObject) -> str:
+    return api_path("/api/v1/namespaces", subject.get("namespace", "default"), "events")

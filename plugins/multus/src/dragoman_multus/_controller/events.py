@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Final
 
@@ -26,10 +26,18 @@ def by_reason(notes: Iterable[Fault]) -> dict[str, str]:
     return {reason: "; ".join(messages) for reason, messages in groups.items()}
 
 
-def warn(cluster: Cluster, context: Context, subject: JsonObject, reason: str, message: str) -> None:
+def warn(
+    cluster: Cluster,
+    context: Context,
+    subject: JsonObject,
+    reason: str,
+    message: str,
+    *,
+    annotations: Mapping[str, str] | None = None,
+) -> None:
     """Write a warning, unless the same one still exists."""
     with _refusal_logged(context, subject):
-        controllers.warn(cluster, subject, reason, shortened(message))
+        controllers.warn(cluster, subject, reason, shortened(message), annotations=annotations)
 
 
 def record(

@@ -20,6 +20,7 @@ from dragoman_multus._controller.status import Outcome, StatusWriter, is_transie
 from dragoman_multus._controller.watches import COLLECTIONS, Watches, annotated, annotation
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._objects import DRA_VERSION
+from dragoman_multus._refusal import Refusal, RefusalCause
 
 _LAST_CLAIM: Final = "multus.dragoman.dev/kept-for-claims-until"
 """On an outdated object: the creation time of the newest claim that may use it."""
@@ -32,6 +33,12 @@ _Objects = dict[tuple[str, str], JsonObject]
 
 class Unavailable(DragomanError):
     """A pod cannot have a network."""
+
+    def __init__(
+        self, message: str, cause: RefusalCause = RefusalCause.OTHER, network: NetworkName | None = None
+    ) -> None:
+        super().__init__(message)
+        self.refusal = Refusal(message, cause, network)
 
 
 class _NameTaken(DragomanError):
@@ -70,15 +77,19 @@ class Networks:
             advice = how_to_share(self._settings, name.namespace, namespace)
             raise Unavailable(f"namespace {namespace} may not use network {name}; {advice}")
         if self._watches.definitions.first(name) is None and name not in self._outcomes:
-            raise Unavailable(f"NetworkAttachmentDefinition {name} does not exist")
+            raise Unavailable(
+                f"NetworkAttachmentDefinition {name} does not exist", RefusalCause.MISSING_DEFINITION, name
+            )
         outcome = self._outcomes.get(name, Outcome())
         if outcome.foreign:
             raise Unavailable(
                 f"network {name} needs Multus: {outcome.refusal}. Once the chart value multus.leftToMultus lists "
-                f"{name.name}, a new pod gets all its networks from Multus"
+                f"{name.name}, a new pod gets all its networks from Multus",
+                RefusalCause.UNUSABLE_DEFINITION,
+                name,
             )
         if outcome.refusal:
-            raise Unavailable(f"network {name} is refused: {outcome.refusal}")
+            raise Unavailable(f"network {name} is refused: {outcome.refusal}", RefusalCause.UNUSABLE_DEFINITION, name)
         return outcome
 
     def _claims_changed(self, name: NetworkName) -> None:

@@ -13,29 +13,31 @@ from dragoman_multus._controller import events
 from dragoman_multus._controller.requests import Request
 from dragoman_multus._controller.watches import Pod, TemplateName
 from dragoman_multus._names import NETWORKS_ANNOTATION, UNAVAILABLE
+from dragoman_multus._refusal import Refusal
 
 _SETTLE_SECONDS: Final = 1
 _REPEAT_SECONDS: Final = 600
 
 
-class Notice(NamedTuple):
+class PodNotice(NamedTuple):
     """A warning about a pod."""
 
     pod: str
     uid: str
     reason: str
     message: str
+    refusal: Refusal | None = None
 
 
-class Notices:
+class PodNotices:
     """Writes each notice once. Those of waiting pods are repeated, because events expire."""
 
     def __init__(self, cluster: Cluster, context: Context) -> None:
         self._cluster = cluster
         self._context = context
-        self._due: dict[TemplateName, dict[Notice, float]] = {}
+        self._due: dict[TemplateName, dict[PodNotice, float]] = {}
 
-    def report(self, name: TemplateName, notices: Iterable[Notice]) -> float | None:
+    def report(self, name: TemplateName, notices: Iterable[PodNotice]) -> float | None:
         """Take all notices about a template's pods, and write those that are due. Return the seconds to the next."""
         now, known = time.monotonic(), self._due.get(name, {})
         # A pod that is applied together with its definition may be seen first.
@@ -46,20 +48,23 @@ class Notices:
             self._due.pop(name, None)
         for notice in [each for each in due if due[each] <= now]:
             subject = {"apiVersion": "v1", "kind": "Pod", "namespace": name.namespace, "name": notice.pod}
-            events.warn(self._cluster, self._context, subject | {"uid": notice.uid}, notice.reason, notice.message)
+            subject["uid"] = notice.uid
+            facts = notice.refusal.annotations if notice.refusal else None
+            events.warn(self._cluster, self._context, subject, notice.reason, notice.message, annotations=facts)
             due[notice] = now + _REPEAT_SECONDS if notice.reason == UNAVAILABLE else math.inf
         soonest = min(due.values(), default=math.inf)
         return soonest - now if soonest < math.inf else None
 
 
-def about(pod: Pod, request: Request | None, refusal: str) -> Iterator[Notice]:
+def about(pod: Pod, request: Request | None, refusal: Refusal | None) -> Iterator[PodNotice]:
     """Yield what a pod's owner should know. ``refusal`` says why its template has no request."""
-    return (Notice(pod.name, pod.uid, *each) for each in _messages(pod, request, refusal))
-
-
-def _messages(pod: Pod, request: Request | None, refusal: str) -> Iterator[tuple[str, str]]:
     if refusal and not pod.has_node:
-        yield UNAVAILABLE, refusal
+        yield PodNotice(pod.name, pod.uid, UNAVAILABLE, refusal.message, refusal)
+    for reason, message in _messages(pod, request):
+        yield PodNotice(pod.name, pod.uid, reason, message)
+
+
+def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:
     if request:
         yield from events.by_reason(request.notes).items()
         if unused := sorted(set(pod.limits) - request.resources):

@@ -21,6 +21,7 @@ from dragoman_multus._controller.status import Outcome
 from dragoman_multus._controller.watches import Watches
 from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._network import NetworkName
+from dragoman_multus._refusal import RefusalCause
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,7 +65,8 @@ class Requests:
         try:
             return self._translate(text, namespace, for_guest=for_guest)
         except InvalidConfig as error:
-            raise Unavailable(f"the annotation {NETWORKS_ANNOTATION} is refused: {error}") from error
+            message = f"the annotation {NETWORKS_ANNOTATION} is refused: {error}"
+            raise Unavailable(message, RefusalCause.INVALID_ANNOTATION) from error
         except Unavailable:
             raise
         except Exception as error:

@@ -11,11 +11,11 @@ from http import HTTPStatus
 from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, Fault, JsonObject, Problem, api_path
+from dragoman_kit.networks import STATUS_ANNOTATION, NetworkState, NetworkStatus
 from dragoman_multus._absence import NotOffered
 from dragoman_multus._controller import events
 from dragoman_multus._controller.definitions import Definition
 from dragoman_multus._controller.watches import annotated, annotation
-from dragoman_multus._names import STATUS_ANNOTATION
 from dragoman_multus._network import Network, NetworkName
 
 _API_VERSION: Final = "k8s.cni.cncf.io/v1"
@@ -43,8 +43,10 @@ class Outcome:
     def text(self) -> str:
         """The status, or "" for a definition that no served namespace may use."""
         if self.refusal:
-            return f"{'Left to Multus' if self.foreign else 'Refused'}: {self.refusal}"
-        return events.shortened("; ".join(["Ready", *map(str, self.notes)])) if self.network else ""
+            state = NetworkState.LEFT_TO_MULTUS if self.foreign else NetworkState.REFUSED
+            return str(NetworkStatus(state, self.refusal))
+        ready = NetworkStatus(NetworkState.READY, "; ".join(map(str, self.notes)))
+        return events.shortened(str(ready)) if self.network else ""
 
     @property
     def reason(self) -> str:

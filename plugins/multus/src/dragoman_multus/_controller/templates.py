@@ -29,6 +29,7 @@ from dragoman_multus._controller.watches import (
 from dragoman_multus._names import UNAVAILABLE
 from dragoman_multus._network import NetworkName
 from dragoman_multus._objects import DRA_VERSION
+from dragoman_multus._refusal import Refusal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,7 +41,7 @@ class _State:
     pods: Sequence[Pod]
     waiting_claims: Sequence[Claim]
     request: Request | None
-    refusal: str
+    refusal: Refusal | None
 
     @property
     def is_stale(self) -> bool:
@@ -72,7 +73,7 @@ class Templates:
         self._settings = settings
         self._watches = watches
         self._requests = Requests(context, settings, watches, networks)
-        self._notices = notices.Notices(cluster, context)
+        self._notices = notices.PodNotices(cluster, context)
         self._missing_claims = MissingClaims(cluster, watches)
         self._unused_since: dict[TemplateName, float] = {}
         watches.templates.listeners.append(self.queue.add)
@@ -114,11 +115,11 @@ class Templates:
         pods, stored = self._watches.pods.get(name), self._watches.templates.first(name)
         texts = dict.fromkeys([*([stored.text] if stored else []), *(pod.text for pod in pods)])
         text = next((each for each in texts if len(each) <= MAX_LENGTH and template_name(each) == name.name), None)
-        request, refusal, for_guest = None, "", any(pod.is_virtual_machine for pod in pods)
+        request, refusal, for_guest = None, None, any(pod.is_virtual_machine for pod in pods)
         try:
             request = None if text is None else self._requests.of(text, name.namespace, for_guest=for_guest)
         except Unavailable as error:
-            refusal = str(error)
+            refusal = error.refusal
         claims = [claim for pod in pods if not pod.has_node for claim in self._watches.pending_claims.get(pod.uid)]
         return _State(text=text, stored=stored, pods=pods, waiting_claims=claims, request=request, refusal=refusal)
 
@@ -153,8 +154,8 @@ class Templates:
             self.queue.add(name, after=left)
         return left <= 0
 
-    def _create(self, name: TemplateName, request: Request) -> str:
-        """Return why the API server refuses the template, or ""."""
+    def _create(self, name: TemplateName, request: Request) -> Refusal | None:
+        """Return why the API server refuses the template, if it does."""
         hashed = {CLAIM_ANNOTATION: request.claim_hash}
         metadata = {
             "name": name.name,
@@ -172,11 +173,11 @@ class Templates:
         except ApiRefused as error:
             if error.status in (HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus.BAD_REQUEST):
                 self.queue.add(name, after=30)  # a quota or a policy may change
-                return f"ResourceClaimTemplate {name.name} cannot be created: {error}"
+                return Refusal(f"ResourceClaimTemplate {name.name} cannot be created: {error}")
             if error.status != HTTPStatus.CONFLICT:
                 raise
             self._replace_unlabelled(name)
-        return ""
+        return None
 
     def _replace_unlabelled(self, name: TemplateName) -> None:
         """Delete a template of this name that has lost its label. Otherwise the cache was merely behind."""
@@ -208,8 +209,8 @@ def _template_path(name: TemplateName) -> str:
     return _path(name.namespace, "resourceclaimtemplates", name.name)
 
 
-def _notices(pod: Pod, state: _State, refusal: str) -> Iterator[notices.Notice]:
+def _notices(pod: Pod, state: _State, refusal: Refusal | None) -> Iterator[notices.PodNotice]:
     if pod.text == state.text:
         return notices.about(pod, state.request, refusal)
     message = f"its annotation is not that of template {pod.template.name}: add a space to it and recreate the pod"
-    return iter([notices.Notice(pod.name, pod.uid, UNAVAILABLE, message)])
+    return iter([notices.PodNotice(pod.name, pod.uid, UNAVAILABLE, message)])

@@ -7,10 +7,13 @@ import json
 from collections.abc import Iterator
 from typing import Final
 
-from dragoman_hookspecs import Cause, ExplainSubject, Fact, JsonObject, ObjectKind
+from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, ObjectKind
+from dragoman_kit.networks import NetworkState, NetworkStatus
 from dragoman_multus import _admission
-from dragoman_multus._annotation import differ
+from dragoman_multus._annotation import differ, parse_annotation
+from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._explain.origins import template_of
+from dragoman_multus._longhorn import NEEDS_MULTUS, is_longhorn_pod
 from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._workloads import is_misspelt, part
 
@@ -49,10 +52,43 @@ def _findings(request: ExplainSubject) -> Iterator[Cause | Fact]:
             text="it gets no extra link, because it has hostNetwork: true",
             advice="remove hostNetwork and recreate the pod, or remove the annotation and use the node's links",
         )
-    elif links := list(_multus_links(annotations)):
-        yield from links
-    elif part(pod, "status").get("phase") == "Running":
+    else:
+        yield from _unconverted(request)
+
+
+def _unconverted(request: ExplainSubject) -> Iterator[Cause | Fact]:
+    """Describe a pod that asks for networks and has no claim for them."""
+    links = list(_multus_links(part(request.subject, "metadata", "annotations")))
+    lacks_links = not links and part(request.subject, "status").get("phase") == "Running"
+    yield from links
+    why = _why_left_to_multus(request)
+    if why and lacks_links:
+        yield Cause(
+            text=f"Multus reports no extra link for it, and Dragoman adds none: {why}",
+            advice="check that Multus runs on its node",
+        )
+    elif why:
+        yield Fact(text=f"its networks stay with Multus: {why}")
+    elif lacks_links:
         yield _not_converted(request)
+
+
+def _why_left_to_multus(request: ExplainSubject) -> str:
+    """Return why recreating the pod would not give it Dragoman's links, or ""."""
+    pod = request.subject
+    annotations = part(pod, "metadata", "annotations")
+    if is_longhorn_pod(pod):
+        return NEEDS_MULTUS
+    if "kubernetes.io/config.mirror" in annotations:
+        return "a static pod cannot have claims"
+    if not part(pod, "status"):
+        return ""  # explain_refusal checks the definitions of a new pod
+    with contextlib.suppress(InvalidConfig):
+        for each in parse_annotation(annotations[NETWORKS_ANNOTATION], pod["metadata"]["namespace"]):
+            definition = find_definition(request.objects, each.network)
+            if definition and (status := NetworkStatus.of(definition)).state is NetworkState.LEFT_TO_MULTUS:
+                return f"network {each.network} needs Multus ({status.message})"
+    return ""
 
 
 def _changed(annotations: JsonObject, namespace: str) -> Iterator[Cause]:

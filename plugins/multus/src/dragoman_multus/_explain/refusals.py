@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
-import difflib
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, ObjectKind
 from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
+from dragoman_kit.networks import NetworkState, NetworkStatus
+from dragoman_kit.wording import similar_names
 from dragoman_multus import _admission
 from dragoman_multus._annotation import parse_annotation
 from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._explain.offers import missing_everywhere
 from dragoman_multus._explain.origins import classes, template_of
-from dragoman_multus._names import NETWORKS_ANNOTATION, STATUS_ANNOTATION, UNAVAILABLE
+from dragoman_multus._longhorn import is_longhorn_pod
+from dragoman_multus._names import NETWORKS_ANNOTATION, UNAVAILABLE
 from dragoman_multus._network import NetworkName, StaysWithMultus
+from dragoman_multus._refusal import Refusal, RefusalCause
 from dragoman_multus._translate import translate
 from dragoman_multus._workloads import part
 
@@ -29,17 +32,19 @@ def explain_refusal(request: ExplainSubject) -> Iterator[Cause | Fact]:
     text = part(pod, "metadata", "annotations").get(key)
     is_new = pod["kind"] == "Pod" and not (is_converted or part(pod, "status") or part(pod, "spec").get("hostNetwork"))
     is_refused = is_converted and request.stuck and not classes(request)
+    if is_new and is_longhorn_pod(pod):
+        return  # it stays with Multus
     if not (is_new or is_refused) or not _admission.asks_for_networks(text):
         return
     try:
         names = list(dict.fromkeys(each.network for each in parse_annotation(str(text), pod["metadata"]["namespace"])))
     except InvalidConfig as error:
-        why = str(error).removeprefix("networks: ")
+        why = "; ".join(each.message if each.path == "networks" else str(each) for each in error.faults)
         yield Cause(text=f"its annotation {NETWORKS_ANNOTATION} is invalid: {why}", advice=_correct(request))
         return
     causes = [cause for name in names for cause in _of_definition(request, name)]
     if is_refused and not causes:
-        causes = list(_of_event(request))
+        causes = list(_of_event(request, names))
     # A new definition waits for nodes to offer it, even if none ever will.
     causes = causes or [cause for name in names for cause in missing_everywhere(request, name)]
     yield from causes
@@ -64,25 +69,29 @@ def _of_definition(request: ExplainSubject, name: NetworkName) -> Iterator[Cause
         if request.objects.list(NETWORK_DEFINITIONS, name.namespace) is not None:
             yield _missing(request, name)
         return
-    state, _, why = _status(body).partition(": ")
-    if state == "Refused":
-        change = "have that chart value changed, or change" if "chart value" in why else "correct"
+    status, by_itself = NetworkStatus.of(body), _translation_status(body)
+    if status.state is None:  # the controller has not seen a definition in a file
+        status = by_itself
+    if status.state is NetworkState.REFUSED:
+        # A valid definition is refused for the chart's rules, or for other objects in the cluster.
+        is_valid = by_itself.state is NetworkState.READY
+        change = "have an administrator resolve that, or change" if is_valid else "correct"
         advice = f"{change} NetworkAttachmentDefinition {name}; the pod then starts by itself"
-        yield Cause(text=f"network {name} is refused: {why}", advice=advice)
-    elif state == "Left to Multus":
+        yield Cause(text=f"network {name} is refused: {status.message}", advice=advice)
+    elif status.state is NetworkState.LEFT_TO_MULTUS:
         advice = f"if Multus runs, list {name.name} in the chart value multus.leftToMultus, and recreate the pod"
-        yield Cause(text=f"network {name} needs Multus: {why}", advice=advice)
+        yield Cause(text=f"network {name} needs Multus: {status.message}", advice=advice)
 
 
-def _status(definition: JsonObject) -> str:
-    """Only the controller knows the rules, but it has not seen a definition in a file."""
-    if status := part(definition, "metadata", "annotations").get(STATUS_ANNOTATION):
-        return str(status)
+def _translation_status(definition: JsonObject) -> NetworkStatus:
+    """Return the status without the rules, which only the controller knows."""
     try:
         translate(definition)
+    except StaysWithMultus as error:
+        return NetworkStatus(NetworkState.LEFT_TO_MULTUS, str(error))
     except InvalidConfig as error:
-        return f"{'Left to Multus' if isinstance(error, StaysWithMultus) else 'Refused'}: {error}"
-    return ""
+        return NetworkStatus(NetworkState.REFUSED, str(error))
+    return NetworkStatus(NetworkState.READY)
 
 
 def _missing(request: ExplainSubject, name: NetworkName) -> Cause:
@@ -97,12 +106,12 @@ def _missing(request: ExplainSubject, name: NetworkName) -> Cause:
             advice=f"write {namesakes[0]} in the annotation and recreate the pod, or {create} in {name.namespace}",
         )
     by_name = {each.name: each for each in sorted(known, key=lambda each: each.namespace == name.namespace)}
-    close = difflib.get_close_matches(name.name, by_name, n=1, cutoff=0.75)
+    close = similar_names(name.name, by_name)
     hint = f" (did you mean {by_name[close[0]]}?)" if close else ""
     return Cause(text=f"{text}{hint}", advice=f"{_correct(request)}; or {create}")
 
 
-def _of_event(request: ExplainSubject) -> Iterator[Cause]:
+def _of_event(request: ExplainSubject, names: Sequence[NetworkName]) -> Iterator[Cause]:
     """Rules and quotas depend on the controller's settings, so only it knows those causes."""
     metadata = request.subject["metadata"]
     events = [
@@ -110,9 +119,21 @@ def _of_event(request: ExplainSubject) -> Iterator[Cause]:
         for each in request.objects.list(_EVENTS, metadata["namespace"]) or ()
         if each.get("reason") == UNAVAILABLE and part(each, "involvedObject").get("uid") == metadata.get("uid")
     ]
-    if events:
-        message = str(max(events, key=_last_seen).get("message", ""))
-        yield Cause(text=message, advice=_correct(request) if message.startswith("the annotation") else "")
+    if not events:
+        return
+    refusal = Refusal.of_event(max(events, key=_last_seen))
+    if not any(_has_passed(request, refusal, name) for name in names):
+        advice = _correct(request) if refusal.cause is RefusalCause.INVALID_ANNOTATION else ""
+        yield Cause(text=refusal.message, advice=advice)
+
+
+def _has_passed(request: ExplainSubject, refusal: Refusal, name: NetworkName) -> bool:
+    """Return whether a definition disproves an event: events outlive their cause."""
+    if (definition := find_definition(request.objects, name)) is None:
+        return False
+    if refusal.is_for_missing(name):
+        return True
+    return refusal.network == name and NetworkStatus.of(definition).state is NetworkState.READY
 
 
 def _last_seen(event: JsonObject) -> str:

@@ -1,0 +1,52 @@
+"""The status that Dragoman's controller writes on a NetworkAttachmentDefinition."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+
+__all__ = ["STATUS_ANNOTATION", "NetworkState", "NetworkStatus"]
+
+STATUS_ANNOTATION: Final = "multus.dragoman.dev/status"
+
+
+class NetworkState(StrEnum):
+    """Whether new pods can use a definition. The values are a stored format."""
+
+    READY = "Ready"
+    REFUSED = "Refused"
+    LEFT_TO_MULTUS = "Left to Multus"
+
+
+_SEPARATORS: Final = {NetworkState.READY: "; ", NetworkState.REFUSED: ": ", NetworkState.LEFT_TO_MULTUS: ": "}
+
+
+@dataclass(frozen=True, slots=True)
+class NetworkStatus:
+    """A ``state`` for programs, or None if it is unknown, and a ``message`` for people. ``str`` encodes both."""
+
+    state: NetworkState | None
+    message: str = ""
+
+    @classmethod
+    def of(cls, definition: JsonObject) -> NetworkStatus:
+        """Return the status in a definition's annotation."""
+        annotations = definition["metadata"].get("annotations")
+        return cls.decode(str(annotations.get(STATUS_ANNOTATION) or "") if isinstance(annotations, dict) else "")
+
+    @classmethod
+    def decode(cls, encoded: str) -> NetworkStatus:
+        """Decode what any release has written. Anything else becomes the message of an unknown state."""
+        for state, separator in _SEPARATORS.items():
+            head, _, message = encoded.partition(separator)
+            if head == state:
+                return cls(state, message)
+        return cls(None, encoded)
+
+    def __str__(self) -> str:
+        if self.state is None:
+            return self.message
+        return f"{self.state}{_SEPARATORS[self.state]}{self.message}" if self.message else self.state.value
