@@ -37,6 +37,7 @@ class ExplainSubject:
     ``claims`` are its ResourceClaims as ``resource.k8s.io/v1``, also those that a template has yet to generate.
     ``workload`` names what created a pod, such as ``Deployment web``, or is empty. ``driver`` is Dragoman's name.
     ``unmatched`` has, by DeviceClass, the nodes on which a stuck subject finds no device of that class at all.
+    ``is_sandbox``: the cluster is ``dragoman sandbox``, so advise neither kubectl nor a command that needs real nodes.
     """
 
     subject: JsonObject
@@ -46,6 +47,7 @@ class ExplainSubject:
     workload: str = ""
     stuck: bool = False
     unmatched: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    is_sandbox: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

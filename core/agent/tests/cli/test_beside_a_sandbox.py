@@ -76,6 +76,13 @@ async def test_a_kubeconfig_comes_first(start, home, monkeypatch, path):
     assert f"for the sandbox, export DRAGOMAN_CONFIG={folder}/settings.yaml" in result.stderr
 
 
+async def test_a_command_for_a_node_advises_the_sandbox_instead_of_kubectl(start, home, monkeypatch):
+    monkeypatch.setenv("DRAGOMAN_PATHS__RUN_DIR", str(home / "absent"))
+    folder, _ = await start()
+    result = await asyncio.to_thread(CliRunner().invoke, main, ["config", "show"])
+    assert (sandboxes.export(folder) in result.stderr, "kubectl" in result.stderr) == (True, False)
+
+
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can give a folder away")
 async def test_the_folder_of_another_user_is_no_sandbox_of_ours(start):
     folder, _ = await start()

@@ -92,6 +92,17 @@ def test_a_pod_is_applied_inspected_and_deleted_and_ctrl_c_removes_everything(te
     assert explained.startswith("pod default/example: ")
     assert explained.count(f"using the sandbox in {Path(terminal.config).parent}") == 1
 
+    assert "dragoman connectivity" not in explained
+
+    run("apply", "-f", "-", given=SECOND)
+    until(lambda: "in use" in run("get", "pod", "second"))
+    with pytest.raises(DragomanError, match=r"pod default/second is Pending: .*in use"):
+        run("exec", "second", "true")
+    advice = terminal.run("explain", "pod", "second", code=3).partition(": dragoman sandbox ")[2].split()
+    run("delete", "pod", "second")
+    with pytest.raises(DragomanError, match="pod default/second does not exist"):
+        run("exec", "second", "true")
+
     shown = terminal.run("sandbox", "exec", "example", "--", "sh", "-c", READ_AND_WRITE, sys.executable, code=1)
     assert shown.startswith("net1\n")
     assert "Read-only file system" in shown
@@ -105,7 +116,7 @@ def test_a_pod_is_applied_inspected_and_deleted_and_ctrl_c_removes_everything(te
     with pytest.raises(DragomanError, match="the agent does not run"):
         run("agent", "stop")
     assert run("agent", "start").startswith("the agent runs")
-    assert run("delete", "pod", "example") == "pods/example deleted"
+    assert run(*advice) == "pod/example deleted"
     assert run("get", "claims") == "there are no resourceclaims"
 
     assert run("apply", "-f", "-", given=LAB) == "deviceclass/lab changed"
@@ -127,6 +138,12 @@ apiVersion: resource.k8s.io/v1
 kind: DeviceClass
 metadata: {name: lab}
 spec: {selectors: [{cel: {expression: device.driver == "net.dragoman.dev"}}]}
+"""
+SECOND = """
+apiVersion: v1
+kind: Pod
+metadata: {name: second}
+spec: {containers: [{name: app, image: any}], resourceClaims: [{name: nic, resourceClaimTemplateName: example}]}
 """
 BAD = """
 apiVersion: v1

@@ -10,11 +10,14 @@ from dragoman_kit.claims import reported_devices
 
 
 def suggest_test(request: ExplainSubject) -> Iterator[Fact]:
-    """Yield the command that tests the pod's first network."""
+    """Yield the command that tests the pod's first network, unless it would refuse to run."""
     if request.subject["kind"] != "Pod" or request.stuck:
         return
     devices = (each for claim in request.claims for each in reported_devices(claim, request.driver))
-    if device := next((each for each in devices if each.interface and each.ips), None):
+    device = next((each for each in devices if each.interface and each.ips), None)
+    if device and request.is_sandbox:
+        yield Fact(text="no packet was sent")
+    elif device:
         is_definition = device.device_class == class_name(device.report_as)
         network = device.report_as if is_definition else f"deviceclass/{device.device_class}"
         yield Fact(text=f"no packet was sent; 'dragoman connectivity {network}' tests switches, gateway and MTU")

@@ -43,6 +43,7 @@ class Explainers:
             workload=_workload(body) if report.key.kind == "Pod" else "",
             stuck=report.state is State.STUCK,
             unmatched=_unmatched(report),
+            is_sandbox=world.is_sandbox,
         )
         found: list[Cause | Origin | Fact] = []
         notes = list(report.notes)

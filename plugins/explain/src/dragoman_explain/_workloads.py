@@ -52,7 +52,7 @@ def _why_no_pods(store: Store, key: Key) -> str:
     if store.hides(Key("Pod", key.namespace, "")):
         return f"you may not list pods in namespace {key.namespace}, so those of {key} are unknown: name one of them"
     if key in store.objects:
-        return f"{key} has no pods: {_reason(key, store.objects[key].body)}"
+        return f"{key} has no pods: {_reason(store, key)}"
     owners = {
         Key(kind, pod.namespace, name)
         for pod, each in store.of_kind("Pod")
@@ -67,10 +67,13 @@ def _why_no_pods(store: Store, key: Key) -> str:
     return f"no pod belongs to {named}: check its name and namespace"
 
 
-def _reason(key: Key, body: JsonObject) -> str:
+def _reason(store: Store, key: Key) -> str:
+    body = store.objects[key].body
     if (body.get("spec") or {}).get("replicas") == 0:
         return "it is scaled to 0"
     for condition in (body.get("status") or {}).get("conditions") or ():
         if (condition.get("type"), condition.get("status")) == ("ReplicaFailure", "True"):
             return str(condition.get("message") or condition.get("reason"))
+    if store.is_sandbox:
+        return "the sandbox has not created them yet"
     return f"kubectl -n {key.namespace} describe {key.kind.lower()} {key.name} shows why"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -53,22 +53,35 @@ def advice(world: World, remedy: Remedy) -> Remedy:
         return replace(remedy, text=f"leave out {short(world.planned[name].key)}, which is scheduled first")
     claim = world.claim(name)
     users = [f"{each.resource}/{each.name}" for each, state in world.consumers(claim) if state in _STILL_USING]
-    step, arguments = (f"stop what uses claim {name}", ["delete", *users]) if users else _release_unused(world, claim)
-    command = shlex.join(["kubectl", "-n", claim.metadata.namespace, *arguments])
-    data = {**remedy.data, "command": command}
     if users:
-        data["users"] = users
+        step, command = f"stop what uses claim {name}", _delete(world, claim.metadata.namespace, users)
+        data = {**remedy.data, "command": command, "users": users}
+    else:
+        step, command = _release_unused(world, claim)
+        data = {**remedy.data, "command": command}
     return replace(remedy, text=f"{step}: {command}", data=data)
 
 
-def _release_unused(world: World, claim: ResourceClaim) -> tuple[str, list[str]]:
+def _release_unused(world: World, claim: ResourceClaim) -> tuple[str, str]:
     """The scheduler counts a device as used while ``status.allocation`` names it, whatever the node has released."""
     name, consumers = claim_name(claim), world.consumers(claim)
     # Files may simply lack a running pod, and deallocating its claim would give its device to a second pod.
     maybe_running = (ConsumerState.GONE,) if world.store.from_files else ()
+    unused = f"delete claim {name}, which no pod uses"
+    if world.is_sandbox:  # it has no patch command
+        return unused, _delete(world, claim.metadata.namespace, [f"resourceclaim/{claim.metadata.name}"])
+    kubectl = ["kubectl", "-n", claim.metadata.namespace]
     if not consumers and not claim.metadata.deletion_timestamp:
-        return f"delete claim {name}, which no pod uses", ["delete", "resourceclaim", claim.metadata.name]
+        return unused, shlex.join([*kubectl, "delete", "resourceclaim", claim.metadata.name])
     unsure = any(state in maybe_running for _, state in consumers)
     first = "delete its pods if they still exist; otherwise " if unsure else ""
     patch = ["patch", "resourceclaim", claim.metadata.name, "--subresource=status", "--type=merge", "-p", _DEALLOCATE]
-    return f"free claim {name}: {first}check kube-controller-manager, or deallocate the claim yourself", patch
+    step = f"free claim {name}: {first}check kube-controller-manager, or deallocate the claim yourself"
+    return step, shlex.join([*kubectl, *patch])
+
+
+def _delete(world: World, namespace: str, objects: Sequence[str]) -> str:
+    """Return the command that deletes objects, each given as ``KIND/NAME``."""
+    if world.is_sandbox:
+        return " && ".join(shlex.join(["dragoman", "sandbox", "delete", "-n", namespace, each]) for each in objects)
+    return shlex.join(["kubectl", "-n", namespace, "delete", *objects])

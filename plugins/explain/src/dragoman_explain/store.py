@@ -71,6 +71,15 @@ class Store:
     namesakes: set[Key] = field(default_factory=set)
     """Objects of other namespaces that have the kind and name of a missing subject."""
 
+    @property
+    def is_sandbox(self) -> bool:
+        """Whether the objects are those of ``dragoman sandbox``, where kubectl would reach another cluster."""
+        for _, node in self.of_kind("Node"):
+            match node.body["metadata"]:
+                case {"annotations": {"dragoman.dev/sandbox": "true"}}:
+                    return True
+        return False
+
     def refused(self, kind: str) -> bool:
         """Return whether the user may not list a kind in the whole cluster."""
         return self.listed.get((kind, "")) is False

@@ -95,6 +95,11 @@ class World:
         )
 
     @cached_property
+    def is_sandbox(self) -> bool:
+        """As ``Store.is_sandbox``, which looks at every object."""
+        return self.store.is_sandbox
+
+    @cached_property
     def allocator(self) -> Allocator:
         """The allocator that all subjects share."""
         return Allocator(self.slices, self.classes, self.rules, self.claims.values(), self.features)

@@ -11,6 +11,7 @@ import msgspec
 from dragoman.builtin_registry import is_blocked
 from dragoman.cli.formats import waiting
 from dragoman.cli.options import Options
+from dragoman.control import sandboxes
 from dragoman.control.client import AgentUnreachable, call_now
 from dragoman.control.messages import RemoteError, UnknownMethod
 from dragoman_hookspecs import DragomanError, JsonObject
@@ -37,7 +38,7 @@ def ask(options: Options, method: str, params: JsonObject | None = None, *, seco
     except AgentUnreachable as error:
         if os.path.isdir(options.control_socket.parent):  # noqa: PTH112 - Path.is_dir raises without access
             raise  # the run folder marks a node, so the user is in the right place
-        raise AgentUnreachable(f"{error} To ask a node, run this command {in_agent_pod('…')}") from error
+        raise AgentUnreachable(f"{error} To ask a node, run this command {on_a_node('…')}") from error
     except RemoteError as error:
         if error.kind != UnknownMethod.__name__ or method not in _SERVED_BY:
             raise
@@ -55,8 +56,10 @@ def ask_for(
         raise DragomanError(f"cannot read the agent's answer to {method}: {error}; {advice}") from error
 
 
-def in_agent_pod(command: str) -> str:
+def on_a_node(command: str) -> str:
     """Return the end of a sentence that says how to run a command on a node."""
+    if running := sandboxes.running():
+        return f"in its agent's pod, or for the sandbox: {sandboxes.export(running[0])}; dragoman {command}"
     return f"in its agent's pod: kubectl -n dragoman exec POD -- dragoman {command}"
 
 

@@ -34,7 +34,7 @@ _CONFIG_ADVICE: Final = {
     "Invalid": "correct it; its nodes keep their settings meanwhile",
     "Conflicting": "change a nodeSelector so that no node matches both",
     "Progressing": "if this lasts, check that the agent runs there",
-    "Rejected": "kubectl get nodeconfigs shows the answer of each node",
+    "Rejected": "each node's answer is in the status of its NodeConfig",
 }
 _NOT_ENFORCED: Final = "PolicyNotEnforced"
 _RENEW_DEADLINE: Final = dt.timedelta(seconds=10)
@@ -270,7 +270,7 @@ def _config_problems(configs: Sequence[Config]) -> Iterator[ProblemView]:
             yield ProblemView(reason="NotObserved", message=f"{title} has not been processed", advice=advice)
         elif applied.message:
             reason = applied.reason if applied.status == "False" else "NoNodes"
-            advice = _CONFIG_ADVICE.get(reason, "compare it with kubectl get nodes --show-labels")
+            advice = _CONFIG_ADVICE.get(reason, "compare it with the nodes' labels")
             yield ProblemView(reason=reason, message=f"{title}: {applied.message}", advice=advice)
 
 

@@ -170,7 +170,9 @@ class SandboxNode:
         for folder in (self.cdi_dir, self.state_dir, self.folder / "run"):
             folder.mkdir(parents=True, exist_ok=True)
         await self.api.start()
-        self.api.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}})
+        # With this annotation, explain advises the sandbox's commands instead of kubectl.
+        metadata = {"name": self.name, "annotations": {"dragoman.dev/sandbox": "true"}}
+        self.api.create({"apiVersion": "v1", "kind": "Node", "metadata": metadata})
         if not self.api.list("servicecidrs"):  # nodes may share a server
             self.api.create(_SERVICE_CIDR)
         await self.runtime.start()

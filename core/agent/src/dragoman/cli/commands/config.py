@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import click
 
-from dragoman.cli.agent_client import ask, in_agent_pod
+from dragoman.cli.agent_client import ask, on_a_node
 from dragoman.cli.formats import output_option, show
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
@@ -71,7 +71,7 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
         shown = "the defaults and your environment" if loaded.origins else "the defaults"
         click.echo(
             f"Note: these are only {shown}: no agent answers here, and no settings file sets a value. "
-            f"See the settings of a node {in_agent_pod('config show --in-force')}",
+            f"See the settings of a node {on_a_node('config show --in-force')}",
             err=True,
         )
 

@@ -9,7 +9,7 @@ from dragoman.control.server import Call, Handler
 from dragoman_allocator.validation.manifests import header_problem, pod_of
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.apiserver import StatusError
-from dragoman_testkit.sandbox.command import _admission
+from dragoman_testkit.sandbox.command import _admission, _view
 from dragoman_testkit.sandbox.command._apply import Applier
 from dragoman_testkit.sandbox.command._kinds import RequestFailed, by_name, full_names, of_object
 from dragoman_testkit.sandbox.node import SandboxNode
@@ -59,7 +59,7 @@ class Requests:
             await self._node.until(
                 lambda: all(pod["metadata"]["uid"] != uid for pod in self._objects(plural, name)), f"pod {name} is gone"
             )
-        return f"{plural}/{name} deleted"
+        return f"{kind.kind.lower()}/{name} deleted"
 
     async def _get(self, call: Call) -> JsonObject:
         kind, name = by_name(call.params["kind"]), call.params.get("name")
@@ -67,14 +67,17 @@ class Requests:
         found = [obj for each in full_names(plural) for obj in self._objects(each, name)]
         found = [obj for obj in found if namespace in (None, obj["metadata"].get("namespace"))]
         if name and not found:
-            raise RequestFailed(f"there is no {plural}/{name}{f' in namespace {namespace}' if namespace else ''}")
+            raise RequestFailed(
+                f"there is no {kind.kind.lower()}/{name}{f' in namespace {namespace}' if namespace else ''}"
+            )
         return {"kind": plural, "objects": found, "events": self._objects("events", None) if plural == "pods" else []}
 
     async def _container(self, call: Call) -> JsonObject:
+        pod, container, namespace = call.params["pod"], call.params["container"], call.params["namespace"]
         try:
-            found = self._node.pods.container(call.params["pod"], call.params["container"], call.params["namespace"])
+            found = self._node.pods.container(pod, container, namespace)
         except LookupError as error:
-            raise RequestFailed(str(error)) from error
+            raise RequestFailed(self._why_not_running(pod, container, namespace)) from error
         return {"pid": found.pid, "env": found.env}
 
     async def _host(self, call: Call) -> JsonObject:
@@ -95,6 +98,18 @@ class Requests:
             await agent.kill()
             return "the agent is gone"
         return f"the agent exited with code {await agent.terminate()}"
+
+    def _why_not_running(self, name: str, container: str, namespace: str) -> str:
+        what = f"pod {namespace}/{name}"
+        try:
+            pod = self._node.api.get("pods", name, namespace)
+        except StatusError:
+            return f"{what} does not exist; 'dragoman sandbox get pods' lists the pods"
+        containers = [each["name"] for each in (*(pod["spec"].get("initContainers") or ()), *pod["spec"]["containers"])]
+        if container and container not in containers:
+            return f"{what} has no container {container}, only {', '.join(containers)}"
+        why = "; ".join(_view.why_waiting(pod, self._objects("events", None))) or "its container does not run"
+        return f"{what} is {_view.phase(pod)}: {why}; see 'dragoman explain pod/{namespace}/{name}'"
 
     def _pod_errors(self, obj: JsonObject) -> Sequence[str]:
         """Refuse a Deployment whose pods would be refused, because nothing would show that later."""

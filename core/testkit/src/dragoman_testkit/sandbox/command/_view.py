@@ -32,7 +32,15 @@ def render(
     return "\n".join(table(("namespace", *columns), [(obj["metadata"]["namespace"], *row(obj)) for obj in objects]))
 
 
-def _why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
+def phase(pod: JsonObject) -> str:
+    """Return a pod's phase, or ``Terminating``."""
+    if "deletionTimestamp" in pod["metadata"]:
+        return "Terminating"
+    return (pod.get("status") or {}).get("phase") or "Pending"
+
+
+def why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
+    """Return what keeps a pod's containers from running."""
     status = pod.get("status") or {}
     waiting = [c["state"]["waiting"] for c in status.get("containerStatuses") or () if "waiting" in c["state"]]
     notes = [f"{entry['reason']}: {entry['message']}" for entry in waiting]
@@ -79,9 +87,8 @@ def _conditions(obj: JsonObject) -> list[str]:
 def _pod(pod: JsonObject, events: Sequence[JsonObject]) -> Row:
     status = pod.get("status") or {}
     containers = status.get("containerStatuses") or ()
-    notes = [*_why_waiting(pod, events), *_unhealthy(containers)]
-    phase = "Terminating" if "deletionTimestamp" in pod["metadata"] else status.get("phase") or "Pending"
-    return pod["metadata"]["name"], phase, sum(c["restartCount"] for c in containers), "; ".join(notes)
+    notes = [*why_waiting(pod, events), *_unhealthy(containers)]
+    return pod["metadata"]["name"], phase(pod), sum(c["restartCount"] for c in containers), "; ".join(notes)
 
 
 def _claim(claim: JsonObject) -> Row:
