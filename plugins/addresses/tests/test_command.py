@@ -96,6 +96,9 @@ def test_a_dump_without_a_readable_claim_is_refused(body):
 class TenantView:
     """A cluster of Kubernetes 1.33 in which only one namespace's claims may be listed."""
 
+    def get(self, _discovery):
+        return {"resources": [{"name": "addresspools"}, {"name": "addressreservations"}]}
+
     def list(self, path):
         if path == "/apis/resource.k8s.io/v1beta2/namespaces/shop/resourceclaims":
             return [CLAIMS[1]]
@@ -105,5 +108,7 @@ class TenantView:
 def test_a_tenant_needs_only_the_claims_of_its_namespace():
     addresses = command(lambda *_: contextlib.nullcontext(TenantView()))
 
-    assert "192.0.2.10" in CliRunner().invoke(addresses, ["-n", "shop"]).stdout
+    result = CliRunner().invoke(addresses, ["-n", "shop"])
+    assert (result.exit_code, "192.0.2.10" in result.stdout) == (0, True)
+    assert "you may not list addresspools, addressreservations, nodes" in result.stderr
     assert CliRunner().invoke(addresses, []).exception.status == 403

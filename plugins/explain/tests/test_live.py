@@ -11,7 +11,6 @@ from typing import Any
 
 import pytest
 
-from dragoman_explain.live import Live
 from dragoman_explain.release import features, release_of
 from dragoman_explain.store import Unusable
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject
@@ -28,7 +27,7 @@ class Server:
 
     def __init__(self, version: str, minor: str, **collections: list[Json]) -> None:
         self.objects: dict[str, JsonObject] = {
-            GROUP: {"versions": [{"version": version}]},
+            f"{GROUP}/{version}": {"resources": [{"name": "resourceclaims"}]},
             "/version": {"major": "1", "minor": minor},
         }
         core = ("nodes", "pods", "namespaces/default/pods")
@@ -131,12 +130,6 @@ def test_objects_of_the_first_beta_are_read_in_their_shape() -> None:
     assert (found["release"], found["subjects"][0]["state"]) == ("1.34", "would be allocated")
 
 
-def test_the_newest_version_that_both_know_is_read() -> None:
-    server = cluster()
-    server.objects[GROUP] = {"versions": [{"version": each} for each in ("v9", "v1beta1", "v1", "v1beta2")]}
-    assert Live.of(server).version == "v1"
-
-
 def test_a_file_is_explained_against_a_cluster_with_its_namespace(tmp_path: Path) -> None:
     asked = save(tmp_path / "app.yaml", pod("app", {"name": "a", "resourceClaimTemplateName": "nics"}))
     result = run(asked, connect=connecting(cluster(resourceclaims=[held("theirs", "d1")])))
@@ -146,7 +139,7 @@ def test_a_file_is_explained_against_a_cluster_with_its_namespace(tmp_path: Path
 
 def test_a_cluster_without_claims_is_a_clear_error() -> None:
     server = cluster()
-    del server.objects[GROUP]
+    del server.objects[f"{GROUP}/v1"]
     result = run("claim/mine", connect=connecting(server))
     assert "serves none of v1, v1beta2, v1beta1 of resource.k8s.io" in str(result.exception)
 

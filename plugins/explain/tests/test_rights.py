@@ -39,8 +39,8 @@ class Guarded:
         self.forbidden = forbidden
 
     def get(self, path):
-        discovery = {GROUP: {"versions": [{"version": "v1"}]}, "/version": {"major": "1", "minor": "37"}}
-        discovery[f"{GROUP}/v1"] = {"resources": [{"name": "devicetaintrules"}]}
+        discovery = {"/version": {"major": "1", "minor": "37"}}
+        discovery[f"{GROUP}/v1"] = {"resources": [{"name": "devicetaintrules"}, {"name": "resourceclaims"}]}
         collection, _, name = path.rpartition("/")
         self._authorize(path)
         named = (each for each in self._in(collection) if each["metadata"]["name"] == name)

@@ -5,18 +5,18 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from http import HTTPStatus
 from pathlib import Path
 from typing import NamedTuple
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import Conflicts
-from dragoman_addresses.controller._watches import NODES, node_addresses
-from dragoman_addresses.controller.claims import CLAIMS, Usage, usages
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
-from dragoman_addresses.spec import POOLS, Pool, StoredPool, network_named, read_pools
-from dragoman_hookspecs import ApiRefused, Cluster, Connect, JsonObject, api_path
-from dragoman_kit.commands import manifests
+from dragoman_addresses.controller._watches import node_addresses
+from dragoman_addresses.controller.claims import Usage, usages
+from dragoman_addresses.pool._reservations import Reservation
+from dragoman_addresses.spec import API_VERSION, Pool, StoredPool, network_named, read_pools
+from dragoman_hookspecs import Connect, JsonObject, ObjectKind
+from dragoman_kit.commands import kinds, manifests
+from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
 
@@ -39,6 +39,7 @@ _READERS: dict[str, Callable[[JsonObject], object]] = {
     "Node": node_addresses,
 }
 _KINDS = tuple(_READERS)
+_RESERVATIONS = ObjectKind(API_VERSION, "AddressReservation", "addressreservations")
 _WIDE_ONLY = ("claim", "link")
 
 
@@ -85,7 +86,7 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """``note`` explains an empty result."""
+    """``note`` explains an empty or incomplete result."""
 
     rows: Sequence[Row]
     note: str = ""
@@ -102,7 +103,7 @@ class Report:
 
 def report(query: Query, connect: Connect) -> Report:
     """Read the objects and list the addresses in ascending order. Raises ``DragomanError``."""
-    objects = _read_files(query.files) if query.files else _read_cluster(query, connect)
+    objects, incomplete = (_read_files(query.files), "") if query.files else _read_cluster(query, connect)
     pools = {name: pool for name, pool in read_pools(objects["AddressPool"]).items() if isinstance(pool, Pool)}
     networks = {name: pool.network for name, pool in pools.items()}
     found = [usage for claim in objects["ResourceClaim"] for usage in usages(claim, lambda n: networks.get(n, ""))]
@@ -115,7 +116,8 @@ def report(query: Query, connect: Connect) -> Report:
         found += (Usage(address=each, source="node", node=name) for name, own in nodes.items() for each in own)
     selected = sorted(filter(query.selects, found), key=_order)
     rows = [_row(each, states.get(each, "InUse" if each.live else "Assigned")) for each in selected]
-    return Report(rows, "" if rows else printable(_note(query, pools.values())))
+    why_empty = "" if rows else printable(_note(query, pools.values()))
+    return Report(rows, "; ".join(filter(None, (why_empty, incomplete))))
 
 
 def _order(usage: Usage) -> tuple[object, ...]:
@@ -161,36 +163,15 @@ def _role(pool: Pool, address: int) -> str:
     return "is excluded from" if any(address in each.network for each in pool.subnets) else ""
 
 
-def _read_cluster(query: Query, connect: Connect) -> dict[str, Sequence[JsonObject]]:
+def _read_cluster(query: Query, connect: Connect) -> tuple[dict[str, Sequence[JsonObject]], str]:
+    """Return the objects, and a note for a tenant, who may list only the claims of a namespace."""
     with manifests.or_files(lambda: connect(query.kubeconfig, query.context, query.request_timeout)) as cluster:
-        return {
-            "ResourceClaim": _claims(cluster, query.namespace),
-            "AddressPool": _if_readable(cluster, POOLS),
-            "AddressReservation": _if_readable(cluster, RESERVATIONS),
-            "Node": _if_readable(cluster, NODES),
-        }
-
-
-def _claims(cluster: Cluster, namespace: str | None) -> Sequence[JsonObject]:
-    scope = ("namespaces", namespace) if namespace else ()
-    *newer, oldest = (api_path(each.removesuffix("/resourceclaims"), *scope, "resourceclaims") for each in CLAIMS)
-    for path in newer:
-        try:
-            return cluster.list(path)
-        except ApiRefused as error:
-            if error.status != HTTPStatus.NOT_FOUND:
-                raise
-    return cluster.list(oldest)
-
-
-def _if_readable(cluster: Cluster, path: str) -> Sequence[JsonObject]:
-    """Return nothing to a tenant, who may list only the claims of a namespace."""
-    try:
-        return cluster.list(path)
-    except ApiRefused as error:
-        if error.status not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
-            raise
-        return ()
+        reader = ClusterReader(cluster)
+        objects = {"ResourceClaim": reader.require(kinds.RESOURCE_CLAIMS, query.namespace or "")}
+        for kind in (kinds.ADDRESS_POOLS, _RESERVATIONS, kinds.NODES):
+            objects[kind.kind] = reader.list(kind) or ()
+    denied = ", ".join(kind.plural for kind in reader.denied)
+    return objects, denied and f"you may not list {denied}, so addresses and duplicates may be missing"
 
 
 def _read_files(files: Sequence[Path]) -> dict[str, Sequence[JsonObject]]:

@@ -8,22 +8,11 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Final
 
-from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
+from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, ObjectKind, api_path
+from dragoman_kit.commands.kinds import collection_paths
+from dragoman_kit.commands.reader import ClusterReader
 
-_GROUPS: Final = {
-    "addresspools": "/apis/dragoman.dev/v1alpha1",
-    "daemonsets": "/apis/apps/v1",
-    "deviceclasses": "/apis/resource.k8s.io/v1",
-    "events": "/api/v1",
-    "jobs": "/apis/batch/v1",
-    "network-attachment-definitions": "/apis/k8s.cni.cncf.io/v1",
-    "nodereports": "/apis/dragoman.dev/v1alpha1",
-    "nodes": "/api/v1",
-    "pods": "/api/v1",
-    "resourceclaims": "/apis/resource.k8s.io/v1",
-    "resourceclaimtemplates": "/apis/resource.k8s.io/v1",
-    "resourceslices": "/apis/resource.k8s.io/v1",
-}
+JOBS: Final = ObjectKind("batch/v1", "Job", "jobs", namespaced=True)
 
 
 class MissingRight(DragomanError):
@@ -39,28 +28,19 @@ class Resource:
     """One kind of object, in a namespace or in the whole cluster. Requests raise ``DragomanError``."""
 
     cluster: Cluster
-    plural: str
+    kind: ObjectKind
     namespace: str = ""
 
     def get(self, name: str) -> JsonObject | None:
         """Return None if there is no such object or kind."""
-        try:
-            with self._needing("get"):
-                return self.cluster.get(self._path(name))
-        except ApiRefused as error:
-            if error.status != HTTPStatus.NOT_FOUND:
-                raise
-            return None
+        with self._needing("get"):
+            return ClusterReader(self.cluster).get(self.kind, name, self.namespace)
 
     def list(self, **selectors: dict[str, str]) -> Sequence[JsonObject]:
         """Return nothing if there is no such kind. The selectors are ``fields`` and ``labels``."""
-        try:
-            with self._needing("list"):
-                return self.cluster.list(self._path(**selectors))
-        except ApiRefused as error:
-            if error.status != HTTPStatus.NOT_FOUND:
-                raise
-            return []
+        if (found := ClusterReader(self.cluster).list(self.kind, self.namespace, **selectors)) is None:
+            raise MissingRight("list", self.kind.plural, self.namespace)
+        return found
 
     def create(self, body: JsonObject, *, dry_run: bool = False) -> JsonObject:
         """Return the object as it is stored, or would be."""
@@ -83,17 +63,8 @@ class Resource:
         with self._needing("delete"):
             self.cluster.delete(self._path(name))
 
-    def is_served(self) -> bool:
-        """Whether the API server has the kind's group."""
-        try:
-            self.cluster.get(_GROUPS[self.plural])
-        except ApiRefused as error:
-            return error.status != HTTPStatus.NOT_FOUND
-        return True
-
-    def _path(self, *names: str, **selectors: dict[str, str]) -> str:
-        scope = ("namespaces", self.namespace) if self.namespace else ()
-        return api_path(_GROUPS[self.plural], *scope, self.plural, *names, **selectors)
+    def _path(self, *names: str) -> str:
+        return api_path(collection_paths(self.kind, self.namespace)[self.kind.api_version], *names)
 
     @contextmanager
     def _needing(self, verb: str, subresource: str = "") -> Iterator[None]:
@@ -101,6 +72,6 @@ class Resource:
             yield
         except ApiRefused as error:
             # Admission, such as a quota, refuses a new object with the same status.
-            if error.status == HTTPStatus.FORBIDDEN and (verb in ("get", "list") or f"cannot {verb} " in str(error)):
-                raise MissingRight(verb, self.plural + subresource, self.namespace) from error
+            if error.status == HTTPStatus.FORBIDDEN and (verb == "get" or f"cannot {verb} " in str(error)):
+                raise MissingRight(verb, self.kind.plural + subresource, self.namespace) from error
             raise

@@ -15,9 +15,13 @@ from dragoman_connectivity._api import MissingRight, Resource
 from dragoman_connectivity._reference import Kind, parse
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, merge_parameters
+from dragoman_kit.commands.kinds import (
+    ADDRESS_POOLS,
+    DEVICE_CLASSES,
+    NETWORK_DEFINITIONS,
+)
 from dragoman_kit.wording import similar_names
 
-_DEFINITIONS: Final = "network-attachment-definitions"
 _USE_A_RANGE: Final = "test a copy of it that takes addresses from a range"
 
 
@@ -77,8 +81,11 @@ class NoStatus(DragomanError):
 def find(cluster: Cluster, text: str, namespace: str, driver: str) -> Network:
     """Look for a definition, then for a class. Raises ``DragomanError``, also if the network cannot be tested."""
     kind, prefix, name = parse(text)
-    classes, definitions = Resource(cluster, "deviceclasses"), Resource(cluster, _DEFINITIONS, prefix or namespace)
-    if kind is not Kind.CLASS and definitions.is_served() and (body := definitions.get(name)):
+    classes, definitions = (
+        Resource(cluster, DEVICE_CLASSES),
+        Resource(cluster, NETWORK_DEFINITIONS, prefix or namespace),
+    )
+    if kind is not Kind.CLASS and (body := definitions.get(name)):
         return _of_definition(cluster, _definition.read(body), driver)
     if kind is not Kind.DEFINITION and (body := classes.get(name)):
         return _of_class(cluster, name, body, driver)
@@ -86,7 +93,7 @@ def find(cluster: Cluster, text: str, namespace: str, driver: str) -> Network:
 
 
 def _of_definition(cluster: Cluster, definition: _definition.Definition, driver: str) -> Network:
-    device_class = Resource(cluster, "deviceclasses").get(_definition.class_name(definition.name))
+    device_class = Resource(cluster, DEVICE_CLASSES).get(_definition.class_name(definition.name))
     unserved = f"Dragoman does not serve the definition {definition.name}"
     if not device_class and not str(definition.status):
         raise NoStatus(f"{unserved}: add its namespace to the chart's multus.namespaces, and run the controller")
@@ -128,7 +135,7 @@ def _unknown(name: str, resources: Sequence[Resource]) -> DragomanError:
     close = similar_names(name, [each for each in names if not each.startswith("multus.")], cutoff=0.6)
     if resources[0].namespace:
         with contextlib.suppress(MissingRight):
-            namesakes = Resource(resources[0].cluster, _DEFINITIONS).list(fields={"metadata.name": name})
+            namesakes = Resource(resources[0].cluster, NETWORK_DEFINITIONS).list(fields={"metadata.name": name})
             close = [f"{each['metadata']['namespace']}/{name}" for each in namesakes] or close
     return DragomanError(f"there is no {' and no '.join(kinds)}" + (f"; did you mean {close[0]}?" if close else ""))
 
@@ -146,7 +153,7 @@ def _refuse_untestable(name: str, parameters: JsonObject) -> None:
 def _pool(cluster: Cluster, name: str | None) -> Pool | None:
     if not name:
         return None
-    if (found := Resource(cluster, "addresspools").get(name)) is None:
+    if (found := Resource(cluster, ADDRESS_POOLS).get(name)) is None:
         raise DragomanError(f"the network takes its addresses from the AddressPool {name}, which does not exist")
     spec, status = found.get("spec") or {}, found.get("status") or {}
     ranges = msgspec.convert(spec.get("ranges") or (), tuple[Range, ...])

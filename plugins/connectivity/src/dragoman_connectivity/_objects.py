@@ -11,6 +11,9 @@ from dragoman_connectivity._api import MissingRight, Resource
 from dragoman_connectivity._model import PROBE_LABEL
 from dragoman_connectivity._network import Network
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
+from dragoman_kit.commands.kinds import (
+    DAEMON_SETS,
+)
 
 ORDER: Final = "connectivity.dragoman.dev/order"
 HOLDERS: Final = "dragoman.dev/address-holders"
@@ -35,7 +38,7 @@ class Image:
 def find_image(cluster: Cluster, driver: str, override: str | None) -> Image:
     """Read the DaemonSet of this driver's agent, which is optional with an ``override``. Raises ``DragomanError``."""
     try:
-        daemon_sets = Resource(cluster, "daemonsets").list(labels={"app.kubernetes.io/component": "agent"})
+        daemon_sets = Resource(cluster, DAEMON_SETS).list(labels={"app.kubernetes.io/component": "agent"})
     except MissingRight as error:
         if not override:
             raise DragomanError(f"{error}, or name the agent's image with --image") from error

@@ -16,6 +16,11 @@ from dragoman_connectivity._model import Cause, Finding, grouped, natural
 from dragoman_connectivity._network import Network
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
+from dragoman_kit.commands.kinds import (
+    NODE_REPORTS,
+    NODES,
+    RESOURCE_SLICES,
+)
 
 _SEE_STATUS: Final = "'dragoman status --cluster' shows why"
 
@@ -39,7 +44,7 @@ def offers(cluster: Cluster, network: Network, driver: str, only: Collection[str
     for node, device in _matching(cluster, network, driver):
         devices.setdefault(node, {})[device.name] = device
     found = {}
-    for body in Resource(cluster, "nodes").list():
+    for body in Resource(cluster, NODES).list():
         name, labels = body["metadata"]["name"], body["metadata"].get("labels") or {}
         if name in devices and (network.node_label is None or network.node_label in labels.items()):
             found[name] = _offer(body, devices[name], network, driver)
@@ -57,7 +62,7 @@ def offers(cluster: Cluster, network: Network, driver: str, only: Collection[str
 
 
 def _matching(cluster: Cluster, network: Network, driver: str) -> Iterator[tuple[str, Device]]:
-    slices = Resource(cluster, "resourceslices").list(fields={"spec.driver": driver})
+    slices = Resource(cluster, RESOURCE_SLICES).list(fields={"spec.driver": driver})
     try:
         programs = list(map(Environment().compile, network.selectors))
         for spec in (each.spec for each in decode_list(ResourceSlice, list(slices))):
@@ -113,7 +118,7 @@ def faults(cluster: Cluster, network: Network, driver: str, untested: Mapping[st
 
 def _reported_causes(cluster: Cluster, driver: str, unhealthy: Mapping[str, Offer]) -> Iterator[tuple[str, str]]:
     with contextlib.suppress(MissingRight):
-        for report in Resource(cluster, "nodereports").list():
+        for report in Resource(cluster, NODE_REPORTS).list():
             name = report["spec"]["nodeName"]
             if report["spec"]["driver"] == driver and name in unhealthy:
                 for group in (report.get("status") or {}).get("unhealthy") or ():

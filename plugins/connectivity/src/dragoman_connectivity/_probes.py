@@ -12,12 +12,18 @@ from typing import Final, TypeVar
 import msgspec
 
 from dragoman_connectivity import _pod_status
-from dragoman_connectivity._api import MissingRight, Resource
+from dragoman_connectivity._api import JOBS, MissingRight, Resource
 from dragoman_connectivity._messages import Order, Reply
 from dragoman_connectivity._model import grouped
 from dragoman_connectivity._objects import CONTAINER, HOLDERS, ORDER, Objects
 from dragoman_connectivity._words import listed
-from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject
+from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, ObjectKind
+from dragoman_kit.commands.kinds import (
+    CLAIM_TEMPLATES,
+    EVENTS,
+    PODS,
+    RESOURCE_CLAIMS,
+)
 from dragoman_kit.commands.terminal import status_line
 
 _T = TypeVar("_T")
@@ -47,8 +53,8 @@ class Probes:
         self.pods: dict[str, JsonObject] = {}
         self.problems: dict[str, str] = {}
         self.attachments: dict[str, Attachment] = {}
-        self._resource: Callable[[str], Resource] = lambda plural: Resource(cluster, plural, namespace)
-        self._pods = self._resource("pods")
+        self._resource: Callable[[ObjectKind], Resource] = lambda kind: Resource(cluster, kind, namespace)
+        self._pods = self._resource(PODS)
         self._objects = objects
         self._round = 0
         self._delays: set[str] = set()
@@ -60,7 +66,7 @@ class Probes:
         with contextlib.suppress(ApiRefused):
             if _pod_status.has_user(self._pods.create(without_user.pod(0, node, None), dry_run=True)):
                 self._objects = without_user
-        self._resource("jobs").create(self._objects.job(), dry_run=True)
+        self._resource(JOBS).create(self._objects.job(), dry_run=True)
         pod = self._pods.create(self._objects.pod(0, node, None), dry_run=True)
         if not pod["spec"].get("resourceClaims"):
             raise DragomanError(
@@ -70,9 +76,9 @@ class Probes:
 
     def start(self, nodes: Sequence[str], driver: str, deadline: float, say: Callable[[str], None]) -> None:
         """Create the objects, and wait until each probe runs with its link or has a problem."""
-        job = self._resource("jobs").create(self._objects.job())
+        job = self._resource(JOBS).create(self._objects.job())
         if not self._objects.network.is_definition:
-            self._resource("resourceclaimtemplates").create(self._objects.template(job))
+            self._resource(CLAIM_TEMPLATES).create(self._objects.template(job))
         numbers = {node: number for number, node in enumerate(nodes, start=1)}
         self.pods = self._on_each(nodes, lambda node: self._pods.create(self._objects.pod(numbers[node], node, job)))
         began = events_read = time.monotonic()
@@ -131,7 +137,7 @@ class Probes:
 
     def delete(self) -> None:
         """Delete the Job, and with it everything else."""
-        self._resource("jobs").delete(self._objects.run)
+        self._resource(JOBS).delete(self._objects.run)
 
     def _order(self, node: str, order: Order) -> None:
         order = msgspec.structs.replace(order, round=self._round, interface=self.attachments[node].interface)
@@ -158,7 +164,7 @@ class Probes:
     def _read_claims(self, driver: str) -> None:
         def read(node: str) -> Attachment | None:
             statuses = self.pods[node]["status"].get("resourceClaimStatuses") or ()
-            claims = (self._resource("resourceclaims").get(each["resourceClaimName"]) or {} for each in statuses)
+            claims = (self._resource(RESOURCE_CLAIMS).get(each["resourceClaimName"]) or {} for each in statuses)
             for device in (each for claim in claims for each in (claim.get("status") or {}).get("devices") or ()):
                 if device["driver"] == driver and (name := (device.get("networkData") or {}).get("interfaceName")):
                     return Attachment(device["device"], name)
@@ -170,7 +176,7 @@ class Probes:
 
     def _events(self, **fields: str) -> Sequence[JsonObject]:
         try:
-            return self._resource("events").list(fields=fields)
+            return self._resource(EVENTS).list(fields=fields)
         except MissingRight:
             return ()
 

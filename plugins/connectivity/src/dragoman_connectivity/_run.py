@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from dragoman_connectivity import _diagnosis, _network, _offers, _plan, _pod_status, _reference
-from dragoman_connectivity._api import Resource
+from dragoman_connectivity._api import JOBS
 from dragoman_connectivity._messages import LOOKUPS_PER_SECOND, Order, Reply, Target
 from dragoman_connectivity._model import Node, Report
 from dragoman_connectivity._network import Network
@@ -24,6 +24,7 @@ from dragoman_connectivity._rounds import FOLLOW_UPS, Rounds
 from dragoman_connectivity._scan import Scan
 from dragoman_connectivity._words import counted
 from dragoman_hookspecs import Cluster, Connect, DragomanError
+from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.commands.terminal import printable
 
 _ROUND_SECONDS: Final = 45
@@ -53,7 +54,7 @@ class Options:
 def run(options: Options, connect: Connect) -> Report | None:
     """Test the network; a dry run returns None. Raises ``DragomanError``."""
     with connect(options.kubeconfig, options.context, options.request_timeout) as cluster:
-        if not Resource(cluster, "jobs").is_served():
+        if not ClusterReader(cluster).serves(JOBS):
             raise DragomanError(
                 "this command needs a real cluster: it runs the agent's image on each node, "
                 "and the sandbox has one node and runs no images"

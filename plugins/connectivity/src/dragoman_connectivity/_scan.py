@@ -16,6 +16,9 @@ from dragoman_connectivity._network import Network, Pool, Range
 from dragoman_connectivity._probes import Probes
 from dragoman_connectivity._words import counted, listed
 from dragoman_hookspecs import Cluster, DragomanError
+from dragoman_kit.commands.kinds import (
+    RESOURCE_CLAIMS,
+)
 
 _LOOKUP_SECONDS: Final = 4
 """The kernel gives up on a neighbour after 3 s."""
@@ -53,7 +56,7 @@ class Scan:
 
     def _held(self) -> set[str]:
         held: set[str] = set()
-        for claim in Resource(self._cluster, "resourceclaims").list():
+        for claim in Resource(self._cluster, RESOURCE_CLAIMS).list():
             for device in (claim.get("status") or {}).get("devices") or ():
                 held.update(each.partition("/")[0] for each in (device.get("networkData") or {}).get("ips") or ())
         return held

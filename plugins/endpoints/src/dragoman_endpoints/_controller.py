@@ -12,12 +12,13 @@ from dragoman_endpoints._objects import Pod, Service, read_pod, read_service
 from dragoman_endpoints._slices import MANAGED, SERVICE_LABEL, Notice, Plan, plan, read_slice
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, RunController, api_path
 from dragoman_kit import controllers
+from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
 from dragoman_kit.controllers import Index, Informer, WorkQueue
 
 _SERVICES = "/api/v1/services"
 _DISCOVERY = "/apis/discovery.k8s.io/v1"
 _SLICES = api_path(f"{_DISCOVERY}/endpointslices", labels=MANAGED)
-_CLAIMS = tuple(f"/apis/resource.k8s.io/{version}/resourceclaims" for version in ("v1", "v1beta2", "v1beta1"))
+_CLAIMS = tuple(collection_paths(RESOURCE_CLAIMS).values())
 _BATCH_SECONDS = 0.1
 
 

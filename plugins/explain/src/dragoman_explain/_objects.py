@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from http import HTTPStatus
 
 from dragoman_explain.store import PLURALS, Store
-from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, api_path
+from dragoman_hookspecs import JsonObject, ObjectKind, ObjectReader
 
 
 class Objects:
     """Implements ``ObjectReader``. ``namespace`` is that of objects in files that name none."""
 
-    def __init__(self, store: Store, cluster: Callable[[], Cluster], namespace: str) -> None:
+    def __init__(self, store: Store, cluster: Callable[[], ObjectReader], namespace: str) -> None:
         self._store = store
         self._cluster = cluster
         self._namespace = namespace
@@ -32,7 +31,7 @@ class Objects:
         elif store.listed.get((kind.kind, "")) or store.listed.get((kind.kind, namespace)):
             found = ()
         else:
-            found = self._from_cluster(kind, namespace)
+            found = self._cluster().list(kind, namespace)
         if found is None:
             return None
         merged = {(each["metadata"].get("namespace"), each["metadata"]["name"]): each for each in (*found, *given)}
@@ -51,14 +50,3 @@ class Objects:
                     plain = {key: value for key, value in metadata.items() if key != "namespace"}
                     found.append({**manifest.body, "metadata": plain | own})
         return found
-
-    def _from_cluster(self, kind: ObjectKind, namespace: str) -> Sequence[JsonObject] | None:
-        base = f"/apis/{kind.api_version}" if "/" in kind.api_version else f"/api/{kind.api_version}"
-        try:
-            found = self._cluster().list(api_path(base, *(("namespaces", namespace) if namespace else ()), kind.plural))
-        except ApiRefused as refused:
-            if refused.status not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
-                raise
-            return None if refused.status == HTTPStatus.FORBIDDEN else ()
-        # List items have no kind or apiVersion.
-        return [{**each, "apiVersion": kind.api_version, "kind": kind.kind} for each in found]

@@ -10,14 +10,12 @@ from typing import Final
 
 from dragoman_explain._workloads import pods_of
 from dragoman_explain.release import release_of
-from dragoman_explain.store import CLUSTER, GROUP, PLURALS, WORKLOADS, Key, Store, Unusable
-from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
+from dragoman_explain.store import CLUSTER, GROUP, NAMESPACED, PLURALS, WORKLOADS, Key, Store, Unusable
+from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind
+from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.commands.reader import ClusterReader, Forbidden
 
-VERSIONS: Final = ("v1", "v1beta2", "v1beta1")
-"""Newest first: v1 is served since 1.34, the betas before and beside it."""
-_RULES: Final = ("v1", "v1beta2", "v1alpha3")
-"""DeviceTaintRule: v1 since 1.37, v1beta2 since 1.36, v1alpha3 before; a cluster may serve none of them."""
 _OTHER_GROUPS: Final = {
     "PriorityClass": "scheduling.k8s.io/v1",
     **dict.fromkeys(("Pod", "Node", "Namespace", "Event"), "v1"),
@@ -32,19 +30,19 @@ _REFERENCES: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Live:
-    """An API server and the version of the group that is read from it. All methods raise ``DragomanError``."""
+    """Fills a store from an API server. All methods raise ``DragomanError``."""
 
     cluster: Cluster
-    version: str
+    reader: ClusterReader
 
     @classmethod
     def of(cls, cluster: Cluster) -> Live:
-        """Choose the newest supported version that the server serves."""
-        served = _discovered(cluster, f"/apis/{GROUP}", "versions", "version")
-        for version in VERSIONS:
-            if version in served:
-                return cls(cluster, version)
-        raise Unusable(f"the cluster serves none of {', '.join(VERSIONS)} of {GROUP}: it has no claims to explain")
+        """Check that the cluster has DRA."""
+        reader = ClusterReader(cluster)
+        if not reader.serves(kinds.RESOURCE_CLAIMS):
+            versions = ", ".join(kinds.DRA_VERSIONS)
+            raise Unusable(f"the cluster serves none of {versions} of {GROUP}: it has no claims to explain")
+        return cls(cluster, reader)
 
     def release(self) -> str:
         """Return the Kubernetes release whose rules the cluster follows."""
@@ -58,9 +56,8 @@ class Live:
 
     def complete(self, store: Store, namespaces: Collection[str], *, everywhere: bool) -> None:
         """Add the rest that matters to subjects in these namespaces, or ``everywhere`` if the user may."""
-        for kind in ("DeviceClass", "Node"):
+        for kind in ("DeviceClass", "Node", "DeviceTaintRule"):
             self._list(store, kind)
-        self._rules(store)
         self._list(store, "PriorityClass", optional=True)
         self._list_in(store, "ResourceClaim", namespaces, everywhere=True)
         self._list_in(store, "ResourceClaimTemplate", namespaces, everywhere=everywhere)
@@ -94,9 +91,8 @@ class Live:
                     continue
                 self._get(store, key)
             if key not in store.objects:
-                path = api_path(_collection(self._version(key.kind), key.kind, ""), fields={"metadata.name": key.name})
                 with suppress(ApiRefused):  # it is only a hint, and a tenant may not list other namespaces
-                    found = self.cluster.list(path)
+                    found = self.reader.require(_kind(key.kind), fields={"metadata.name": key.name})
                     store.namesakes |= {Key(key.kind, each["metadata"]["namespace"], key.name) for each in found}
 
     def _list_in(self, store: Store, kind: str, namespaces: Collection[str], *, everywhere: bool) -> set[str] | None:
@@ -106,64 +102,33 @@ class Live:
             return None
         return {each for each in namespaces if self._list(store, kind, each, optional=optional)}
 
-    def _list(self, store: Store, kind: str, namespace: str = "", *, optional: bool = False, version: str = "") -> bool:
+    def _list(self, store: Store, kind: str, namespace: str = "", *, optional: bool = False) -> bool:
         """Add a collection, and return whether it could be read. An ``optional`` one need not be served."""
-        version = version or self._version(kind)
         fields = {"involvedObject.kind": "Pod"} if kind == "Event" else None
         try:
-            found = self.cluster.list(api_path(_collection(version, kind, namespace), fields=fields))
+            found = self.reader.require(_kind(kind), namespace, fields=fields)
+        except Forbidden:
+            store.listed[kind, namespace] = False
+            return False
         except ApiRefused as refused:
-            if refused.status == HTTPStatus.FORBIDDEN:
-                store.listed[kind, namespace] = False
-            elif not optional or refused.status != HTTPStatus.NOT_FOUND:
+            if not optional or refused.status != HTTPStatus.NOT_FOUND:
                 raise
             return False
         store.listed[kind, namespace] = True
         for body in found:
-            store.add(_manifest(body, version, kind), "default")
+            store.add(Manifest(CLUSTER, body), "default")
         return True
 
     def _get(self, store: Store, key: Key) -> None:
-        version = self._version(key.kind)
-        try:
-            body = self.cluster.get(api_path(_collection(version, key.kind, key.namespace), key.name))
-        except ApiRefused as refused:
-            # No object can have a name that does not fit into a path.
-            if refused.status in (HTTPStatus.NOT_FOUND, HTTPStatus.BAD_REQUEST):
+        with suppress(Forbidden):  # the store then counts it as hidden
+            if body := self.reader.get(_kind(key.kind), key.name, key.namespace):
+                store.objects[key] = Manifest(CLUSTER, body)
+            else:
                 store.absent.add(key)
-            elif refused.status != HTTPStatus.FORBIDDEN:
-                raise
-        else:
-            store.objects[key] = _manifest(body, version, key.kind)
-
-    def _rules(self, store: Store) -> None:
-        kind = "DeviceTaintRule"
-        for version in (f"{GROUP}/{each}" for each in _RULES):
-            if self._list(store, kind, optional=True, version=version):
-                return
-            # The server checks rights first, so it also forbids what it does not serve.
-            if (kind, "") in store.listed:
-                if PLURALS[kind] in _discovered(self.cluster, f"/apis/{version}", "resources", "name"):
-                    return
-                del store.listed[kind, ""]
-
-    def _version(self, kind: str) -> str:
-        return _OTHER_GROUPS.get(kind, f"{GROUP}/{self.version}")
 
 
-def _discovered(cluster: Cluster, path: str, entries: str, name: str) -> set[object]:
-    try:
-        found = cluster.get(path).get(entries)
-    except ApiRefused as refused:
-        if refused.status != HTTPStatus.NOT_FOUND:
-            raise
-        found = None
-    return {each.get(name) for each in found or () if isinstance(each, dict)}
-
-
-def _collection(version: str, kind: str, namespace: str) -> str:
-    scope = ("namespaces", namespace) if namespace else ()
-    return api_path("/api/v1" if version == "v1" else f"/apis/{version}", *scope, PLURALS[kind])
+def _kind(kind: str) -> ObjectKind:
+    return ObjectKind(_OTHER_GROUPS.get(kind, f"{GROUP}/v1"), kind, PLURALS[kind], namespaced=kind in NAMESPACED)
 
 
 def _references(body: JsonObject, namespace: str) -> Iterator[Key]:
@@ -178,8 +143,3 @@ def _references(body: JsonObject, namespace: str) -> Iterator[Key]:
                 for name, kind in _REFERENCES.items():
                     if isinstance(fields.get(name), str):
                         yield Key(kind, "" if kind == "DeviceClass" else namespace, fields[name])
-
-
-def _manifest(body: JsonObject, version: str, kind: str) -> Manifest:
-    # List items have no kind or apiVersion.
-    return Manifest(CLUSTER, {**body, "apiVersion": version, "kind": kind})

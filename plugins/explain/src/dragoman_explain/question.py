@@ -27,6 +27,7 @@ from dragoman_explain.world import FINISHED, World
 from dragoman_hookspecs import CheckParameters, Cluster, Connect, Connection, Explainer
 from dragoman_kit.commands import manifests
 from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.commands.reader import ClusterReader
 
 _STDIN: Final = "-"
 _ACCOUNTING: Final = "DRANodeAllocatableResources"
@@ -110,7 +111,7 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
 def _with_explainers(question: Question, connect: Connect, world: World, reports: Sequence[Report]) -> list[Report]:
     """Connect again on demand: while a connection's thread runs, nodes cannot be tried in several processes."""
     with ExitStack() as stack:
-        cluster = cache(lambda: stack.enter_context(_cluster(question, connect)))
+        cluster = cache(lambda: ClusterReader(stack.enter_context(_cluster(question, connect))))
         explainers = Explainers(
             question.explainers, Objects(world.store, cluster, question.home), question.driver, Misspellings(world)
         )

@@ -4,50 +4,47 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Iterator, Sequence
-from http import HTTPStatus
 from typing import Final
 
-from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
+from dragoman_hookspecs import Cluster, JsonObject, ObjectKind
+from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.networks import STATUS_ANNOTATION, NetworkStatus
 from dragoman_multus._convert import DEFINITION, POLICY
 from dragoman_multus._workloads import mentions_multus
 
 CRD: Final = "CustomResourceDefinition"
 
-_CORE, _APPS, _BATCH = "/api/v1", "/apis/apps/v1", "/apis/batch/v1"
-_ADMISSION, _OPERATOR = "/apis/admissionregistration.k8s.io/v1", "/apis/sriovnetwork.openshift.io/v1"
-_WORKLOADS: Final = {
-    "Deployment": (_APPS, "deployments"),
-    "StatefulSet": (_APPS, "statefulsets"),
-    "DaemonSet": (_APPS, "daemonsets"),
-    "ReplicaSet": (_APPS, "replicasets"),
-    "CronJob": (_BATCH, "cronjobs"),
-    "Job": (_BATCH, "jobs"),
-    "ReplicationController": (_CORE, "replicationcontrollers"),
-    "Pod": (_CORE, "pods"),
-}
-_CUSTOM: Final = {
-    DEFINITION: ("/apis/k8s.cni.cncf.io/v1", "network-attachment-definitions"),
-    POLICY: (_OPERATOR, "sriovnetworknodepolicies"),
-    "SriovOperatorConfig": (_OPERATOR, "sriovoperatorconfigs"),
-    "Setting": ("/apis/longhorn.io/v1beta2", "settings"),
-    "KubeVirt": ("/apis/kubevirt.io/v1", "kubevirts"),
-    "NodePool": ("/apis/karpenter.sh/v1", "nodepools"),
-    "MultiNetworkPolicy": ("/apis/k8s.cni.cncf.io/v1beta1", "multi-networkpolicies"),
-}
-_COLLECTIONS: Final = {
-    **_WORKLOADS,
-    **_CUSTOM,
-    CRD: ("/apis/apiextensions.k8s.io/v1", "customresourcedefinitions"),
-    "ConfigMap": (_CORE, "configmaps"),
-    "Event": (_CORE, "events"),
-    "ResourceQuota": (_CORE, "resourcequotas"),
-    "DeviceClass": ("/apis/resource.k8s.io/v1", "deviceclasses"),
-    "MutatingWebhookConfiguration": (_ADMISSION, "mutatingwebhookconfigurations"),
-    "ValidatingWebhookConfiguration": (_ADMISSION, "validatingwebhookconfigurations"),
-    "ValidatingAdmissionPolicy": (_ADMISSION, "validatingadmissionpolicies"),
-}
+_ADMISSION, _OPERATOR = "admissionregistration.k8s.io/v1", "sriovnetwork.openshift.io/v1"
+_WORKLOADS: Final = (
+    ObjectKind("apps/v1", "Deployment", "deployments", namespaced=True),
+    ObjectKind("apps/v1", "StatefulSet", "statefulsets", namespaced=True),
+    kinds.DAEMON_SETS,
+    ObjectKind("apps/v1", "ReplicaSet", "replicasets", namespaced=True),
+    ObjectKind("batch/v1", "CronJob", "cronjobs", namespaced=True),
+    ObjectKind("batch/v1", "Job", "jobs", namespaced=True),
+    ObjectKind("v1", "ReplicationController", "replicationcontrollers", namespaced=True),
+    kinds.PODS,
+)
+_OTHERS: Final = (
+    kinds.NETWORK_DEFINITIONS,
+    kinds.NETWORK_POLICIES,
+    kinds.DEVICE_CLASSES,
+    kinds.EVENTS,
+    ObjectKind(_OPERATOR, POLICY, "sriovnetworknodepolicies", namespaced=True),
+    ObjectKind(_OPERATOR, "SriovOperatorConfig", "sriovoperatorconfigs", namespaced=True),
+    ObjectKind("longhorn.io/v1beta2", "Setting", "settings", namespaced=True),
+    ObjectKind("kubevirt.io/v1", "KubeVirt", "kubevirts", namespaced=True),
+    ObjectKind("karpenter.sh/v1", "NodePool", "nodepools"),
+    ObjectKind("apiextensions.k8s.io/v1", CRD, "customresourcedefinitions"),
+    ObjectKind("v1", "ConfigMap", "configmaps", namespaced=True),
+    ObjectKind("v1", "ResourceQuota", "resourcequotas", namespaced=True),
+    ObjectKind(_ADMISSION, "MutatingWebhookConfiguration", "mutatingwebhookconfigurations"),
+    ObjectKind(_ADMISSION, "ValidatingWebhookConfiguration", "validatingwebhookconfigurations"),
+    ObjectKind(_ADMISSION, "ValidatingAdmissionPolicy", "validatingadmissionpolicies"),
+)
+_KINDS: Final = {each.kind: each for each in (*_WORKLOADS, *_OTHERS)}
 
 
 class Absent(enum.Enum):
@@ -57,28 +54,21 @@ class Absent(enum.Enum):
     DENIED = "is one that you may not list"
 
 
-class Reader:
-    """Lists each collection once. ``denied`` has the kinds that the user may not list."""
+class Survey:
+    """What the migration report reads, by the names of the kinds."""
 
     def __init__(self, cluster: Cluster) -> None:
-        self.denied: set[str] = set()
         self._cluster = cluster
-        self._lists: dict[str, Sequence[JsonObject]] = {}
+        self._reader = ClusterReader(cluster)
+
+    @property
+    def denied(self) -> set[str]:
+        """The kinds that the user may not list, which make the report incomplete."""
+        return {each.kind for each in self._reader.denied}
 
     def list(self, kind: str, namespace: str | None = None, **fields: str) -> Sequence[JsonObject]:
-        """Return the objects of one namespace or all, and none of a kind that is denied or not installed."""
-        group, plural = _COLLECTIONS[kind]
-        path = api_path(group, *(("namespaces", namespace) if namespace else ()), plural, fields=fields)
-        if path not in self._lists:
-            try:
-                self._lists[path] = [{**body, "kind": kind} for body in self._cluster.list(path)]
-            except ApiRefused as refused:
-                if refused.status not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
-                    raise
-                if refused.status == HTTPStatus.FORBIDDEN and (kind not in _CUSTOM or self._is_served(group, plural)):
-                    self.denied.add(kind)
-                self._lists[path] = []
-        return self._lists[path]
+        """Return the objects of one namespace or all, and none of a kind that is ``denied`` or not installed."""
+        return self._reader.list(_KINDS[kind], namespace or "", fields=fields) or ()
 
     def config_maps(self, name: str) -> Sequence[JsonObject]:
         """Return the ConfigMaps of this name in all namespaces."""
@@ -86,35 +76,28 @@ class Reader:
 
     def optional(self, kind: str, namespace: str | None, name: str) -> JsonObject | Absent:
         """Return an object that only adds advice, so that a missing right leaves the report complete."""
-        own = Reader(self._cluster)
-        found = own.list(kind, namespace, **{"metadata.name": name})
-        return found[0] if found else Absent.DENIED if own.denied else Absent.NOT_FOUND
-
-    def _is_served(self, group: str, plural: str) -> bool:
-        """RBAC also denies kinds that do not exist, while every user may read the discovery documents."""
-        try:
-            return any(each["name"] == plural for each in self._cluster.get(group)["resources"])
-        except ApiRefused as refused:
-            return refused.status != HTTPStatus.NOT_FOUND
+        found = ClusterReader(self._cluster).list(_KINDS[kind], namespace or "", fields={"metadata.name": name})
+        if found is None:
+            return Absent.DENIED
+        return found[0] if found else Absent.NOT_FOUND
 
 
-def read(reader: Reader, namespace: str | None) -> Iterator[Manifest]:
+def read(survey: Survey, namespace: str | None) -> Iterator[Manifest]:
     """Yield all networks, and the workloads of one namespace or all.
 
     SriovNetworks are left out, because the cluster has the definitions that were generated from them.
     """
-    bodies = [*_definitions(reader), *reader.list(POLICY), *reader.config_maps("sriovdp-config")]
-    for kind in _WORKLOADS:
-        bodies += (
-            each for each in reader.list(kind, namespace) if not _has_listed_owner(each) and mentions_multus(each)
-        )
+    bodies = [*_definitions(survey), *survey.list(POLICY), *survey.config_maps("sriovdp-config")]
+    for workload in _WORKLOADS:
+        listed = survey.list(workload.kind, namespace)
+        bodies += (each for each in listed if not _has_listed_owner(each) and mentions_multus(each))
     return (Manifest("the cluster", body) for body in bodies)
 
 
-def _definitions(reader: Reader) -> Iterator[JsonObject]:
+def _definitions(survey: Survey) -> Iterator[JsonObject]:
     """Yield them with the controller's status, which is only in an event if their owner removes the annotation."""
-    definitions = reader.list(DEFINITION)
-    events = reader.list("Event", None, **{"involvedObject.kind": DEFINITION}) if definitions else ()
+    definitions = survey.list(DEFINITION)
+    events = survey.list("Event", None, **{"involvedObject.kind": DEFINITION}) if definitions else ()
     statuses = {
         event["involvedObject"].get("uid"): event["message"]
         for event in sorted(events, key=lambda each: each.get("lastTimestamp") or "")
@@ -127,4 +110,5 @@ def _definitions(reader: Reader) -> Iterator[JsonObject]:
 
 
 def _has_listed_owner(body: JsonObject) -> bool:
-    return any(owner.get("kind") in _WORKLOADS for owner in body["metadata"].get("ownerReferences") or ())
+    owners = {owner.get("kind") for owner in body["metadata"].get("ownerReferences") or ()}
+    return any(each.kind in owners for each in _WORKLOADS)

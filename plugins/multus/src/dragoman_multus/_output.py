@@ -59,27 +59,27 @@ def _message(label: str, manifest: manifests.Manifest, fault: Fault) -> str:
 
 def of_cluster(cluster: Cluster, options: Options, form: str | None, namespace: str | None) -> Output:
     """Report on a cluster, or on one namespace of it. Raises ``DragomanError``."""
-    reader = _cluster.Reader(cluster)
-    results = convert(list(_cluster.read(reader, namespace)), options)
+    survey = _cluster.Survey(cluster)
+    results = convert(list(_cluster.read(survey, namespace)), options)
     objects = [_row(result) for result in results if result.concerns_multus]
     objects = [row for row in objects if namespace in (None, row.namespace)]
-    programs = list(_programs.find(reader, namespace))
+    programs = list(_programs.find(survey, namespace))
     rows = [*objects, *programs]
     if form:
         listed = [row.to_json() for row in rows]
         text = json.dumps(listed, indent=2) if form == "json" else to_yaml(listed)
     else:
         text = "\n\n".join([_table(objects), *_paragraphs(programs), *_quota_section(programs, namespace)])
-    complete = not reader.denied and not any(row.errors for row in rows)
-    return Output(text=text, messages=_denials(reader), complete=complete)
+    complete = not survey.denied and not any(row.errors for row in rows)
+    return Output(text=text, messages=_denials(survey), complete=complete)
 
 
 def of_quotas(cluster: Cluster, form: str | None, namespace: str | None) -> Output:
     """Return the replacement quotas that a cluster lacks, for ``kubectl apply``. Raises ``DragomanError``."""
-    reader = _cluster.Reader(cluster)
-    quotas = [quota for row in _programs.quotas(reader, namespace) for quota in row.replacements]
-    messages = _denials(reader) or ([] if quotas else ["No quota needs a replacement."])
-    return Output(text=_manifests(quotas, form), messages=messages, complete=not reader.denied)
+    survey = _cluster.Survey(cluster)
+    quotas = [quota for row in _programs.quotas(survey, namespace) for quota in row.replacements]
+    messages = _denials(survey) or ([] if quotas else ["No quota needs a replacement."])
+    return Output(text=_manifests(quotas, form), messages=messages, complete=not survey.denied)
 
 
 def _manifests(objects: Sequence[JsonObject], form: str | None) -> str:
@@ -88,8 +88,8 @@ def _manifests(objects: Sequence[JsonObject], form: str | None) -> str:
     return "\n---\n".join(map(to_yaml, objects))
 
 
-def _denials(reader: _cluster.Reader) -> list[str]:
-    return [f"Error: you may not list {kind} objects, so the report is incomplete" for kind in sorted(reader.denied)]
+def _denials(survey: _cluster.Survey) -> list[str]:
+    return [f"Error: you may not list {kind} objects, so the report is incomplete" for kind in sorted(survey.denied)]
 
 
 def _row(result: Result) -> Row:

@@ -10,7 +10,7 @@ from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.wording import some
 from dragoman_multus import _advice, _old_enforcer
-from dragoman_multus._cluster import CRD, Absent, Reader
+from dragoman_multus._cluster import CRD, Absent, Survey
 from dragoman_multus._convert import NETWORK_POLICY
 from dragoman_multus._old_enforcer import Daemon, Flag, RuleFile
 from dragoman_multus._row import Row
@@ -31,17 +31,17 @@ _ConfigMaps = Callable[[str], JsonObject | Absent]
 """Returns the ConfigMap of this name in the daemon's namespace."""
 
 
-def of_cluster(reader: Reader, namespace: str | None) -> Iterator[Row]:
+def of_cluster(survey: Survey, namespace: str | None) -> Iterator[Row]:
     """Yield the policies of one namespace or all, and the old enforcer and the CRD, which affect every namespace."""
-    policies = reader.list(NETWORK_POLICY, namespace)
+    policies = survey.list(NETWORK_POLICY, namespace)
     general = (*_advice.NETWORK_POLICY, _advice.FORWARDED)
     rows = [Row.of(each, _PROGRAM, notes=general) for each in policies]
-    for body in (*reader.list("Deployment"), *reader.list("DaemonSet")):
-        config_maps = partial(reader.optional, "ConfigMap", body["metadata"].get("namespace"))
+    for body in (*survey.list("Deployment"), *survey.list("DaemonSet")):
+        config_maps = partial(survey.optional, "ConfigMap", body["metadata"].get("namespace"))
         if notes := _workload_notes(body, config_maps):
             rows.append(Row.of(body, _PROGRAM, notes=notes if policies else (*general, *notes)))
     yield from rows
-    crd = reader.optional(CRD, None, _CRD_NAME)
+    crd = survey.optional(CRD, None, _CRD_NAME)
     if crd is Absent.DENIED and rows:
         yield Row(CRD, None, _CRD_NAME, _PROGRAM, notes=(_advice.CRD_UNREAD, _advice.CRD_REMEDY))
     elif not isinstance(crd, Absent) and _prunes(crd):

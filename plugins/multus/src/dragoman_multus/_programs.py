@@ -13,7 +13,7 @@ from typing import Final
 from dragoman_hookspecs import InvalidConfig, JsonObject
 from dragoman_multus import _advice, _longhorn, _policy_notes, _quota_check
 from dragoman_multus._admission import REQUEST_ANNOTATION
-from dragoman_multus._cluster import Reader
+from dragoman_multus._cluster import Survey
 from dragoman_multus._convert import DEFINITION, POLICY, QUOTA
 from dragoman_multus._names import NETWORKS_ANNOTATION, class_name
 from dragoman_multus._network import Network
@@ -28,30 +28,30 @@ _NODE_SLICES: Final = re.compile(r'"node_slice_size"\s*:\s*"[^"]', re.IGNORECASE
 _NO_OVERLAP_CHECK: Final = re.compile(r'"enable_overlapping_ranges"\s*:\s*false', re.IGNORECASE)
 
 
-def find(reader: Reader, namespace: str | None) -> Iterator[Row]:
+def find(survey: Survey, namespace: str | None) -> Iterator[Row]:
     """Yield what affects one namespace, or any."""
-    yield from _longhorn_rows(reader, namespace)
-    yield from _policy_notes.of_cluster(reader, namespace)
-    yield from quotas(reader, namespace)
-    generated = [each for each in reader.list(DEFINITION) if _OPERATOR_ANNOTATION in _annotations(each)]
-    operator = (*reader.list("SriovOperatorConfig"), *reader.list(POLICY), *generated)
+    yield from _longhorn_rows(survey, namespace)
+    yield from _policy_notes.of_cluster(survey, namespace)
+    yield from quotas(survey, namespace)
+    generated = [each for each in survey.list(DEFINITION) if _OPERATOR_ANNOTATION in _annotations(each)]
+    operator = (*survey.list("SriovOperatorConfig"), *survey.list(POLICY), *generated)
     # A managed cluster shows only the status of its autoscaler.
-    autoscaler = reader.config_maps("cluster-autoscaler-status")
+    autoscaler = survey.config_maps("cluster-autoscaler-status")
     for program, workload, objects, advice in (
         ("SR-IOV operator", "sriov-network-operator", operator, _advice.SRIOV_OPERATOR),
-        ("KubeVirt", "virt-operator|virt-controller", reader.list("KubeVirt"), _advice.KUBEVIRT),
+        ("KubeVirt", "virt-operator|virt-controller", survey.list("KubeVirt"), _advice.KUBEVIRT),
         ("Cluster Autoscaler", "cluster-autoscaler", autoscaler, _advice.CLUSTER_AUTOSCALER),
-        ("Karpenter", "karpenter", reader.list("NodePool"), _advice.KARPENTER),
+        ("Karpenter", "karpenter", survey.list("NodePool"), _advice.KARPENTER),
     ):
-        if found := next(chain(_running(reader, workload), objects), None):
+        if found := next(chain(_running(survey, workload), objects), None):
             yield Row.of(found, program, notes=advice)
-    yield from _admission(reader)
-    yield from _whereabouts(reader)
+    yield from _admission(survey)
+    yield from _whereabouts(survey)
 
 
-def _running(reader: Reader, pattern: str) -> Iterator[JsonObject]:
+def _running(survey: Survey, pattern: str) -> Iterator[JsonObject]:
     """Yield the Deployments and DaemonSets that have one of these words in their name or in an image's."""
-    for body in (*reader.list("Deployment"), *reader.list("DaemonSet")):
+    for body in (*survey.list("Deployment"), *survey.list("DaemonSet")):
         containers = part(body, "spec", "template", "spec").get("containers") or ()
         names = (body["metadata"]["name"], *(each.get("image") or "" for each in containers))
         if any(re.search(rf"\b({pattern})\b", name) for name in names):
@@ -62,27 +62,27 @@ def _annotations(body: JsonObject) -> JsonObject:
     return part(body, "metadata", "annotations")
 
 
-def _networks(reader: Reader) -> Iterator[tuple[JsonObject, Network]]:
+def _networks(survey: Survey) -> Iterator[tuple[JsonObject, Network]]:
     """Yield the definitions that can be translated, whatever the rules say today."""
-    for body in reader.list(DEFINITION):
+    for body in survey.list(DEFINITION):
         with contextlib.suppress(InvalidConfig):
             yield body, translate(body)
 
 
-def _longhorn_rows(reader: Reader, namespace: str | None) -> Iterator[Row]:
-    settings = reader.list("Setting")
+def _longhorn_rows(survey: Survey, namespace: str | None) -> Iterator[Row]:
+    settings = survey.list("Setting")
     if in_use := list(filter(_longhorn.uses_multus, settings)):
         rows = (Row.of(each, "Longhorn", errors=_advice.LONGHORN) for each in in_use)
         yield from (row for row in rows if namespace in (None, row.namespace))
-    elif found := next(chain(_running(reader, "longhorn-manager"), settings), None):
+    elif found := next(chain(_running(survey, "longhorn-manager"), settings), None):
         yield Row.of(found, "Longhorn", notes=_advice.LONGHORN_WITHOUT_NETWORK)
 
 
-def quotas(reader: Reader, namespace: str | None) -> Iterator[Row]:
+def quotas(survey: Survey, namespace: str | None) -> Iterator[Row]:
     """Yield the quotas that limit the resource of a network, with the replacements that they lack."""
-    if not (networks := _quota_check.by_resource(network for _, network in _networks(reader))):
+    if not (networks := _quota_check.by_resource(network for _, network in _networks(survey))):
         return
-    found = [(body, Quota.of(body)) for body in reader.list(QUOTA, namespace)]
+    found = [(body, Quota.of(body)) for body in survey.list(QUOTA, namespace)]
     by_namespace: dict[str, list[Quota]] = {}
     for _, quota in found:
         by_namespace.setdefault(quota.namespace, []).append(quota)
@@ -90,7 +90,7 @@ def quotas(reader: Reader, namespace: str | None) -> Iterator[Row]:
         errors, notes, replacements = [], [], []
         for lost in _quota_check.lost_limits(quota, by_namespace[quota.namespace], networks):
             classes = set(map(class_name, networks[lost.resource]))
-            if not quota.has_scopes and classes <= _charged_classes(reader, lost.resource):
+            if not quota.has_scopes and classes <= _charged_classes(survey, lost.resource):
                 notes.append(_advice.QUOTA_COUNTS.format(resource=lost.resource))
                 if lost.replacement and len(classes) > 1:
                     notes += (_advice.QUOTA_COUNTS_ONE, *lost.caveats)
@@ -106,14 +106,14 @@ def quotas(reader: Reader, namespace: str | None) -> Iterator[Row]:
             yield replace(row, replacements=replacements)
 
 
-def _charged_classes(reader: Reader, resource: str) -> set[str]:
+def _charged_classes(survey: Survey, resource: str) -> set[str]:
     """Return the classes whose claims Kubernetes charges to a quota for the resource."""
-    classes = reader.list("DeviceClass")
+    classes = survey.list("DeviceClass")
     return {each["metadata"]["name"] for each in classes if each["spec"].get("extendedResourceName") == resource}
 
 
-def _admission(reader: Reader) -> Iterator[Row]:
-    for body in reader.list("MutatingWebhookConfiguration"):
+def _admission(survey: Survey) -> Iterator[Row]:
+    for body in survey.list("MutatingWebhookConfiguration"):
         if webhooks := _for_new_pods(body):
             names = (body["metadata"]["name"], *(each["name"] for each in webhooks))
             if any(_INJECTOR in name for name in names):
@@ -121,8 +121,8 @@ def _admission(reader: Reader) -> Iterator[Row]:
             else:
                 yield Row.of(body, "Mutating webhooks", notes=_advice.MUTATING_WEBHOOK)
     checks = chain(
-        filter(_for_new_pods, reader.list("ValidatingWebhookConfiguration")),
-        filter(_knows_only_multus, reader.list("ValidatingAdmissionPolicy")),
+        filter(_for_new_pods, survey.list("ValidatingWebhookConfiguration")),
+        filter(_knows_only_multus, survey.list("ValidatingAdmissionPolicy")),
     )
     yield from (Row.of(each, "Validating webhooks and policies", notes=_advice.VALIDATION) for each in checks)
 
@@ -144,9 +144,9 @@ def _for_new_pods(configuration: JsonObject) -> Sequence[JsonObject]:
     ]
 
 
-def _whereabouts(reader: Reader) -> Iterator[Row]:
+def _whereabouts(survey: Survey) -> Iterator[Row]:
     """Yield the networks whose addresses are in several IPPools, or else the first that uses whereabouts."""
-    found = [(body, network.ipam) for body, network in _networks(reader) if network.ipam.plugin == "whereabouts"]
+    found = [(body, network.ipam) for body, network in _networks(survey) if network.ipam.plugin == "whereabouts"]
     subnets = {(ipam.space, each.subnet) for _, ipam in found for each in ipam.ranges}
     # Two subnets overlap only if one contains the other.
     overlapping = {

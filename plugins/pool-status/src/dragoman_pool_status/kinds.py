@@ -6,13 +6,13 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman_hookspecs import api_path
+from dragoman_kit.commands.kinds import TAINT_RULES, collection_paths
 
 _GROUP: Final = "/apis/resource.k8s.io"
 
 SLICES: Final = f"{_GROUP}/v1/resourceslices"
 CLAIMS: Final = f"{_GROUP}/v1/resourceclaims"
-RULES: Final = tuple(f"{_GROUP}/{version}/devicetaintrules" for version in ("v1", "v1beta2", "v1alpha3"))
-"""Newest first: v1 since 1.37, v1beta2 since 1.36, v1alpha3 before; a cluster may serve none of them."""
+RULES: Final = tuple(collection_paths(TAINT_RULES).values())
 
 
 @dataclass(frozen=True, slots=True)

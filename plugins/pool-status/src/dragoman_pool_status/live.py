@@ -2,24 +2,24 @@
 
 from __future__ import annotations
 
-from typing import Any, Final, TypeVar
-from urllib.parse import urlencode
+from contextlib import suppress
+from http import HTTPStatus
+from typing import Final, TypeVar
 
 import msgspec
 
+from dragoman_allocator import conversion
 from dragoman_allocator.features import Features
-from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim
+from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim, ResourceSlice
 from dragoman_allocator.objects.versions import newest_release, server_version
 from dragoman_allocator.pool_status import LeanClaim, LeanSlice
-from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
-from dragoman_pool_status.kinds import CLAIMS, RULES, SLICES
+from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, ObjectKind
+from dragoman_kit.commands import kinds
+from dragoman_kit.commands.reader import ClusterReader, Forbidden
 from dragoman_pool_status.objects import Objects
 from dragoman_pool_status.reading import read as read_one
 
-_PAGE: Final = 500
-_FORBIDDEN: Final = 403
-_NOT_FOUND: Final = 404
-_EXPIRED: Final = 410
+_CONVERTED: Final = {kinds.RESOURCE_SLICES: ResourceSlice, kinds.RESOURCE_CLAIMS: ResourceClaim}
 
 _T = TypeVar("_T")
 
@@ -29,13 +29,18 @@ class UnreadableList(DragomanError):
 
 
 def read(cluster: Cluster, *, holders: bool) -> Objects:
-    """Read a cluster of 1.34 or later, with full claims if holders are wanted. Raises ``DragomanError``."""
-    objects = Objects(slices=everything(cluster, SLICES, LeanSlice), rules=_rules(cluster), features=features(cluster))
+    """Read a cluster, with full claims if holders are wanted. Raises ``DragomanError``."""
+    reader = ClusterReader(cluster)
+    objects = Objects(
+        slices=everything(reader, kinds.RESOURCE_SLICES, LeanSlice),
+        rules=everything(reader, kinds.TAINT_RULES, DeviceTaintRule),
+        features=features(cluster),
+    )
     if holders:
-        objects.whole_claims = everything(cluster, CLAIMS, ResourceClaim)
-        _add_pods(cluster, objects)
+        objects.whole_claims = everything(reader, kinds.RESOURCE_CLAIMS, ResourceClaim)
+        _add_pods(reader, objects)
     else:
-        objects.lean_claims = everything(cluster, CLAIMS, LeanClaim)
+        objects.lean_claims = everything(reader, kinds.RESOURCE_CLAIMS, LeanClaim)
     return objects
 
 
@@ -47,59 +52,29 @@ def features(cluster: Cluster) -> Features:
     try:
         return Features.of_release(newest_release([server_version(cluster.get("/version"))]))
     except ApiRefused as refused:
-        if refused.status not in (_FORBIDDEN, _NOT_FOUND):
+        if refused.status not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
             raise
         return Features()
 
 
-def _add_pods(cluster: Cluster, objects: Objects) -> None:
+def _add_pods(reader: ClusterReader, objects: Objects) -> None:
     """Read the pods of the holders' namespaces, as far as the user may."""
     for namespace in sorted({claim.metadata.namespace for claim in objects.whole_claims if claim.status.reserved_for}):
-        try:
-            for pod in everything(cluster, api_path("/api/v1/namespaces", namespace, "pods"), Pod):
+        with suppress(Forbidden):
+            for pod in everything(reader, kinds.PODS, Pod, namespace):
                 objects.add_pod(pod)
-        except ApiRefused as refused:
-            if refused.status not in (_FORBIDDEN, _NOT_FOUND):
-                raise
-        else:
             objects.pod_namespaces.add(namespace)
 
 
-def everything(cluster: Cluster, path: str, kind: type[_T]) -> list[_T]:
-    """Read a collection. Raises ``DragomanError``."""
-    found: list[_T] = []
-    query: dict[str, Any] = {"limit": _PAGE}
-    while True:
-        try:
-            page = cluster.get(f"{path}?{urlencode(query)}")
-        except ApiRefused as refused:
-            if refused.status != _EXPIRED or "continue" not in query:
-                raise
-            # The continue token expired. An unpaginated list cannot expire.
-            found, query = [], {"limit": 0}
-            continue
-        try:
-            found += _items(page.get("items") or [], kind)
-        except msgspec.MsgspecError as error:
-            raise UnreadableList(f"{path} cannot be read: {error}") from error
-        following = (page.get("metadata") or {}).get("continue")
-        if not following:
-            return found
-        query = {"limit": _PAGE, "continue": following}
+def everything(reader: ClusterReader, kind: ObjectKind, struct: type[_T], namespace: str = "") -> list[_T]:
+    """Read a collection in the shape of v1. Raises ``DragomanError``."""
 
+    def decode(body: JsonObject) -> _T:
+        if body["apiVersion"] == conversion.OLD_SHAPE:
+            body = dict(conversion.to_v1(_CONVERTED[kind], body))
+        return read_one(body, struct)
 
-def _items(items: list[JsonObject], kind: type[_T]) -> list[_T]:
     try:
-        return msgspec.json.decode(msgspec.json.encode(items), type=list[kind])  # type: ignore[valid-type] # it is a value
-    except RecursionError:
-        return [read_one(item, kind) for item in items]
-
-
-def _rules(cluster: Cluster) -> list[DeviceTaintRule]:
-    for path in RULES:
-        try:
-            return everything(cluster, path, DeviceTaintRule)
-        except ApiRefused as refused:
-            if refused.status != _NOT_FOUND:
-                raise
-    return []
+        return list(reader.decoded(kind, decode, namespace))
+    except msgspec.MsgspecError as error:
+        raise UnreadableList(f"the {kind.plural} cannot be read: {error}") from error

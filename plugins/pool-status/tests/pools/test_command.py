@@ -227,10 +227,11 @@ class TestManifests:
 class TestCluster:
     @pytest.fixture
     def cluster(self) -> MemoryCluster:
-        cluster = MemoryCluster(SLICES, CLAIMS, RULES[1])
+        cluster = MemoryCluster(SLICES, CLAIMS, RULES[1], "/api/v1/namespaces/ns/pods")
         for name in "abcde":
             cluster.put(SLICES, slice_(name, pool=name))
         cluster.put(CLAIMS, claim("x", "d1", pool="e"))
+        cluster.put("/api/v1/namespaces/ns/pods", {"metadata": {"name": "w-x", "namespace": "ns"}})
         cluster.put(RULES[1], rule(pool="d"))
         return cluster
 
@@ -256,6 +257,14 @@ class TestCluster:
         (pool,) = pools("--pool", "e", "--driver", DRIVER, "--holders", cluster=cluster)
 
         assert pool["holders"] == [{"device": "d1", "claim": "ns/x", "request": "r", "reservedFor": ["pods/w-x"]}]
+
+    def test_of_the_first_beta_has_its_taints_counted(self) -> None:
+        slices, claims = (each.replace("/v1/", "/v1beta1/") for each in (SLICES, CLAIMS))
+        cluster, body = MemoryCluster(slices, claims), slice_()
+        body["spec"]["devices"][0]["basic"] = {"taints": [{"key": "a", "effect": "NoSchedule"}]}
+        cluster.put(slices, body)
+
+        assert [pool["availableDevices"] for pool in pools(cluster=cluster)] == [1]
 
     def test_that_refuses_is_reported(self) -> None:
         with pytest.raises(ApiRefused, match="could not find"):

@@ -8,6 +8,8 @@ import pytest
 
 from dragoman_allocator.objects import ResourceClaim
 from dragoman_allocator.pool_status import LeanClaim, LeanSlice
+from dragoman_kit.commands.kinds import RESOURCE_CLAIMS
+from dragoman_kit.commands.reader import ClusterReader
 from dragoman_pool_status import live
 from dragoman_pool_status.kinds import CLAIMS
 from dragoman_pool_status.reading import read
@@ -38,7 +40,7 @@ class Listing(MemoryCluster):
 
 @pytest.mark.parametrize("kind", [LeanClaim, ResourceClaim])
 def test_a_deep_claim_is_read_with_the_others_of_its_page(kind: type[LeanClaim | ResourceClaim]) -> None:
-    found = live.everything(Listing(claim("a", "d1"), deep("b", "d2")), CLAIMS, kind)
+    found = live.everything(ClusterReader(Listing(claim("a", "d1"), deep("b", "d2"))), RESOURCE_CLAIMS, kind)
     assert [
         each.status.allocation and [r.device for r in each.status.allocation.devices.results or ()] for each in found
     ] == [

@@ -5,20 +5,20 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from functools import partial
-from http import HTTPStatus
 from typing import Final, TypeVar
-from urllib.parse import urlencode
 
 import msgspec
 
-from dragoman.config.kinds import API_VERSION
+from dragoman.config.kinds import CLUSTER_CONFIGS, NODE_CONFIGS
 from dragoman.reporting.api_objects import Claim
-from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path, field_selector
+from dragoman_hookspecs import Cluster, DragomanError, JsonObject, ObjectKind
+from dragoman_kit.commands import kinds
+from dragoman_kit.commands.reader import ClusterReader
 
 T = TypeVar("T")
 
-_OWN_PODS: Final = "app.kubernetes.io/name=dragoman,app.kubernetes.io/component in (agent,controller)"
+_LEASES: Final = ObjectKind("coordination.k8s.io/v1", "Lease", "leases", namespaced=True)
+_COMPONENT: Final = "app.kubernetes.io/component"
 
 
 @dataclass(slots=True, kw_only=True)
@@ -47,17 +47,19 @@ def read(cluster: Cluster, driver: str, node: str | None = None) -> ClusterObjec
     A kind that is not installed has no objects.
     """
     found = read_devices(cluster, driver, node)
-    listed = partial(_list, cluster, found.unreadable)
-    found.node_configs = listed(f"/apis/{API_VERSION}/nodeconfigs")
-    found.cluster_configs = listed(f"/apis/{API_VERSION}/clusterconfigs")
+    reader = ClusterReader(cluster)
+    found.node_configs = reader.list(NODE_CONFIGS) or ()
+    found.cluster_configs = reader.list(CLUSTER_CONFIGS) or ()
     found.read_at = dt.datetime.now(dt.UTC)
-    found.leases = listed("/apis/coordination.k8s.io/v1/leases", fieldSelector="metadata.name=dragoman-controller")
-    found.reports = listed(f"/apis/{API_VERSION}/nodereports")
+    found.leases = reader.list(_LEASES, fields={"metadata.name": "dragoman-controller"}) or ()
+    found.reports = reader.list(kinds.NODE_REPORTS) or ()
     # After the reports, so that the pod of each is known.
-    found.pods = listed("/api/v1/pods", labelSelector=_OWN_PODS)
+    pods = reader.list(kinds.PODS, labels={"app.kubernetes.io/name": "dragoman"}) or ()
+    found.pods = [pod for pod in pods if pod["metadata"]["labels"].get(_COMPONENT) in ("agent", "controller")]
     entries = (entry for claim in decode(found.claims, Claim) for entry in claim.entries(driver))
     if any(entry.is_unfiltered_by_earlier_agent for entry in entries):
-        found.policies = listed("/apis/k8s.cni.cncf.io/v1beta1/multi-networkpolicies")
+        found.policies = reader.list(kinds.NETWORK_POLICIES) or ()
+    found.unreadable += (kind.plural for kind in reader.denied)
     return found
 
 
@@ -65,12 +67,13 @@ def read_devices(
     cluster: Cluster, driver: str, node: str | None = None, namespace: str | None = None
 ) -> ClusterObjects:
     """List only slices and claims, of all nodes and namespaces or of one. Raises ``DragomanError``."""
-    found = ClusterObjects()
-    listed = partial(_list, cluster, found.unreadable)
-    dra = f"/apis/{cluster.get('/apis/resource.k8s.io')['preferredVersion']['groupVersion']}"
-    selector = field_selector({"spec.driver": driver} | ({"spec.nodeName": node} if node else {}))
-    found.slices = listed(f"{dra}/resourceslices", fieldSelector=selector)
-    claims = listed(api_path(dra, *(("namespaces", namespace) if namespace else ()), "resourceclaims"))
+    found, reader = ClusterObjects(), ClusterReader(cluster)
+    if not reader.serves(kinds.RESOURCE_CLAIMS):
+        raise DragomanError("the cluster does not serve resource.k8s.io; Dragoman needs Kubernetes 1.34 or later")
+    fields = {"spec.driver": driver} | ({"spec.nodeName": node} if node else {})
+    found.slices = reader.list(kinds.RESOURCE_SLICES, fields=fields) or ()
+    claims = reader.list(kinds.RESOURCE_CLAIMS, namespace or "") or ()
+    found.unreadable += (kind.plural for kind in reader.denied)
     found.claims = [
         raw
         for raw, claim in zip(claims, decode(claims, Claim), strict=True)
@@ -89,14 +92,3 @@ def decode(objects: Sequence[JsonObject], kind: type[T]) -> list[T]:
             name = each.get("metadata", {}).get("name")
             raise DragomanError(f"cannot read {each.get('kind') or kind.__name__} {name}: {error}") from error
     return records
-
-
-def _list(cluster: Cluster, unreadable: list[str], path: str, **query: str) -> Sequence[JsonObject]:
-    try:
-        return cluster.list(f"{path}?{urlencode(query)}" if query else path)
-    except ApiRefused as error:
-        if error.status == HTTPStatus.FORBIDDEN:
-            unreadable.append(path.rpartition("/")[2])
-        elif error.status != HTTPStatus.NOT_FOUND:
-            raise
-        return ()

@@ -62,11 +62,13 @@ class ClusterReader:
 
         return self._in_served_version(kind, namespace, read) or ()
 
-    def decoded(self, kind: ObjectKind, decode: Callable[[JsonObject], _T], namespace: str = "") -> Sequence[_T]:
+    def decoded(
+        self, kind: ObjectKind, decode: Callable[[JsonObject], _T], namespace: str = "", *, labels: _Selector = None
+    ) -> Sequence[_T]:
         """Like ``require``, but keep only what ``decode`` returns, so that one page of objects is in memory at most."""
 
         def read(path: str, header: JsonObject) -> Sequence[_T]:
-            return _read_pages(self._cluster, path, lambda each: decode(each | header))
+            return _read_pages(self._cluster, api_path(path, labels=labels), lambda each: decode(each | header))
 
         return self._in_served_version(kind, namespace, read) or ()
 
@@ -128,7 +130,7 @@ def _read_pages(cluster: Cluster, path: str, decode: Callable[[JsonObject], _T])
     query: JsonObject = {"limit": _PAGE}
     while True:
         try:
-            page = cluster.get(f"{path}?{urlencode(query)}")
+            page = cluster.get(path + ("&" if "?" in path else "?") + urlencode(query))
         except ApiRefused as error:
             if error.status != HTTPStatus.GONE or "continue" not in query:
                 raise

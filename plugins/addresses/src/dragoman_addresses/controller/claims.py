@@ -12,8 +12,9 @@ from typing import NamedTuple
 
 from dragoman_addresses import ipset
 from dragoman_hookspecs import JsonObject, merge_parameters, select_parameters, values
+from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
 
-CLAIMS = tuple(f"/apis/resource.k8s.io/{version}/resourceclaims" for version in ("v1", "v1beta2", "v1beta1"))
+CLAIMS = tuple(collection_paths(RESOURCE_CLAIMS).values())
 _STATUS_VERSION = "status.dragoman.dev/v1"
 
 

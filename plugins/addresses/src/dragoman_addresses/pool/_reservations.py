@@ -20,6 +20,7 @@ from dragoman_addresses import ipset
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks
 from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
+from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
 
 KIND = "AddressReservation"
 RESERVATIONS = f"/apis/{API_VERSION}/addressreservations"
@@ -209,8 +210,7 @@ def find(cluster: Cluster, path: str) -> JsonObject | None:
 
 def find_claim(cluster: Cluster, namespace: str, name: str) -> JsonObject | None:
     """Return a ResourceClaim in whichever version is served. Raises ``DragomanError``."""
-    bases = (f"/apis/resource.k8s.io/{version}/namespaces" for version in ("v1", "v1beta2", "v1beta1"))
-    found = (find(cluster, api_path(each, namespace, "resourceclaims", name)) for each in bases)
+    found = (find(cluster, api_path(each, name)) for each in collection_paths(RESOURCE_CLAIMS, namespace).values())
     return next(filter(None, found), None)
 
 

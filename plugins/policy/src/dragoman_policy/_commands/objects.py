@@ -3,32 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
-from http import HTTPStatus
 from pathlib import Path
 from typing import Final
 
-from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
+from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind
 from dragoman_kit.claims import ReportedDevice, reported_devices
-from dragoman_kit.commands import manifests
-from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
+from dragoman_kit.commands import kinds, manifests
+from dragoman_kit.commands.reader import ClusterReader, Forbidden
 from dragoman_policy import _pods, _policy
 from dragoman_policy._classes import read_class
 from dragoman_policy._devices import read_devices
-from dragoman_policy._names import API_VERSION, KIND
+from dragoman_policy._names import KIND
 from dragoman_policy._peers import DRIVER_LABEL, Answer, Shard, read_shard
 from dragoman_policy._topology import Topology
 
-_DRA_VERSIONS: Final = [f"resource.k8s.io/{each}" for each in ("v1", "v1beta2", "v1beta1")]
-_COLLECTIONS: Final = {
-    KIND: ("multi-networkpolicies", [API_VERSION]),
-    "Pod": ("pods", ["v1"]),
-    "ResourceClaim": ("resourceclaims", _DRA_VERSIONS),
-    "DeviceClass": ("deviceclasses", _DRA_VERSIONS),
-    NETWORK_DEFINITIONS.kind: (NETWORK_DEFINITIONS.plural, [NETWORK_DEFINITIONS.api_version]),
-    "Namespace": ("namespaces", ["v1"]),
-    "PeerSet": ("peersets", ["dragoman.dev/v1alpha1"]),
-}
+_NAMESPACES: Final = ObjectKind("v1", "Namespace", "namespaces")
+_PEER_SETS: Final = ObjectKind("dragoman.dev/v1alpha1", "PeerSet", "peersets")
+_KINDS: Final = (KIND, "Pod", "ResourceClaim", "DeviceClass", kinds.NETWORK_DEFINITIONS.kind, "Namespace", "PeerSet")
 
 
 @dataclass(slots=True, kw_only=True)
@@ -69,7 +62,7 @@ class Objects:
             case "DeviceClass":
                 self.networks |= read_class(body, self.driver)
                 self.networks_listed.add("")
-            case NETWORK_DEFINITIONS.kind:
+            case kinds.NETWORK_DEFINITIONS.kind:
                 self.networks.add(key)
                 self.networks_listed.add(metadata["namespace"])
             case "PeerSet":
@@ -102,9 +95,9 @@ class Objects:
 def from_files(files: Sequence[Path], driver: str, namespace: str) -> Objects:
     """Read manifests; ``namespace`` is that of objects that name none. Raises ``Unreadable``."""
     objects, seen = Objects(driver=driver, source="the dump"), set()
-    for each in manifests.unique(manifests.read(files, _COLLECTIONS), namespace):
+    for each in manifests.unique(manifests.read(files, _KINDS), namespace):
         seen.add(kind := str(each.body.get("kind", "documents without a kind")))
-        if kind in _COLLECTIONS:
+        if kind in _KINDS:
             try:
                 objects.add(each.body | {"metadata": _metadata(each.body["metadata"], namespace)})
             except (KeyError, TypeError, AttributeError, ValueError) as error:
@@ -124,49 +117,50 @@ def _metadata(given: JsonObject, namespace: str) -> JsonObject:
 
 def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> Objects:
     """Read all namespaces, or only these for a tenant. Raises ``DragomanError``."""
-    objects = Objects(driver=driver, source="the cluster")
-    for kind in (KIND, "Pod", "ResourceClaim"):
-        if (bodies := _if_allowed(cluster, kind)) is None:
-            bodies, objects.scope = [each for name in namespaces for each in _list(cluster, kind, name)], namespaces
+    reader, objects = ClusterReader(cluster), Objects(driver=driver, source="the cluster")
+    for kind in (kinds.NETWORK_POLICIES, kinds.PODS, kinds.RESOURCE_CLAIMS):
+        if (bodies := reader.list(kind)) is None:
+            bodies, objects.scope = list(_in_namespaces(reader, kind, namespaces)), namespaces
         for body in bodies:
             objects.add(body)
-    for body in _if_allowed(cluster, "Namespace") or _own_namespaces(cluster, namespaces):
+    for body in reader.list(_NAMESPACES) or _own_namespaces(reader, namespaces):
         objects.add(body)
-    if (peer_sets := _if_allowed(cluster, "PeerSet")) is not None:
+    if (peer_sets := reader.list(_PEER_SETS)) is not None:
         objects.shards = []
         for body in peer_sets:
             objects.add(body)
-    _add_networks(cluster, objects, namespaces)
+    _add_networks(reader, objects, namespaces)
     return objects
 
 
-def _add_networks(cluster: Cluster, objects: Objects, namespaces: Collection[str]) -> None:
+def _add_networks(reader: ClusterReader, objects: Objects, namespaces: Collection[str]) -> None:
     """No verdict depends on them, so a user who may not list them still gets one."""
     named = {network.rpartition("/")[0] for each in objects.policies for network in each.networks} - {""}
 
-    def add(kind: str, covered: Iterable[str], namespace: str = "") -> bool:
-        if (bodies := _if_allowed(cluster, kind, namespace)) is not None:
+    def add(kind: ObjectKind, covered: Iterable[str], namespace: str = "") -> bool:
+        if (bodies := reader.list(kind, namespace)) is not None:
             objects.networks_listed.update(covered)
             for body in bodies:
                 objects.add(body)
         return bodies is not None
 
-    add("DeviceClass", [""])
-    if named and not add(NETWORK_DEFINITIONS.kind, named):
+    add(kinds.DEVICE_CLASSES, [""])
+    if named and not add(kinds.NETWORK_DEFINITIONS, named):
         for namespace in named.intersection(namespaces):
-            add(NETWORK_DEFINITIONS.kind, [namespace], namespace)
+            add(kinds.NETWORK_DEFINITIONS, [namespace], namespace)
 
 
 def for_bundle(cluster: Cluster, driver: str) -> list[JsonObject]:
     """Return the parts of the objects that ``from_files`` reads, or nothing without a policy."""
-    if not (policies := _list(cluster, KIND)):
+    reader = ClusterReader(cluster)
+    if not (policies := reader.require(kinds.NETWORK_POLICIES)):
         return []
-    pods = [each for each in _list(cluster, "Pod") if _pods.read_pod(each)]
-    claims = [each for each in _list(cluster, "ResourceClaim") if read_devices(each, driver)]
+    pods = [each for each in reader.require(kinds.PODS) if _pods.read_pod(each)]
+    claims = [each for each in reader.require(kinds.RESOURCE_CLAIMS) if read_devices(each, driver)]
     return [
         *(_header(each) | _policy.trimmed(each) for each in policies),
-        *(_header(each, "spec") for each in _list(cluster, "PeerSet")),
-        *(_header(each) for each in _list(cluster, "Namespace")),
+        *(_header(each, "spec") for each in reader.require(_PEER_SETS)),
+        *(_header(each) for each in reader.require(_NAMESPACES)),
         *(_header(each) | _pods.trimmed(each) for each in pods),
         *(_header(each, "spec", "status") for each in claims),
     ]
@@ -178,38 +172,18 @@ def _header(body: JsonObject, *keys: str) -> JsonObject:
     return {key: body.get(key) for key in ("apiVersion", "kind", *keys)} | {"metadata": metadata}
 
 
-def _list(cluster: Cluster, kind: str, namespace: str = "") -> list[JsonObject]:
-    """Return nothing for a kind that is not installed."""
-    plural, versions = _COLLECTIONS[kind]
-    for version in versions:
-        group = "/api/v1" if version == "v1" else f"/apis/{version}"
+def _in_namespaces(reader: ClusterReader, kind: ObjectKind, namespaces: Iterable[str]) -> Iterator[JsonObject]:
+    for namespace in namespaces:
         try:
-            found = cluster.list(api_path(group, *(("namespaces", namespace) if namespace else ()), plural))
-        except ApiRefused as error:
-            if error.status == HTTPStatus.FORBIDDEN and namespace:
-                advice = "ask for that right, or use -f with a dump from your administrator"
-                message = f"you may not list {plural} in namespace {namespace}; {advice}"
-                raise ApiRefused(message, status=error.status) from error
-            if error.status != HTTPStatus.NOT_FOUND:
-                raise
-        else:
-            return [{**each, "apiVersion": version, "kind": kind} for each in found]
-    return []
+            yield from reader.require(kind, namespace)
+        except Forbidden as error:
+            advice = "ask for that right, or use -f with a dump from your administrator"
+            message = f"you may not list {kind.plural} in namespace {namespace}; {advice}"
+            raise ApiRefused(message, status=error.status) from error
 
 
-def _if_allowed(cluster: Cluster, kind: str, namespace: str = "") -> list[JsonObject] | None:
-    try:
-        return _list(cluster, kind, namespace)
-    except ApiRefused as error:
-        if error.status != HTTPStatus.FORBIDDEN:
-            raise
-        return None
-
-
-def _own_namespaces(cluster: Cluster, names: Iterable[str]) -> Iterator[JsonObject]:
+def _own_namespaces(reader: ClusterReader, names: Iterable[str]) -> Iterator[JsonObject]:
     for name in names:
-        try:
-            yield cluster.get(api_path("/api/v1/namespaces", name)) | {"kind": "Namespace"}
-        except ApiRefused as error:
-            if error.status not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
-                raise
+        with suppress(Forbidden):  # its labels are then unknown
+            if body := reader.get(_NAMESPACES, name):
+                yield body

@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from dragoman_hookspecs import Cluster, Context, NoSettings, RunController, api_path, hookimpl
 from dragoman_kit import controllers
+from dragoman_kit.commands.kinds import DEVICE_CLASSES, RESOURCE_CLAIMS, collection_paths
 from dragoman_kit.controllers import Index, Informer, WorkQueue
 from dragoman_policy import _findings
 from dragoman_policy._classes import read_class
@@ -23,7 +24,6 @@ from dragoman_policy._pods import read_pod
 from dragoman_policy._policy import Policy, read_policy
 from dragoman_policy._topology import Topology
 
-_VERSIONS: Final = ("v1", "v1beta2", "v1beta1")
 _DEFINITIONS: Final = "/apis/k8s.cni.cncf.io/v1/network-attachment-definitions"
 _BATCH_SECONDS: Final = 0.05
 _REPORT_SECONDS: Final = 1.0
@@ -84,14 +84,18 @@ class _Reconciler:
             _DEFINITIONS, transform=bool, on_change=lambda key, *_: self._network_changed(key), optional=True
         )
         self._inputs = (
-            informer(*_versions("deviceclasses"), transform=partial(read_class, driver=driver), indexes=[self._served]),
+            informer(
+                *collection_paths(DEVICE_CLASSES).values(),
+                transform=partial(read_class, driver=driver),
+                indexes=[self._served],
+            ),
             informer(
                 "/api/v1/namespaces",
                 transform=lambda body: body["metadata"].get("labels") or {},
                 on_change=partial(self._store, topology.set_namespace),
             ),
             informer(
-                *_versions("resourceclaims"),
+                *collection_paths(RESOURCE_CLAIMS).values(),
                 transform=partial(read_devices, driver=driver),
                 on_change=partial(self._store, topology.set_claim),
             ),
@@ -155,7 +159,3 @@ class _Reconciler:
                 findings.append(_findings.OUTDATED_CRD)
         if (delay := self._reports.report(key, policy, findings)) is not None:
             self._checks.add(key, after=delay)
-
-
-def _versions(plural: str) -> list[str]:
-    return [f"/apis/resource.k8s.io/{version}/{plural}" for version in _VERSIONS]

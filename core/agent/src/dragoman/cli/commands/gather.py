@@ -15,7 +15,6 @@ import tarfile
 import time
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from http import HTTPStatus
 from importlib.metadata import distributions
 from typing import Any
 
@@ -26,9 +25,10 @@ from dragoman.cli import cluster_objects, cluster_overview, command_plugins, des
 from dragoman.cli.agent_client import ask
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Scope, scope_options
-from dragoman.config.kinds import API_VERSION
 from dragoman.config.redaction import redact_settings
-from dragoman_hookspecs import ApiRefused, Cluster, Descriptor, DragomanError, JsonObject, api_path
+from dragoman_hookspecs import Cluster, Descriptor, DragomanError, JsonObject
+from dragoman_kit.commands import kinds
+from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.commands.terminal import printable
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.redaction import described, redact, redact_text
@@ -103,7 +103,7 @@ def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
         "configfragments.json": partial(_fragments, cluster, installed),
         "nodereports.json": partial(_trimmed, found.reports, "spec", "status"),
         "pods.json": partial(_trimmed, found.pods, "status"),
-        "events.json": partial(cluster.list, api_path("/api/v1/events", fields={"source": driver})),
+        "events.json": partial(ClusterReader(cluster).require, kinds.EVENTS, fields={"source": driver}),
     }
     added, problems = command_plugins.bundle_files({*parts, "versions.json", "errors.json"})
     for problem in problems:
@@ -121,12 +121,7 @@ def _of_plugin(collect: command_plugins.Collect, cluster: Cluster, driver: str) 
 
 
 def _fragments(cluster: Cluster, installed: Sequence[Descriptor]) -> list[JsonObject]:
-    try:
-        found = _trimmed(cluster.list(f"/apis/{API_VERSION}/configfragments"), "spec")
-    except ApiRefused as error:
-        if error.status != HTTPStatus.NOT_FOUND:
-            raise
-        return []
+    found = _trimmed(ClusterReader(cluster).require(kinds.CONFIG_FRAGMENTS), "spec")
     for holder in (each["spec"] or {} for each in found):
         holder["spec"] = redact_settings(holder.get("spec") or {}, installed)
     return found

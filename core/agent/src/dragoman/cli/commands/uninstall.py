@@ -15,7 +15,9 @@ from dragoman.cli.uninstall.cluster import Uninstaller
 from dragoman.cli.uninstall.node import remove_files
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
 from dragoman_hookspecs.values import DURATION
+from dragoman_kit.commands.reader import ClusterReader
 
 
 class _Duration(click.types.FloatParamType):
@@ -54,8 +56,15 @@ def cluster(options: Options, namespace: str, daemonset: str, timeout: float, un
 
     async def run() -> None:
         async with KubeClient(access, timeout=60) as client:
+            clock = SystemClock()
+            reader = ClusterReader(KubeCluster(client, clock, asyncio.get_running_loop(), manager="dragoman"))
             uninstaller = Uninstaller(
-                client=client, clock=SystemClock(), driver=settings.driver_name, namespace=namespace, name=daemonset
+                client=client,
+                reader=reader,
+                clock=clock,
+                driver=settings.driver_name,
+                namespace=namespace,
+                name=daemonset,
             )
             if not undo:
                 await _stop_agents(uninstaller, timeout)

@@ -5,18 +5,19 @@ from __future__ import annotations
 import asyncio
 import copy
 import json
-from collections.abc import AsyncIterator
+from collections.abc import Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 
 from dragoman.aio.clock import Clock
-from dragoman.builtin.node_config import client as node_config
-from dragoman.config.kinds import API_VERSION
+from dragoman.config.kinds import API_VERSION, NODE_CONFIGS
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions
 from dragoman.reporting.api_objects import SPEC_BEFORE_UNINSTALL
-from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector, label_selector
+from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector
+from dragoman_kit.commands import kinds
+from dragoman_kit.commands.reader import ClusterReader
 
 _REPORTS = f"/apis/{API_VERSION}/nodereports"
 _CLEANER = "uninstall"
@@ -29,6 +30,7 @@ class Uninstaller:
     """Prepares for the deletion of the DaemonSet ``namespace``/``name``. ``driver`` is the default name."""
 
     client: KubeClient
+    reader: ClusterReader
     clock: Clock
     driver: str
     namespace: str
@@ -45,8 +47,8 @@ class Uninstaller:
         original, replaced = saved or spec, bool(saved)
         try:
             drivers = await self._drivers(original)
-            await self._require_no_claims(dra, drivers)
-            nodes = {_node(pod) async for pod in self._pods(original) if pod["spec"].get("nodeName")}
+            await self._require_no_claims(drivers)
+            nodes = {_node(pod) for pod in await self._pods(original) if pod["spec"].get("nodeName")}
             _raise_if_stopped(stopped)
             replaced = True
             await self._replace_spec(cleanup_spec(original))
@@ -56,7 +58,7 @@ class Uninstaller:
                 await self.client.request("DELETE", f"{dra}/resourceslices", query=query)
             await self._delete_reports(drivers)
             # The scheduler could allocate devices for as long as there were slices.
-            await self._require_no_claims(dra, drivers)
+            await self._require_no_claims(drivers)
         except BaseException:
             if replaced:
                 await self._replace_spec(original)
@@ -73,7 +75,7 @@ class Uninstaller:
     async def _delete_reports(self, drivers: list[str]) -> None:
         """They would still say Healthy. The hook of an earlier chart lacks the right, and its CRD goes next anyway."""
         try:
-            async for report in self._list(_REPORTS):
+            for report in await asyncio.to_thread(self.reader.list, kinds.NODE_REPORTS) or ():
                 if report["spec"]["driver"] in drivers:
                     await self.client.request("DELETE", api_path(_REPORTS, report["metadata"]["name"]))
         except ApiError as error:
@@ -86,12 +88,8 @@ class Uninstaller:
         if name := env.get("DRAGOMAN_DRIVER_NAME"):
             return [name]
         names = {self.driver}
-        try:
-            async for config in self._list(node_config.PATH):
-                names.add(config.get("spec", {}).get("driverName") or self.driver)
-        except ApiError as error:
-            if error.status != HTTPStatus.NOT_FOUND:
-                raise
+        for config in await asyncio.to_thread(self.reader.require, NODE_CONFIGS):
+            names.add(config.get("spec", {}).get("driverName") or self.driver)
         return sorted(names)
 
     @property
@@ -102,12 +100,12 @@ class Uninstaller:
         body = [{"op": "replace", "path": "/spec", "value": spec}]
         await self.client.request("PATCH", self._path, body=body, content_type="application/json-patch+json")
 
-    async def _require_no_claims(self, dra: str, drivers: list[str]) -> None:
-        names = [
-            "{namespace}/{name}".format_map(claim["metadata"])
-            async for claim in self._list(f"{dra}/resourceclaims")
-            if any(result["driver"] in drivers for result in _results(claim))
-        ]
+    async def _require_no_claims(self, drivers: list[str]) -> None:
+        def name_if_ours(claim: JsonObject) -> str:
+            is_ours = any(result["driver"] in drivers for result in _results(claim))
+            return "{namespace}/{name}".format_map(claim["metadata"]) if is_ours else ""
+
+        names = list(filter(None, await asyncio.to_thread(self.reader.decoded, kinds.RESOURCE_CLAIMS, name_if_ours)))
         if names:
             more = f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else ""
             raise DragomanError(
@@ -123,7 +121,7 @@ class Uninstaller:
             _raise_if_stopped(stopped)
             daemon_set = json.loads(await self.client.get(self._path))
             desired = daemon_set["status"]["desiredNumberScheduled"]
-            states = [(_node(pod), _has_cleaned(pod)) async for pod in self._pods(daemon_set["spec"])]
+            states = [(_node(pod), _has_cleaned(pod)) for pod in await self._pods(daemon_set["spec"])]
             with_pod, pending = {node for node, _ in states}, {node for node, cleaned in states if not cleaned}
             if (not pending and len(with_pod) >= desired) or self.clock.monotonic() >= deadline:
                 break
@@ -132,18 +130,9 @@ class Uninstaller:
             left.append(f"{unnamed} {'node' if unnamed == 1 else 'nodes'} without an agent pod")
         return left
 
-    def _pods(self, spec: JsonObject) -> AsyncIterator[JsonObject]:
-        labels = label_selector(spec["selector"]["matchLabels"])
-        return self._list(api_path("/api/v1/namespaces", self.namespace, "pods"), labelSelector=labels)
-
-    async def _list(self, path: str, **query: str) -> AsyncIterator[JsonObject]:
-        while True:
-            page = json.loads(await self.client.get(path, {"limit": "500", **query}))
-            for item in page["items"]:
-                yield item
-            query["continue"] = page["metadata"].get("continue", "")
-            if not query["continue"]:
-                return
+    async def _pods(self, spec: JsonObject) -> Sequence[JsonObject]:
+        labels = spec["selector"]["matchLabels"]
+        return await asyncio.to_thread(self.reader.decoded, kinds.PODS, _trimmed, self.namespace, labels=labels)
 
 
 def cleanup_spec(original: JsonObject) -> JsonObject:
@@ -174,6 +163,15 @@ def _raise_if_stopped(stopped: asyncio.Event) -> None:
 
 def _results(claim: JsonObject) -> list[JsonObject]:
     return list(claim.get("status", {}).get("allocation", {}).get("devices", {}).get("results", ()))
+
+
+def _trimmed(pod: JsonObject) -> JsonObject:
+    """Keep only what is read here, since there is a pod for every node."""
+    return {
+        "metadata": {"name": pod["metadata"]["name"]},
+        "spec": {"nodeName": pod["spec"].get("nodeName")},
+        "status": {"initContainerStatuses": pod["status"].get("initContainerStatuses", ())},
+    }
 
 
 def _node(pod: JsonObject) -> str:

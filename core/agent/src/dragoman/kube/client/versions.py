@@ -13,9 +13,9 @@ import msgspec
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 from dragoman.kube.client.rest import KubeClient, decode
 from dragoman.model.errors import Unavailable
+from dragoman_kit.commands.kinds import DRA_VERSIONS
 
 GROUP = "resource.k8s.io"
-PREFERENCE = ("v1", "v1beta2", "v1beta1")
 _RELEASES = {"v1": (1, 34), "v1beta2": (1, 33), "v1beta1": (1, 32)}
 """The first release of each API version, for servers that do not report their release."""
 
@@ -104,10 +104,10 @@ class Versions:
 
     async def _fetch(self) -> Api:
         served, previous = await self._served(), self._api
-        version = next((v for v in PREFERENCE if v in served), None)
+        version = next((v for v in DRA_VERSIONS if v in served), None)
         if version is None:
             names = ", ".join(sorted(served)) or "no version"
-            raise ServerUnavailable(f"the API server offers {names} of {GROUP}; {' or '.join(PREFERENCE)} is needed")
+            raise ServerUnavailable(f"the API server offers {names} of {GROUP}; {' or '.join(DRA_VERSIONS)} is needed")
         number, release = await self._server()
         if (
             previous is not None

@@ -12,14 +12,13 @@ from types import TracebackType
 from typing import Self
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.commands.kinds import DRA_VERSIONS
 from dragoman_testkit.sandbox.apiserver.faults import Faults
 from dragoman_testkit.sandbox.apiserver.http import Frontend, Listener
 from dragoman_testkit.sandbox.apiserver.registry import Registry
 from dragoman_testkit.sandbox.apiserver.resources import RESOURCE_GROUP, RESOURCES, Catalogue, Resource
 from dragoman_testkit.sandbox.apiserver.selectors import fields
 from dragoman_testkit.sandbox.apiserver.store import Store
-
-ALL_VERSIONS = ("v1", "v1beta2", "v1beta1")
 
 
 class ApiServer:
@@ -38,7 +37,7 @@ class ApiServer:
         self,
         *,
         port: int = 0,
-        versions: Sequence[str] = ALL_VERSIONS,
+        versions: Sequence[str] = DRA_VERSIONS,
         server_version: tuple[int, int] = (1, 37),
         bookmarks: float = 60.0,
         now: Callable[[], float] = time.time,
