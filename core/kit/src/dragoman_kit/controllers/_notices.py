@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import logging
+import math
 import time
-from collections.abc import Hashable, Iterable
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import Final, Generic, NamedTuple, TypeVar
 
-from dragoman_hookspecs import Cluster
+from dragoman_hookspecs import ApiRefused, Cluster
 from dragoman_kit.controllers._events import warn
 
 K = TypeVar("K", bound=Hashable)
@@ -29,25 +31,51 @@ class Notice(NamedTuple):
 class Notices(Generic[K]):
     """Writes a notice once it has lasted ``settle_seconds``, and again every ten minutes, because events expire.
 
+    A notice for which ``repeats`` returns False is written once. With a ``logger``, an event that the API server
+    refuses, as in a namespace that is being deleted, is logged and counts as written.
+
     Calls for different keys may overlap.
     """
 
-    def __init__(self, cluster: Cluster, *, settle_seconds: float = 0.0) -> None:
+    def __init__(
+        self,
+        cluster: Cluster,
+        *,
+        settle_seconds: float = 0.0,
+        repeats: Callable[[Notice], bool] = lambda _: True,
+        logger: logging.Logger | None = None,
+    ) -> None:
         self._cluster = cluster
         self._settle_seconds = settle_seconds
+        self._repeats = repeats
+        self._logger = logger
         self._due: dict[K, dict[Notice, float]] = {}
 
-    def report(self, key: K, notices: Iterable[Notice]) -> float | None:
+    def report(
+        self, key: K, notices: Iterable[Notice], *, annotations: Mapping[Notice, Mapping[str, str]] | None = None
+    ) -> float | None:
         """Replace the notices of a key, and write those that are due. Raises ``DragomanError``.
 
-        Returns the seconds after which to call it again, or None if there are no notices.
+        ``annotations`` are those of the events, by notice.
+        Returns the seconds after which to call it again, or None if no notice will be due.
         """
         now, known = time.monotonic(), self._due.pop(key, {})
         if not (due := {each: known.get(each, now + self._settle_seconds) for each in notices}):
             return None
         self._due[key] = due
         for each in [each for each in due if due[each] <= now]:
-            subject = {"apiVersion": each.api_version, "kind": each.kind, "name": each.name, "uid": each.uid}
-            warn(self._cluster, subject | ({"namespace": each.namespace} if each.namespace else {}), *each[-2:])
-            due[each] = now + _REPEAT_SECONDS
-        return min(due.values()) - now
+            self._write(each, (annotations or {}).get(each))
+            due[each] = now + _REPEAT_SECONDS if self._repeats(each) else math.inf
+        soonest = min(due.values())
+        return soonest - now if soonest < math.inf else None
+
+    def _write(self, notice: Notice, annotations: Mapping[str, str] | None) -> None:
+        subject = {"apiVersion": notice.api_version, "kind": notice.kind, "name": notice.name, "uid": notice.uid}
+        if notice.namespace:
+            subject["namespace"] = notice.namespace
+        try:
+            warn(self._cluster, subject, notice.reason, notice.message, annotations=annotations)
+        except ApiRefused as error:
+            if self._logger is None:
+                raise
+            self._logger.warning("no event about %s/%s: %s", notice.namespace, notice.name, error)

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import math
-import time
-from collections.abc import Iterable, Iterator
-from typing import Final, NamedTuple
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Final
 
 from dragoman_hookspecs import Cluster, Context
+from dragoman_kit.controllers import Notice, Notices
 from dragoman_multus._annotation import differ
 from dragoman_multus._controller import events
 from dragoman_multus._controller.requests import Request
@@ -16,52 +15,32 @@ from dragoman_multus._names import NETWORKS_ANNOTATION, UNAVAILABLE
 from dragoman_multus._refusal import Refusal
 
 _SETTLE_SECONDS: Final = 1
-_REPEAT_SECONDS: Final = 600
+"""A pod that is applied together with its definition may be seen first."""
 
 
-class PodNotice(NamedTuple):
-    """A warning about a pod."""
-
-    pod: str
-    uid: str
-    reason: str
-    message: str
-    refusal: Refusal | None = None
+def writer(cluster: Cluster, context: Context) -> Notices[TemplateName]:
+    """Return what writes the notices about each template's pods. It repeats only those of waiting pods."""
+    return Notices(
+        cluster, settle_seconds=_SETTLE_SECONDS, repeats=lambda each: each.reason == UNAVAILABLE, logger=context.logger
+    )
 
 
-class PodNotices:
-    """Writes each notice once. Those of waiting pods are repeated, because events expire."""
-
-    def __init__(self, cluster: Cluster, context: Context) -> None:
-        self._cluster = cluster
-        self._context = context
-        self._due: dict[TemplateName, dict[PodNotice, float]] = {}
-
-    def report(self, name: TemplateName, notices: Iterable[PodNotice]) -> float | None:
-        """Take all notices about a template's pods, and write those that are due. Return the seconds to the next."""
-        now, known = time.monotonic(), self._due.get(name, {})
-        # A pod that is applied together with its definition may be seen first.
-        due = {each: known.get(each, now + _SETTLE_SECONDS) for each in notices}
-        if due:
-            self._due[name] = due
-        else:
-            self._due.pop(name, None)
-        for notice in [each for each in due if due[each] <= now]:
-            subject = {"apiVersion": "v1", "kind": "Pod", "namespace": name.namespace, "name": notice.pod}
-            subject["uid"] = notice.uid
-            facts = notice.refusal.annotations if notice.refusal else None
-            events.warn(self._cluster, self._context, subject, notice.reason, notice.message, annotations=facts)
-            due[notice] = now + _REPEAT_SECONDS if notice.reason == UNAVAILABLE else math.inf
-        soonest = min(due.values(), default=math.inf)
-        return soonest - now if soonest < math.inf else None
+def notice(pod: Pod, reason: str, message: str) -> Notice:
+    """Return a warning about a pod."""
+    return Notice("v1", "Pod", pod.template.namespace, pod.name, pod.uid, reason, events.shortened(message))
 
 
-def about(pod: Pod, request: Request | None, refusal: Refusal | None) -> Iterator[PodNotice]:
+def about(pod: Pod, request: Request | None, refusal: Refusal | None) -> Iterator[Notice]:
     """Yield what a pod's owner should know. ``refusal`` says why its template has no request."""
     if refusal and not pod.has_node:
-        yield PodNotice(pod.name, pod.uid, UNAVAILABLE, refusal.message, refusal)
+        yield notice(pod, UNAVAILABLE, refusal.message)
     for reason, message in _messages(pod, request):
-        yield PodNotice(pod.name, pod.uid, reason, message)
+        yield notice(pod, reason, message)
+
+
+def facts(pods: Iterable[Pod], refusal: Refusal | None) -> dict[Notice, Mapping[str, str]]:
+    """Return the annotations of the events that report the refusal."""
+    return {notice(pod, UNAVAILABLE, refusal.message): refusal.annotations for pod in pods} if refusal else {}
 
 
 def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from http import HTTPStatus
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, api_path
-from dragoman_kit.controllers import WorkQueue
+from dragoman_kit.controllers import Notice, WorkQueue
 from dragoman_multus._admission import MAX_LENGTH, REQUEST_ANNOTATION, template_name
 from dragoman_multus._controller import notices
 from dragoman_multus._controller.definitions import DRIVER_LABEL
@@ -73,7 +73,7 @@ class Templates:
         self._settings = settings
         self._watches = watches
         self._requests = Requests(context, settings, watches, networks)
-        self._notices = notices.PodNotices(cluster, context)
+        self._notices = notices.writer(cluster, context)
         self._missing_claims = MissingClaims(cluster, watches)
         self._unused_since: dict[TemplateName, float] = {}
         watches.templates.listeners.append(self.queue.add)
@@ -141,7 +141,7 @@ class Templates:
         if state.request and not state.request.is_pending and (state.stored is None or state.is_stale):
             refusal = self._create(name, state.request)
         found = (each for pod in state.pods for each in _notices(pod, state, refusal))
-        if (seconds := self._notices.report(name, found)) is not None:
+        if (seconds := self._notices.report(name, found, annotations=notices.facts(state.pods, refusal))) is not None:
             self.queue.add(name, after=seconds)
         in_force = state.request if state.stored and not state.is_stale else None
         served = (pod for pod in state.pods if pod.text == state.text)
@@ -209,8 +209,8 @@ def _template_path(name: TemplateName) -> str:
     return _path(name.namespace, "resourceclaimtemplates", name.name)
 
 
-def _notices(pod: Pod, state: _State, refusal: Refusal | None) -> Iterator[notices.PodNotice]:
+def _notices(pod: Pod, state: _State, refusal: Refusal | None) -> Iterator[Notice]:
     if pod.text == state.text:
         return notices.about(pod, state.request, refusal)
     message = f"its annotation is not that of template {pod.template.name}: add a space to it and recreate the pod"
-    return iter([notices.PodNotice(pod.name, pod.uid, UNAVAILABLE, message)])
+    return iter([notices.notice(pod, UNAVAILABLE, message)])
