@@ -8,10 +8,9 @@ from dataclasses import dataclass
 from ipaddress import ip_interface
 
 from dragoman_hookspecs import JsonObject, Route, merge_parameters, select_parameters, values
+from dragoman_kit._status_data import StatusData
 
-__all__ = ["ReportedDevice", "reported_devices"]
-
-_STATUS_VERSION = "status.dragoman.dev/v1"
+__all__ = ["ReportedDevice", "StatusData", "reported_devices"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,6 +36,11 @@ class ReportedDevice:
     drift: str = ""
 
     @property
+    def status(self) -> StatusData:
+        """``data``, decoded."""
+        return StatusData.decode({"apiVersion": StatusData.VERSION} | self.data) or StatusData()
+
+    @property
     def parameters(self) -> JsonObject:
         """The merged parameters, spelt as they were written."""
         return merge_parameters([*self.class_parameters, *self.claim_parameters])
@@ -53,26 +57,26 @@ class ReportedDevice:
             with contextlib.suppress(ValueError):
                 if (subnet := ip_interface(address).network).num_addresses > 1:
                     subnets.append(Route(destination=str(subnet)))
-        written = _routes(self.parameters)
+        written, answer = _routes(self.parameters.get("routes")), self.status.addresses
         replaced = {(each.destination, each.table) for each in (*written, *subnets)}
         provided = [
-            each for each in _routes(self.data.get("addresses")) if (each.destination, each.table) not in replaced
+            each for each in _routes(answer and answer.routes) if (each.destination, each.table) not in replaced
         ]
         return tuple(dict.fromkeys((*subnets, *provided, *written)))
 
     @property
     def learns_routes(self) -> bool:
         """Whether its link may have more than ``routes``: from DHCP, from the node, or from an unreported answer."""
-        parameters, answer = self.parameters, self.data.get("addresses")
-        is_late = not isinstance(answer, dict) or bool(answer.get("needs_link"))
+        parameters, answer = self.parameters, self.status.addresses
+        is_late = answer is None or answer.needs_link
         is_dhcp = values.BOOLEAN.normalise(parameters.get("dhcp")) is True
         return (
             is_dhcp or "routes" in str(parameters.get("inherit")) or (bool(parameters.get("addressFrom")) and is_late)
         )
 
 
-def _routes(holder: object) -> list[Route]:
-    found, listed = [], holder.get("routes") if isinstance(holder, dict) else None
+def _routes(listed: object) -> list[Route]:
+    found = []
     for entry in listed if isinstance(listed, list) else ():
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
             metric, table = (values.INTEGER.parse(entry.get(key) or 0) for key in ("metric", "table"))
@@ -88,13 +92,13 @@ def reported_devices(claim: JsonObject, driver: str) -> list[ReportedDevice]:
     for entry in (claim.get("status") or {}).get("devices") or ():
         # The API server validates neither data nor parameters, and one malformed claim must not stop a controller.
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError, StopIteration):
-            is_ours = entry["driver"] == driver and entry["data"]["apiVersion"] == _STATUS_VERSION
-            if is_ours and (device := _device(claim, entry)):
+            data = StatusData.decode(entry["data"]) if entry["driver"] == driver else None
+            if data and (device := _device(claim, entry, data)):
                 found.append(device)
     return found
 
 
-def _device(claim: JsonObject, entry: JsonObject) -> ReportedDevice | None:
+def _device(claim: JsonObject, entry: JsonObject, data: StatusData) -> ReportedDevice | None:
     allocation, network = claim["status"]["allocation"]["devices"], entry.get("networkData") or {}
     keys = ("driver", "pool", "device", "shareID")
     result = next(each for each in allocation["results"] if all(each.get(key) == entry.get(key) for key in keys))
@@ -107,7 +111,7 @@ def _device(claim: JsonObject, entry: JsonObject) -> ReportedDevice | None:
         request=str(result["request"]),
         device_class=_device_class(claim, result["request"]),
         report_as=str((merge_parameters(of_class).get("reportAs") or {}).get("name", "")),
-        pod_uid=str((entry["data"].get("attachment") or {}).get("podUID") or ""),
+        pod_uid=data.attachment.pod_uid if data.attachment else "",
         interface=str(network.get("interfaceName") or ""),
         ips=tuple(network.get("ips") or ()),
         class_parameters=of_class,

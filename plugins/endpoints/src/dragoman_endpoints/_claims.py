@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import ipaddress
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject, merge_parameters, values
@@ -43,8 +43,7 @@ def read_links(claim: JsonObject, driver: str) -> tuple[Link, ...] | None:
 
 
 def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
-    present, assigned = [each for each in _hosts(device.ips) if _is_routable(each)], device.data.get("addresses") or {}
-    addresses, refused = _vetted(present, assigned, device.class_parameters, device.claim_parameters)
+    addresses, refused = _vetted(device)
     # A vfio device is attached to no pod: every pod of the claim can open it.
     pods = [device.pod_uid] if device.pod_uid else [str(each["uid"]) for each in claim["status"]["reservedFor"]]
     return [
@@ -59,21 +58,22 @@ def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
     ]
 
 
-def _vetted(
-    present: Sequence[Address], assigned: JsonObject, of_class: Sequence[JsonObject], of_claim: Sequence[JsonObject]
-) -> tuple[tuple[Address, ...], tuple[Address, ...]]:
+def _vetted(device: ReportedDevice) -> tuple[tuple[Address, ...], tuple[Address, ...]]:
     """Return the addresses that may be published, and the static ones that may not."""
-    defaults, merged = merge_parameters(of_class), merge_parameters([*of_class, *of_claim])
+    present = [each for each in _hosts(device.ips) if _is_routable(each)]
+    of_class, answer = device.class_parameters, device.status.addresses
+    assigned, is_assigned_later = (answer.addresses, answer.needs_link) if answer else ((), False)
+    defaults, merged = merge_parameters(of_class), device.parameters
     static = set(_hosts(merged.get("addresses")))
     # The node has refused the claim unless its addresses keep the class's rule.
     limits = [each["allowed"]["addresses"] for each in of_class if "addresses" in (each.get("allowed") or ())]
     # The class of a Multus definition allows any address because Multus does, not because an administrator chose to.
     has_rule = any(each.keys() & {"within", "values"} for each in limits) if defaults.get("reportAs") else limits
-    trusted = {*_hosts(assigned.get("addresses")), *(static if has_rule else _hosts(defaults.get("addresses")))}
+    trusted = {*_hosts(assigned), *(static if has_rule else _hosts(defaults.get("addresses")))}
     inherits = "addresses" in (str(each).lower() for each in merged.get("inherit") or ())
     dhcp = values.BOOLEAN.normalise(merged.get("dhcp")) is True
     for address in present:
-        if address not in static and (inherits or assigned.get("needs_link") or (dhcp and address.version == 4)):
+        if address not in static and (inherits or is_assigned_later or (dhcp and address.version == 4)):
             trusted.add(address)
     refused = static - trusted
     return tuple(each for each in present if each in trusted), tuple(each for each in present if each in refused)

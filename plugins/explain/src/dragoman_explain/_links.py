@@ -67,25 +67,21 @@ def _with_network_data(link: Link, claim: JsonObject, result: DeviceResult) -> L
 
 
 def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Link:
-    parameters, attributes = device.parameters, _object(device.data, "advertised", "attributes")
-    parents = (_object(attributes, key).get("string") for key in ("parentIfName", "pfName"))
-    vlan = parameters.get("vlan") or _object(attributes, "vlan").get("int")
-    names = {device.request, device.request.partition("/")[0]}
-    bonds = (each for each in of_claim if names & set(_texts(_object(each.data, "target").get("redundantPorts"))))
+    parameters, data = device.parameters, device.status
+    bonds = (each for each in of_claim if each.status.has_member(device.request))
     return replace(
         link,
         network=device.report_as,
-        manager=str(device.data.get("manager") or ""),
-        parent=str(next(filter(None, (*parents, device.data.get("hostLink"))), "")),
-        vlan=int(str(vlan)) if str(vlan).isdecimal() else 0,
+        manager=data.manager,
+        parent=data.parent or data.host_link or "",
+        vlan=data.vlan(parameters),
         bond=next((each.interface for each in bonds), ""),
-        # Other devices, such as an RX queue, act on a link that somebody else has configured.
-        routes=device.routes if "link" in _object(device.data, "target") and link.interface else None,
+        routes=device.routes if data.is_link and link.interface else None,
         learns_routes=device.learns_routes,
-        gateways=_texts(_object(device.data, "addresses").get("gateways")),
+        gateways=list(data.addresses.gateways) if data.addresses else [],
         vrf=str(_object(parameters, "vrf").get("name") or ""),
-        mode=str(_object(attributes, "mode").get("string") or ""),
-        hides_node=device.data.get("manager") in ("macvlan", "ipvlan")
+        mode=data.attribute("mode"),
+        hides_node=data.manager in ("macvlan", "ipvlan")
         and values.BOOLEAN.normalise(_object(parameters, "linkPlugins", "nodeAccess").get("enabled")) is not True,
         source_routing=values.BOOLEAN.normalise(parameters.get("sourceRouting")) is True,
         keeps_cluster_routes=values.BOOLEAN.normalise(parameters.get("keepClusterRoutes")) is True,
@@ -139,11 +135,7 @@ def _published(world: World, result: DeviceResult) -> list[Device]:
 
 
 def _object(value: object, *keys: str) -> Mapping[str, object]:
-    """Nothing validates a driver's data."""
+    """Nothing validates parameters, or objects from files."""
     for key in keys:
         value = value.get(key) if isinstance(value, Mapping) else None
     return value if isinstance(value, Mapping) else {}
-
-
-def _texts(value: object) -> list[str]:
-    return list(map(str, value)) if isinstance(value, list) else []

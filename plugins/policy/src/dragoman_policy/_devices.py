@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from ipaddress import IPv4Network, IPv6Network, ip_interface
 from typing import NamedTuple
 
-from dragoman_hookspecs import JsonObject, merge_parameters, values
-from dragoman_kit.claims import ReportedDevice, reported_devices
+from dragoman_hookspecs import JsonObject, values
+from dragoman_kit.claims import ReportedDevice, StatusData, reported_devices
 from dragoman_policy import _bypass
 from dragoman_policy._names import PLUGIN_TYPE, networks_of
 from dragoman_policy._peers import canonical
@@ -57,42 +57,35 @@ def read_devices(claim: JsonObject, driver: str) -> tuple[Device, ...] | None:
     found, reported = [], reported_devices(claim, driver)
     for each in reported:
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
-            if each.pod_uid or not each.data["target"]:
-                found.append(_device(each, reported))
+            data = each.status
+            if (each.pod_uid or data.target is None) and "target" not in data.truncated:
+                found.append(_device(each, data, reported))
     return tuple(found) or None
 
 
-def _device(reported: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Device:
-    target, attachment = reported.data["target"] or {}, reported.data.get("attachment") or {}
-    parameters = merge_parameters([*reported.class_parameters, *reported.claim_parameters])
-    names = {reported.request, reported.request.partition("/")[0]}
-    bonds = (each for each in of_claim if names & set((each.data["target"] or {}).get("redundantPorts", ())))
-    filtered = any(each["type"] == PLUGIN_TYPE for each in attachment.get("linkPlugins") or ())
+def _device(reported: ReportedDevice, data: StatusData, of_claim: Sequence[ReportedDevice]) -> Device:
+    parameters = reported.parameters
+    bonds = (each for each in of_claim if each.status.has_member(reported.request))
+    filtered = PLUGIN_TYPE in data.link_plugins
     return Device(
         bond=next((each.interface for each in bonds), ""),
         pod_uid=reported.pod_uid,
         networks=networks_of(reported.device_class, reported.report_as),
         interface=reported.interface,
         addresses=tuple(map(canonical, reported.ips)),
-        autoconfigured=_autoconfigured(attachment.get("attached")),
+        autoconfigured=None if data.autoconfigured is None else tuple(map(canonical, data.autoconfigured)),
         accepts_routers=_accepts_routers(parameters.get("interfaceSysctlIPv6") or {}),
-        wire=_wire(reported.data, parameters),
+        wire=Wire(data.uplink, data.vlan(parameters)) if data.uplink else None,
         subnets=frozenset(each for ip in reported.ips if (each := ip_interface(ip).network).num_addresses > 1),
         filtered=filtered,
         not_loaded=_not_loaded(reported, filtered=filtered),
         bypass=_bypass.of_device(
             reported.name,
-            has_link="link" in target,
-            companions=[each["kind"] for each in target.get("companions") or ()],
+            has_link=data.is_link,
+            companions=[each.kind for each in data.target.companions] if data.target else [],
             parent_rdma=values.BOOLEAN.normalise(parameters.get("parentRdma")) is True,
         ),
     )
-
-
-def _autoconfigured(attached: JsonObject | None) -> tuple[str, ...] | None:
-    if not attached:
-        return ()
-    return tuple(map(canonical, attached["autoconfigured"])) if "autoconfigured" in attached else None
 
 
 def _accepts_routers(sysctls: JsonObject) -> bool | None:
@@ -104,17 +97,9 @@ def _accepts_routers(sysctls: JsonObject) -> bool | None:
 
 
 def _not_loaded(reported: ReportedDevice, *, filtered: bool) -> str:
-    cause, plugins = " ".join(reported.drift.split()), reported.data.get("unrepairedLinkPlugins")
+    cause, plugins = " ".join(reported.drift.split()), reported.status.unrepaired_link_plugins
     if PLUGIN_TYPE in (plugins or ()):
         return f"is open, or keeps earlier rules, because its rules could not be loaded: {cause}"
     if cause and filtered and plugins is None:
         return f"may be open: a repair has failed, and its agent is too old to say if that concerns the rules: {cause}"
     return ""
-
-
-def _wire(data: JsonObject, parameters: JsonObject) -> Wire | None:
-    attributes = (data.get("advertised") or {}).get("attributes") or {}
-    named = (attributes[key].get("string") for key in ("parentIfName", "pfName") if key in attributes)
-    parent = next(filter(None, (*named, *data.get("dependsOn", ()), data.get("hostLink"))), None)
-    vlan = values.INTEGER.normalise(parameters.get("vlan")) or attributes.get("vlan", {}).get("int")
-    return Wire(str(parent), vlan if isinstance(vlan, int) else 0) if parent else None

@@ -6,16 +6,16 @@ An agent cuts parts of an entry's ``data`` that is too large, so each fact has a
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from dragoman_addresses import ipset
 from dragoman_hookspecs import JsonObject, merge_parameters, select_parameters, values
+from dragoman_kit.claims import StatusData
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
 
 CLAIMS = tuple(collection_paths(RESOURCE_CLAIMS).values())
-_STATUS_VERSION = "status.dragoman.dev/v1"
 
 
 class Link(NamedTuple):
@@ -60,47 +60,49 @@ def usages(claim: JsonObject, network_of_pool: Callable[[str], str] = lambda _: 
     for entry in (claim.get("status") or {}).get("devices") or ():
         # The API server does not validate this data, and one malformed entry must not stop the controller.
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
-            if entry["data"]["apiVersion"] == _STATUS_VERSION:
-                found += _of_device(claim, entry, network_of_pool)
+            if data := StatusData.decode(entry["data"]):
+                found += _of_device(claim, entry, data, network_of_pool)
     return tuple(found)
 
 
-def _of_device(claim: JsonObject, entry: JsonObject, network_of_pool: Callable[[str], str]) -> Iterator[Usage]:
-    data, seen, metadata = entry["data"], entry.get("networkData") or {}, claim["metadata"]
-    config = data["config"] if "config" in data else _allocated_config(claim, entry)
-    attachment, answer = data.get("attachment") or {}, data.get("addresses") or {}
-    state = answer.get("state") or {}
+def _of_device(
+    claim: JsonObject, entry: JsonObject, data: StatusData, network_of_pool: Callable[[str], str]
+) -> Iterator[Usage]:
+    seen, metadata = entry.get("networkData") or {}, claim["metadata"]
+    config = _allocated_config(claim, entry) if data.config is None else data.config
+    attachment, answer = data.attachment, data.addresses
+    assigned, state = (answer.addresses, answer.state) if answer else ((), {})
     pool = str((config.get("addressFrom") or {}).get("pool", ""))
     network = state.get("network", "") if answer else network_of_pool(pool)
-    pods = (each for each in claim["status"].get("reservedFor") or () if each["resource"] == "pods")
-    pod: JsonObject = next(pods, {})
-    ips = (attachment.get("attached") or {}).get("ips") or seen.get("ips") or ()
-    for address, source in _sources(config, answer, ips).items():
+    pod, pod_uid = (attachment.pod_name, attachment.pod_uid) if attachment else _first_pod(claim)
+    ips = (attachment.attached.ips if attachment and attachment.attached else ()) or seen.get("ips") or ()
+    link = Link(data.uplink, data.vlan(config), data.manager == "bridge") if data.uplink else None
+    for address, source in _sources(config, assigned, ips).items():
         yield Usage(
             address=ipset.on_network(address, network) if source == "pool" else address,
             source=source,
             pool=pool if source == "pool" else "",
             state=state if source == "pool" else {},
-            link=_link(data, config),
+            link=link,
             node=_node(claim, entry),
             namespace=metadata["namespace"],
             claim=metadata["name"],
             claim_uid=metadata.get("uid", ""),
-            pod=str(attachment.get("podName") or pod.get("name", "")),
-            pod_uid=str(attachment.get("podUID") or pod.get("uid", "")),
+            pod=pod,
+            pod_uid=pod_uid,
             interface=str(seen.get("interfaceName", "")),
             live=bool(attachment or ips),
             ipam_claim=str((config.get("ipamClaim") or {}).get("name") or "") if source == "pool" else "",
         )
 
 
-def _sources(config: JsonObject, answer: JsonObject, ips: list[str] | tuple[()]) -> dict[int, str]:
+def _sources(config: JsonObject, assigned: Sequence[str], ips: Sequence[str]) -> dict[int, str]:
     provider = str(next(iter(config.get("addressFrom") or ()), ""))
     # What else the pod has came from the provider only if its answer was cut, or needed the link.
-    other = "dhcp" if config.get("dhcp") else provider if provider and not answer.get("addresses") else "link"
+    other = "dhcp" if config.get("dhcp") else provider if provider and not assigned else "link"
     sources = {address: other for address in map(ipset.number, ips) if not ipset.ip(address).is_link_local}
     sources |= dict.fromkeys(map(ipset.number, config.get("addresses") or ()), "static")
-    return sources | dict.fromkeys(map(ipset.number, answer.get("addresses") or ()), provider)
+    return sources | dict.fromkeys(map(ipset.number, assigned), provider)
 
 
 def _allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
@@ -114,12 +116,12 @@ def _allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
     return merged | {"dhcp": values.BOOLEAN.normalise(merged.get("dhcp"))}
 
 
-def _link(data: JsonObject, config: JsonObject) -> Link | None:
-    attributes = data.get("advertised", {}).get("attributes", {})
-    named = (attributes[key]["string"] for key in ("parentIfName", "pfName") if key in attributes)
-    parent = next(filter(None, (*named, *data.get("dependsOn", ()), data.get("hostLink"))), None)
-    vlan = config.get("vlan") or attributes.get("vlan", {}).get("int") or 0
-    return Link(str(parent), int(vlan), data.get("manager") == "bridge") if parent else None
+def _first_pod(claim: JsonObject) -> tuple[str, str]:
+    """Return the name and UID of a pod that the claim is reserved for."""
+    for each in claim["status"].get("reservedFor") or ():
+        if each["resource"] == "pods":
+            return str(each.get("name", "")), str(each.get("uid", ""))
+    return "", ""
 
 
 def _node(claim: JsonObject, entry: JsonObject) -> str:
@@ -150,6 +152,5 @@ def _names_pool(parameters: object) -> bool:
 
 
 def _shows_addresses(entry: JsonObject) -> bool:
-    data = entry.get("data")
-    cut = data.get("truncated", []) if isinstance(data, dict) else None  # another driver's data can be anything
-    return isinstance(cut, list) and "addresses" not in cut
+    data = StatusData.decode(entry.get("data"))
+    return data is not None and "addresses" not in data.truncated

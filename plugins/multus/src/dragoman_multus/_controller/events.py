@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from typing import Final
 
@@ -26,18 +26,10 @@ def by_reason(notes: Iterable[Fault]) -> dict[str, str]:
     return {reason: "; ".join(messages) for reason, messages in groups.items()}
 
 
-def warn(
-    cluster: Cluster,
-    context: Context,
-    subject: JsonObject,
-    reason: str,
-    message: str,
-    *,
-    annotations: Mapping[str, str] | None = None,
-) -> None:
+def warn(cluster: Cluster, context: Context, subject: JsonObject, reason: str, message: str) -> None:
     """Write a warning, unless the same one still exists."""
     with _refusal_logged(context, subject):
-        controllers.warn(cluster, subject, reason, shortened(message), annotations=annotations)
+        controllers.warn(cluster, subject, reason, shortened(message))
 
 
 def record(

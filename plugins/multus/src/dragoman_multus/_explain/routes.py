@@ -12,7 +12,6 @@ from dragoman_multus._names import KEEP_ROUTES_ANNOTATION, network_of
 from dragoman_multus._network import Network
 from dragoman_multus._persistent_ips import is_virtual_machine
 from dragoman_multus._translate import translate
-from dragoman_multus._workloads import part
 
 
 def explain_routes(request: ExplainSubject) -> Iterator[Cause]:
@@ -26,8 +25,7 @@ def explain_routes(request: ExplainSubject) -> Iterator[Cause]:
         if device.pod_uid != uid or (name := network_of(device.device_class)) is None:
             continue
         if definition := find_definition(request.objects, name):
-            is_link = "link" in part(device.data, "target")
-            needs_address = is_link and (not is_exempt or "members" in device.parameters)
+            needs_address = device.status.is_link and (not is_exempt or "members" in device.parameters)
             yield from _slips(definition, device, needs_address=needs_address)
 
 

@@ -1,7 +1,7 @@
 """Ledger rows as ``status.devices[].data`` of their claim, from which a lost ledger is rebuilt.
 
 An entry is the row codec's document under its published key names, without what the claim itself says.
-Unknown keys are ignored; another ``apiVersion`` is refused.
+Unknown keys are ignored; another ``apiVersion`` is refused. All other readers use the kit's ``StatusData``.
 """
 
 from __future__ import annotations
@@ -19,8 +19,9 @@ from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import AllocationResult, Claim
 from dragoman.model.slices.attribute_json import attribute_json, attribute_of_json
 from dragoman_hookspecs import Device, DragomanError, JsonObject, json_key
+from dragoman_kit.claims import StatusData
 
-VERSION = "status.dragoman.dev/v1"
+VERSION = StatusData.VERSION
 """``apiVersion`` of the envelope."""
 
 DISPENSABLE = ("config", "advertised", "snapshot")

@@ -1,0 +1,132 @@
+"""Decodes what the agent writes to ``status.devices[].data`` of a claim, for all who read it from outside."""
+
+from __future__ import annotations
+
+from typing import Any, ClassVar
+
+import msgspec
+
+from dragoman_hookspecs import JsonObject, values
+
+
+class _Part(msgspec.Struct, frozen=True, rename="camel"):
+    """Unknown keys are ignored. All have defaults, because the agent cuts parts of an entry that is too large."""
+
+
+class _Attribute(_Part, frozen=True):
+    string: str = ""
+    number: int = msgspec.field(default=0, name="int")
+
+
+class _Advertised(_Part, frozen=True):
+    attributes: dict[str, _Attribute] = msgspec.field(default_factory=dict)
+
+
+class _Companion(_Part, frozen=True):
+    kind: str
+
+
+class _Target(_Part, frozen=True):
+    link: str | None = None
+    companions: tuple[_Companion, ...] = ()
+    redundant_ports: tuple[str, ...] = ()
+
+
+class _Addresses(_Part, frozen=True):
+    addresses: tuple[str, ...] = ()
+    gateways: tuple[str, ...] = ()
+    routes: Any = None
+    needs_link: bool = msgspec.field(default=False, name="needs_link")
+    state: JsonObject = msgspec.field(default_factory=dict)
+
+
+class _Attached(_Part, frozen=True):
+    ips: tuple[str, ...] = ()
+    autoconfigured: tuple[str, ...] | None = None
+
+
+class _LinkPlugin(_Part, frozen=True):
+    type: str
+
+
+class _Attachment(_Part, frozen=True):
+    pod_name: str = ""
+    pod_uid: str = msgspec.field(default="", name="podUID")
+    attached: _Attached | None = None
+    link_plugins: tuple[_LinkPlugin, ...] = ()
+
+
+class StatusData(_Part, frozen=True, kw_only=True):
+    """What an agent of any release reports about a prepared device. ``truncated`` has the keys that it cut.
+
+    ``config`` are the parameters in effect, and ``device`` is the manager's state. ``addresses`` is the provider's
+    answer: ``addresses``, ``gateways``, ``needs_link`` and ``state``. ``target`` is None for a device with nothing to
+    attach. ``attachment`` has ``pod_name`` and ``pod_uid`` while a pod has the device.
+    ``unrepaired_link_plugins`` is None without drift, and from an agent before 0.1.3.
+    """
+
+    VERSION: ClassVar[str] = "status.dragoman.dev/v1"
+
+    manager: str = ""
+    pool: str | None = None
+    config: JsonObject | None = None
+    device: JsonObject | None = None
+    host_link: str | None = None
+    depends_on: tuple[str, ...] = ()
+    advertised: _Advertised = msgspec.field(default_factory=_Advertised)
+    addresses: _Addresses | None = None
+    target: _Target | None = _Target()
+    attachment: _Attachment | None = None
+    unrepaired_link_plugins: tuple[str, ...] | None = None
+    truncated: tuple[str, ...] = ()
+
+    @classmethod
+    def decode(cls, data: object) -> StatusData | None:
+        """Return None for data of another format, or malformed data: the API server does not validate it."""
+        if not isinstance(data, dict) or data.get("apiVersion") != cls.VERSION:
+            return None
+        try:
+            return msgspec.convert(data, cls)
+        except msgspec.ValidationError:
+            return None
+
+    @property
+    def is_link(self) -> bool:
+        """Whether a link moves into the pod. Other devices, such as an RX queue, act on a link that is there."""
+        return self.target is not None and self.target.link is not None
+
+    @property
+    def link_plugins(self) -> list[str]:
+        """The types of the link plugins that act on it in its pod."""
+        return [each.type for each in self.attachment.link_plugins] if self.attachment else []
+
+    @property
+    def autoconfigured(self) -> tuple[str, ...] | None:
+        """Its addresses from router advertisements, or None if an agent before 0.1.3 reports it in a pod."""
+        return self.attachment.attached.autoconfigured if self.attachment and self.attachment.attached else ()
+
+    @property
+    def parent(self) -> str:
+        """The parent link or PF that it is published with, or ""."""
+        return self.attribute("parentIfName") or self.attribute("pfName")
+
+    @property
+    def uplink(self) -> str:
+        """The node's link that its traffic takes, or ""."""
+        return self.parent or next(iter(self.depends_on), "") or self.host_link or ""
+
+    def attribute(self, name: str) -> str:
+        """Return a string attribute as it was published when the device was prepared, or ""."""
+        return self.advertised.attributes.get(name, _Attribute()).string
+
+    def vlan(self, parameters: JsonObject) -> int:
+        """Return the VLAN that the parameters choose, or else the device's own, or 0."""
+        chosen = values.INTEGER.normalise(parameters.get("vlan"))
+        if chosen and isinstance(chosen, int):
+            return chosen
+        return self.advertised.attributes.get("vlan", _Attribute()).number
+
+    def has_member(self, request: str) -> bool:
+        """Return whether it is a bond of the devices of this request or subrequest."""
+        members = self.target.redundant_ports if self.target else ()
+        return request in members or request.partition("/")[0] in members
