@@ -9,10 +9,9 @@ import yaml
 
 from dragoman.builtin.node_config import last_applied
 from dragoman.cli import cluster_devices, descriptors
-from dragoman.cli.cluster_objects import ClusterObjects, decode
+from dragoman.cli.cluster_objects import ClusterObjects, decode_claims
 from dragoman.cli.cluster_overview import overview
 from dragoman.config.documents import check_document
-from dragoman.reporting.api_objects import Claim
 from dragoman_addresses import pool_provider
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
@@ -93,7 +92,7 @@ def test_the_reports_links_and_withheld_entries_are_read(stored):
 
 @pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
 def test_the_status_of_each_claim_is_read(stored):
-    rows = cluster_devices.allocations(decode(stored.all("ResourceClaim"), Claim), {}, "net.dragoman.dev")
+    rows = cluster_devices.allocations(decode_claims(stored.all("ResourceClaim")), {}, "net.dragoman.dev")
     with opened(stored.node) as ledger:
         recorded = {(row.claim.uid, row.manager): row.parameters for row in ledger.allocations()}
     assert {(row.uid, row.manager): row.parameters for _, row in rows} == recorded

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from dragoman.model.claims.claim import ClaimRef
-from dragoman.model.claims.status import Condition, DeviceStatus
+from dragoman.model.claims.claim import ClaimRef, Condition
+from dragoman.model.claims.status import DeviceStatus
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiServer
 

@@ -8,7 +8,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from dragoman.kube.claims.status_json import bounded_data, canonical_ips, encoded_size, entry_json
-from dragoman.model.claims.status import Condition, DeviceStatus
+from dragoman.model.claims.claim import Condition
+from dragoman.model.claims.status import DeviceStatus
 from dragoman_hookspecs import NetworkData
 
 NOW = "2026-11-30T00:00:00Z"

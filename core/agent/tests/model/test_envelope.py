@@ -34,6 +34,7 @@ from dragoman_hookspecs import (
     Taint,
     Version,
 )
+from dragoman_kit.claims import StatusData
 
 texts = st.text(max_size=6)
 json_values = st.recursive(
@@ -172,6 +173,20 @@ def test_an_attachment_is_restored_with_its_boot_id(
     assert decoded.attachment == attachment
 
 
+@settings(derandomize=True, max_examples=60, deadline=None)
+@given(row=rows, seen=attached)
+def test_the_kit_decodes_what_the_agent_writes(row: AllocationRow, seen: Attached) -> None:
+    data = StatusData.decode(round_tripped(envelope.encode(row, attachment_of(row, seen, None))))
+    assert (data.manager, data.pool, data.config) == (row.manager, row.logical_pool, row.parameters)
+    assert (data.device, data.host_link, data.depends_on) == (
+        row.prepared.state,
+        row.device.link,
+        row.device.depends_on,
+    )
+    assert (data.is_link, data.target is None) == (isinstance(row.prepared.target, Link), row.prepared.target is None)
+    assert (data.attachment.pod_uid, data.attachment.attached.ips, data.autoconfigured) == ("p1", seen.ips, ())
+
+
 def plain_row(**changes: Any) -> AllocationRow:
     row = AllocationRow(
         key=AllocationKey(claim_uid="u", request="r", driver="d", pool="n1", device="nic0"),
@@ -203,6 +218,7 @@ def full_entry() -> JsonObject:
 @given(data=json_values, key=st.sampled_from([*full_entry(), envelope.CUT]))
 def test_any_entry_is_parsed_or_rejected(data: object, key: str) -> None:
     for attempt in (data, {**full_entry(), key: data}):
+        StatusData.decode(attempt)
         with contextlib.suppress(BadEnvelope):
             assert decode(attempt).row.device.name == "nic0"
 

@@ -10,8 +10,10 @@ from typing import Final, TypeVar
 import msgspec
 
 from dragoman.config.kinds import CLUSTER_CONFIGS, NODE_CONFIGS
-from dragoman.reporting.api_objects import Claim
+from dragoman.kube.claims.decoding import ClaimObject, to_model
+from dragoman.model.claims.claim import Claim, StatusEntry
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, ObjectKind
+from dragoman_kit.claims import StatusData
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader
 
@@ -56,8 +58,8 @@ def read(cluster: Cluster, driver: str, node: str | None = None) -> ClusterObjec
     # After the reports, so that the pod of each is known.
     pods = reader.list(kinds.PODS, labels={"app.kubernetes.io/name": "dragoman"}) or ()
     found.pods = [pod for pod in pods if pod["metadata"]["labels"].get(_COMPONENT) in ("agent", "controller")]
-    entries = (entry for claim in decode(found.claims, Claim) for entry in claim.entries(driver))
-    if any(entry.is_unfiltered_by_earlier_agent for entry in entries):
+    entries = (entry for claim in decode_claims(found.claims) for entry in claim.entries_of(driver))
+    if any(is_unfiltered_by_earlier_agent(entry) for entry in entries):
         found.policies = reader.list(kinds.NETWORK_POLICIES) or ()
     found.unreadable += (kind.plural for kind in reader.denied)
     return found
@@ -76,10 +78,21 @@ def read_devices(
     found.unreadable += (kind.plural for kind in reader.denied)
     found.claims = [
         raw
-        for raw, claim in zip(claims, decode(claims, Claim), strict=True)
-        if any(node in {None, result.pool} for result in claim.results(driver))
+        for raw, claim in zip(claims, decode_claims(claims), strict=True)
+        if any(node in {None, result.pool} for result in claim.results_of(driver))
     ]
     return found
+
+
+def is_unfiltered_by_earlier_agent(entry: StatusEntry) -> bool:
+    """Return whether it is a link in a pod, and an agent before 0.1.3 reports it without the link plugin ``policy``."""
+    data = StatusData.decode(entry.data) or StatusData()
+    return data.is_link and data.autoconfigured is None and "policy" not in data.link_plugins
+
+
+def decode_claims(objects: Sequence[JsonObject]) -> list[Claim]:
+    """Like ``decode``, for ResourceClaims."""
+    return [to_model(each) for each in decode(objects, ClaimObject)]
 
 
 def decode(objects: Sequence[JsonObject], kind: type[T]) -> list[T]:

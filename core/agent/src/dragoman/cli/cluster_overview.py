@@ -12,12 +12,12 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from dragoman.cli import cluster_devices
-from dragoman.cli.cluster_objects import ClusterObjects, decode
+from dragoman.cli.cluster_objects import ClusterObjects, decode, decode_claims, is_unfiltered_by_earlier_agent
 from dragoman.config.spelling import suggestion
+from dragoman.model.claims.claim import Claim
 from dragoman.model.problems import some
 from dragoman.reporting.api_objects import (
     AgentReport,
-    Claim,
     Config,
     Lease,
     NodeReport,
@@ -45,7 +45,7 @@ _TAKEOVER: Final = dt.timedelta(seconds=25)
 
 def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
     """Return counts, pool usage and problems. Raises ``DragomanError`` for a malformed object."""
-    claims, slices = decode(found.claims, Claim), decode(found.slices, Slice)
+    claims, slices = decode_claims(found.claims), decode(found.slices, Slice)
     devices = cluster_devices.devices(slices, claims, driver)
     pods = [pod for pod in decode(found.pods, Pod) if pod.serves(driver)]
     configs = decode(found.cluster_configs, Config)
@@ -78,7 +78,7 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
 
 def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverview:
     """As ``overview``, for a node whose slices and claims were read. Raises ``DragomanError`` for an unknown one."""
-    claims = decode(found.claims, Claim)
+    claims = decode_claims(found.claims)
     devices = cluster_devices.devices(decode(found.slices, Slice), claims, driver)
     pods = [pod for pod in decode(found.pods, Pod) if pod.serves(driver)]
     nodes = _nodes(found, pods, devices, driver)
@@ -278,8 +278,8 @@ def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: Sequence[Pro
     """Add the failing claims that no node's report names: it is cut short, or its agent writes none."""
     named = {part for problem in of_nodes for part in problem.message.split(": ", 2)[1:2]}
     for claim in claims:
-        title = f"claim {claim.metadata.path}"
-        failure = next((entry.failure for entry in claim.entries(driver) if entry.failure), "")
+        title = f"claim {claim.ref.path}"
+        failure = next((entry.failure for entry in claim.entries_of(driver) if entry.failure), "")
         if failure and title not in named:
             yield ProblemView(reason="ClaimFailing", message=f"{title}: {failure}", advice="see the events of its pod")
 
@@ -289,10 +289,10 @@ def _policy_problems(found: ClusterObjects, claims: Sequence[Claim], driver: str
     with_policies = {each["metadata"]["namespace"] for each in found.policies}
     nodes, namespaces = set(), set()
     for claim in claims:
-        for entry in claim.entries(driver):
-            if entry.is_unfiltered_by_earlier_agent and claim.metadata.namespace in with_policies:
+        for entry in claim.entries_of(driver):
+            if is_unfiltered_by_earlier_agent(entry) and claim.namespace in with_policies:
                 nodes.add(entry.pool)
-                namespaces.add(claim.metadata.namespace)
+                namespaces.add(claim.namespace)
     if nodes:
         yield ProblemView(
             reason=_NOT_ENFORCED,

@@ -14,7 +14,8 @@ from dragoman.cli import cluster_devices, cluster_objects
 from dragoman.cli.connection import cluster_settings, open_cluster
 from dragoman.cli.options import Options
 from dragoman.config import checks
-from dragoman.reporting.api_objects import Claim, Slice
+from dragoman.model.claims.claim import Claim
+from dragoman.reporting.api_objects import Slice
 from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Cluster, DragomanError
 
@@ -123,6 +124,6 @@ class Listing:
         if not found.slices and not found.unreadable:
             who = f"node {self.node} publishes no" if self.node else "no node publishes a"
             click.echo(f"Note: {who} device of {driver}; if it should, see dragoman status --cluster", err=True)
-        claims = cluster_objects.decode(found.claims, Claim)
+        claims = cluster_objects.decode_claims(found.claims)
         devices = cluster_devices.devices(cluster_objects.decode(found.slices, Slice), claims, driver)
         return Listed(driver=driver, devices=devices, claims=claims)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Iterable
-from typing import Any, Final
+from typing import Final
 
 import msgspec
 
@@ -285,98 +285,3 @@ class Slice(Record, frozen=True, kw_only=True):
     """A ResourceSlice. Its pool is named after the node."""
 
     spec: _SliceSpec
-
-
-class Result(Record, frozen=True, kw_only=True):
-    """A device that the scheduler allocated to a claim."""
-
-    request: str = ""
-    driver: str
-    pool: str = ""
-    device: str = ""
-    share_id: str | None = msgspec.field(default=None, name="shareID")
-    consumed_capacity: dict[str, str] = msgspec.field(default_factory=dict)
-    admin_access: bool | None = None
-
-
-class _Opaque(Record, frozen=True, kw_only=True):
-    driver: str
-    parameters: Any = None
-
-
-class _DeviceConfig(Record, frozen=True, kw_only=True):
-    source: str = ""
-    requests: tuple[str, ...] = ()
-    opaque: _Opaque | None = None
-
-
-class _Devices(Record, frozen=True, kw_only=True):
-    results: tuple[Result, ...] = ()
-    config: tuple[_DeviceConfig, ...] = ()
-
-
-class _Allocation(Record, frozen=True, kw_only=True):
-    devices: _Devices = _Devices()
-
-
-class _Consumer(Record, frozen=True, kw_only=True):
-    resource: str = "pods"
-    name: str
-    uid: str = ""
-
-
-class _NetworkData(Record, frozen=True, kw_only=True):
-    interface_name: str | None = None
-
-
-class Entry(Record, frozen=True, kw_only=True):
-    """What a driver reports about an allocated device. The API server does not check ``data``."""
-
-    driver: str
-    pool: str = ""
-    device: str = ""
-    share_id: str | None = msgspec.field(default=None, name="shareID")
-    conditions: tuple[Condition, ...] | None = None
-    network_data: _NetworkData | None = None
-    data: Any = None
-
-    @property
-    def failure(self) -> str:
-        """Why the device is not where it should be, or "". One that no pod needs at the moment has not failed."""
-        failed = (each for each in self.conditions or () if each.status == "False" and each.reason != "NotAttached")
-        return next((each.message or each.reason for each in failed), "")
-
-    @property
-    def is_unfiltered_by_earlier_agent(self) -> bool:
-        """Whether it is a link in a pod, and an agent before 0.1.3 reports it without the link plugin ``policy``."""
-        match self.data:
-            case {"attachment": {"linkPlugins": list(plugins)}} if any(map(_is_policy, plugins)):
-                return False
-            case {"target": {"link": _}, "attachment": {"attached": dict(attached)}}:
-                return "autoconfigured" not in attached
-        return False
-
-
-def _is_policy(plugin: object) -> bool:
-    return isinstance(plugin, dict) and plugin.get("type") == "policy"
-
-
-class _ClaimStatus(Record, frozen=True, kw_only=True):
-    allocation: _Allocation = _Allocation()
-    reserved_for: tuple[_Consumer, ...] = ()
-    devices: tuple[Entry, ...] | None = None
-
-
-class Claim(Record, frozen=True, kw_only=True):
-    """A ResourceClaim."""
-
-    metadata: Metadata
-    status: _ClaimStatus = _ClaimStatus()
-
-    def results(self, driver: str) -> list[Result]:
-        """Return its devices of one driver."""
-        return [each for each in self.status.allocation.devices.results if each.driver == driver]
-
-    def entries(self, driver: str) -> list[Entry]:
-        """Return what one driver reports."""
-        return [each for each in self.status.devices or () if each.driver == driver]

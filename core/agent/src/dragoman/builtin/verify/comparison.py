@@ -12,15 +12,16 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from dragoman.app.wiring import Clients
+from dragoman.kube.claims.decoding import to_model
+from dragoman.kube.claims.reader import get_claim
 from dragoman.kube.client.errors import ApiError
-from dragoman.kube.client.rest import decode
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import ClaimRef, StatusEntry
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.context import EngineContext
-from dragoman.reporting.api_objects import Claim, Entry
 from dragoman.reporting.views import VerifiedRow, VerifyResult
-from dragoman_hookspecs import Attached, DragomanError, Link, Verified, api_path
+from dragoman_hookspecs import Attached, DragomanError, Link, Verified
 
 _SOURCE_TIMEOUT = 40.0
 
@@ -42,7 +43,7 @@ class _Evidence:
     link: Attached | None = None
     verified: Verified | None = None
     pods: list[str] = field(default_factory=list)
-    entry: Entry | None = None
+    entry: StatusEntry | None = None
 
 
 class Verification:
@@ -112,16 +113,15 @@ class Verification:
     async def _read_claims(self) -> None:
         kube = self._clients.kube
         names = {(claim.namespace, claim.name) for claim in (await kube.node_claims.of_node()).claims if claim.entries}
-        root = (await kube.versions.api()).root
+        api = await kube.versions.api()
         for namespace, name in sorted(names | {key[:2] for key in self._found}):
-            path = api_path(root, "namespaces", namespace, "resourceclaims", name)
             try:
-                claim = decode(path, await kube.client.get(path), Claim)
+                claim = to_model(await get_claim(kube.client, api, ClaimRef(uid="", namespace=namespace, name=name)))
             except ApiError as error:
                 if error.status != 404:
                     raise
                 continue
-            for entry in claim.status.devices or ():
+            for entry in claim.entries:
                 if (entry.driver, entry.pool) == self._ours:
                     self._found[_Key(namespace, name, entry.device, entry.share_id or "")].entry = entry
 
@@ -185,8 +185,10 @@ def _status_differences(each: _Evidence) -> Iterator[str]:
             yield f"the ledger says {expected}, but the claim status says {reported}"
 
 
-def _claim_state(entry: Entry | None) -> str:
+def _claim_state(entry: StatusEntry | None) -> str:
     if entry is None:
         return "nothing"
-    true = {each.type: each.reason for each in entry.conditions or () if each.status == "True"}
-    return "attached" if true.get("NetworkReady") == "Attached" else "prepared" if "Ready" in true else "not ready"
+    if entry.is_attached:
+        return "attached"
+    is_ready = any((each.type, each.status) == ("Ready", "True") for each in entry.conditions)
+    return "prepared" if is_ready else "not ready"

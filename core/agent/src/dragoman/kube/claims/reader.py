@@ -1,137 +1,17 @@
-"""Reads ResourceClaims and converts them to the model, which is independent of API versions."""
+"""Reads single ResourceClaims from the API server."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import replace
-from typing import Any
-
-import msgspec
-
 from dragoman.aio.clock import Clock
+from dragoman.kube.claims.decoding import ClaimObject, to_model
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 from dragoman.kube.client.rest import KubeClient, decode
 from dragoman.kube.client.retry import with_retries
 from dragoman.kube.client.versions import Api, Versions
-from dragoman.kube.conditions import TransitionTimes, entry_key
-from dragoman.model.claims.claim import AllocationResult, Claim, ClaimRef, Consumer, OpaqueConfig, StatusEntry
+from dragoman.kube.conditions import TransitionTimes
+from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
 from dragoman_hookspecs import api_path
-
-POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
-"""Annotation of a claim from a template: its name in ``pod.spec.resourceClaims``. Empty is none (KEP-5304)."""
-
-
-class Result(msgspec.Struct, rename="camel"):
-    """``status.allocation.devices.results[]``."""
-
-    request: str = ""
-    driver: str = ""
-    pool: str = ""
-    device: str = ""
-    share_id: str | None = msgspec.field(default=None, name="shareID")
-    consumed_capacity: dict[str, str | int | float] | None = None
-    admin_access: bool | None = None
-
-
-class Opaque(msgspec.Struct):
-    """``opaque`` of a config entry."""
-
-    driver: str = ""
-    parameters: dict[str, Any] | None = None
-
-
-class Config(msgspec.Struct):
-    """``status.allocation.devices.config[]``; only opaque entries are read."""
-
-    source: str = ""
-    requests: list[str] | None = None
-    opaque: Opaque | None = None
-
-
-class Devices(msgspec.Struct):
-    """``status.allocation.devices``."""
-
-    results: list[Result] | None = None
-    config: list[Config] | None = None
-
-
-class Allocation(msgspec.Struct):
-    """``status.allocation``."""
-
-    devices: Devices | None = None
-
-
-class Reserved(msgspec.Struct, rename="camel"):
-    """``status.reservedFor[]``."""
-
-    resource: str = ""
-    name: str = ""
-    uid: str = ""
-    api_group: str | None = None
-
-
-class Status(msgspec.Struct, rename="camel"):
-    """``status``."""
-
-    allocation: Allocation | None = None
-    reserved_for: list[Reserved] | None = None
-    devices: list[dict[str, Any]] | None = None
-
-
-class Request(msgspec.Struct, rename="camel"):
-    """``spec.devices.requests[]``, its ``exactly`` or a subrequest. In v1beta1 the request itself names the class."""
-
-    name: str = ""
-    device_class_name: str = ""
-    exactly: Request | None = None
-    first_available: list[Request] | None = None
-
-
-class Requests(msgspec.Struct):
-    """``spec.devices``."""
-
-    requests: list[Request] | None = None
-
-
-class Spec(msgspec.Struct):
-    """``spec``."""
-
-    devices: Requests | None = None
-
-    def classes(self) -> dict[str, str]:
-        """Return the device class of each ``request`` and ``request/subrequest``."""
-        found = {}
-        for each in (self.devices.requests if self.devices else None) or ():
-            found[each.name] = (each.exactly or each).device_class_name
-            found |= {f"{each.name}/{sub.name}": sub.device_class_name for sub in each.first_available or ()}
-        return found
-
-
-class Meta(msgspec.Struct, rename="camel"):
-    """``metadata``."""
-
-    uid: str = ""
-    name: str = ""
-    namespace: str = ""
-    resource_version: str = ""
-    generation: int | None = None
-    annotations: dict[str, str] | None = None
-
-
-class ClaimObject(msgspec.Struct):
-    """The fields of a ResourceClaim that a driver reads. They are the same in all API versions."""
-
-    metadata: Meta = msgspec.field(default_factory=Meta)
-    spec: Spec | None = None
-    status: Status | None = None
-
-    def allocated(self) -> list[Result] | None:
-        """Return the allocation results, or None while the claim is not allocated."""
-        allocation = self.status.allocation if self.status else None
-        if allocation is None:
-            return None
-        return (allocation.devices.results if allocation.devices else None) or []
 
 
 class ClaimReader:
@@ -165,7 +45,7 @@ class ClaimReader:
         except ApiError as error:
             raise _read_error(ref, error) from error
         self._times.learn(found.metadata.uid, (found.status.devices if found.status else None) or [])
-        return _claim(replace(ref, uid=found.metadata.uid), found)
+        return to_model(found)
 
     async def _get(self, api: Api, ref: ClaimRef) -> ClaimObject:
         return await get_claim(self._client, api, ref)
@@ -189,52 +69,3 @@ def _read_error(ref: ClaimRef, error: ApiError) -> ClaimNotFound | Unavailable:
         need = "allow get on resourceclaims (resource.k8s.io) to the agent's account"
         return ServerUnavailable(f"{ref} may not be read: {error.message}; {need}", status=403)
     return ServerUnavailable(f"{ref} cannot be read: {error}", status=error.status)
-
-
-def _claim(ref: ClaimRef, found: ClaimObject) -> Claim:
-    status, results = found.status or Status(), found.allocated()
-    devices = (status.allocation.devices if status.allocation else None) or Devices()
-    classes = (found.spec or Spec()).classes()
-    return Claim(
-        uid=ref.uid,
-        namespace=ref.namespace,
-        name=ref.name,
-        results=None if results is None else tuple(_result(each, classes) for each in results),
-        config=tuple(_config(entry, entry.opaque) for entry in devices.config or () if entry.opaque),
-        reserved_for=tuple(map(_consumer, status.reserved_for or ())),
-        entries=tuple(map(_entry, status.devices or ())),
-        pod_claim_name=(found.metadata.annotations or {}).get(POD_CLAIM_NAME) or None,
-        resource_version=found.metadata.resource_version,
-        generation=found.metadata.generation or 0,
-    )
-
-
-def _result(result: Result, classes: Mapping[str, str]) -> AllocationResult:
-    return AllocationResult(
-        request=result.request,
-        driver=result.driver,
-        pool=result.pool,
-        device=result.device,
-        share_id=result.share_id or None,
-        consumed_capacity={key: str(value) for key, value in (result.consumed_capacity or {}).items()},
-        admin_access=bool(result.admin_access),
-        device_class=classes.get(result.request, ""),
-    )
-
-
-def _config(entry: Config, opaque: Opaque) -> OpaqueConfig:
-    return OpaqueConfig(
-        source=entry.source,
-        driver=opaque.driver,
-        parameters=opaque.parameters or {},
-        requests=tuple(entry.requests or ()),
-    )
-
-
-def _entry(entry: Mapping[str, Any]) -> StatusEntry:
-    driver, pool, device, share = entry_key(entry)
-    return StatusEntry(driver=driver, pool=pool, device=device, share_id=share or None, data=entry.get("data"))
-
-
-def _consumer(entry: Reserved) -> Consumer:
-    return Consumer(resource=entry.resource, name=entry.name, uid=entry.uid, api_group=entry.api_group or "")

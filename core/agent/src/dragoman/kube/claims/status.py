@@ -9,7 +9,8 @@ from http import HTTPStatus
 from loguru import logger
 
 from dragoman.aio.clock import Clock
-from dragoman.kube.claims.reader import ClaimObject, claim_path, get_claim
+from dragoman.kube.claims.decoding import ClaimObject
+from dragoman.kube.claims.reader import claim_path, get_claim
 from dragoman.kube.claims.status_json import entry_json
 from dragoman.kube.claims.status_protobuf import FallbackClaims, is_allocation_change, put_status
 from dragoman.kube.client.errors import REPLACED, ApiError, ServerUnavailable, replacement

@@ -10,7 +10,8 @@ from typing import Any
 import msgspec
 
 from dragoman.model.allocations.envelope import CUT, DISPENSABLE
-from dragoman.model.claims.status import Condition, DeviceStatus
+from dragoman.model.claims.claim import Condition
+from dragoman.model.claims.status import DeviceStatus
 from dragoman_hookspecs import JsonObject, NetworkData
 
 DATA_BYTES = 10240

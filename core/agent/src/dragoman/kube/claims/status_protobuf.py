@@ -16,7 +16,8 @@ import msgspec
 from google.protobuf.message import DecodeError
 
 from dragoman.kube._proto import claim_pb2
-from dragoman.kube.claims.reader import ClaimObject, claim_path
+from dragoman.kube.claims.decoding import ClaimObject
+from dragoman.kube.claims.reader import claim_path
 from dragoman.kube.client.errors import ApiError, ServerUnavailable, replacement
 from dragoman.kube.client.rest import KubeClient, decode
 from dragoman.kube.client.versions import Api

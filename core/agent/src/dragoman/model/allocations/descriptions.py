@@ -6,7 +6,8 @@ from dataclasses import dataclass
 
 from dragoman.model.allocations import envelope
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
-from dragoman.model.claims.status import Condition, DeviceStatus
+from dragoman.model.claims.claim import Condition
+from dragoman.model.claims.status import DeviceStatus
 from dragoman.model.slices.attribute_json import attribute_json
 from dragoman_hookspecs import InPlace, JsonObject, Metadata, MetadataClaim, MetadataDevice, NetworkData
 

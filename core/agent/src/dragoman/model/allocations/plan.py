@@ -85,7 +85,7 @@ def own_results(claim: Claim, driver: str) -> list[AllocationResult]:
     """Return this driver's results. Raises ``UnusableClaim`` where the claim is not allocated."""
     if claim.results is None:
         raise UnusableClaim(f"{claim.ref} is not allocated; the kubelet will ask again once it is")
-    return [result for result in claim.results if result.driver == driver]
+    return claim.results_of(driver)
 
 
 def key_of(claim: Claim, result: AllocationResult) -> AllocationKey:

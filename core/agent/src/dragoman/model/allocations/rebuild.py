@@ -43,7 +43,7 @@ class Node:
 
 def own_entries(claim: Claim, driver: str) -> Sequence[StatusEntry]:
     """Return the driver's entries: a claim that has some was prepared before, here or on another node."""
-    return [entry for entry in claim.entries if entry.driver == driver and entry.data is not None]
+    return [entry for entry in claim.entries_of(driver) if entry.data is not None]
 
 
 def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
@@ -52,7 +52,7 @@ def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
     A device without an entry is left out: either it was never prepared, or the agent died before it wrote the status.
     """
     devices, problems = [], []
-    ours = [result for result in claim.results or () if result.driver == node.driver]
+    ours = claim.results_of(node.driver)
     for position, result in enumerate(ours):
         if result.pool != node.pool:
             continue

@@ -67,6 +67,16 @@ class Consumer:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Condition:
+    """A condition; ``status`` is ``True``, ``False`` or ``Unknown``. The sink keeps or sets ``lastTransitionTime``."""
+
+    type: str
+    status: str
+    reason: str
+    message: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class StatusEntry:
     """One entry of ``status.devices``; ``data`` is what its driver wrote, unchecked, or None."""
 
@@ -75,6 +85,21 @@ class StatusEntry:
     device: str
     share_id: str | None = None
     data: Any = None
+    conditions: tuple[Condition, ...] = ()
+    interface: str | None = None
+
+    @property
+    def is_attached(self) -> bool:
+        """Whether its conditions say that the device is in a pod."""
+        return ("NetworkReady", "True", "Attached") in {
+            (each.type, each.status, each.reason) for each in self.conditions
+        }
+
+    @property
+    def failure(self) -> str:
+        """Why the device is not where it should be, or "". One that no pod needs at the moment has not failed."""
+        failed = (each for each in self.conditions if each.status == "False" and each.reason != "NotAttached")
+        return next((each.message or each.reason for each in failed), "")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,6 +125,14 @@ class Claim:
     def ref(self) -> ClaimRef:
         """How the kubelet names this claim."""
         return ClaimRef(uid=self.uid, namespace=self.namespace, name=self.name)
+
+    def results_of(self, driver: str) -> list[AllocationResult]:
+        """Return its devices of one driver."""
+        return [each for each in self.results or () if each.driver == driver]
+
+    def entries_of(self, driver: str) -> list[StatusEntry]:
+        """Return what one driver reports."""
+        return [each for each in self.entries if each.driver == driver]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

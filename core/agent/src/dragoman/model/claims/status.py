@@ -4,19 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.claims.claim import ClaimRef, Condition
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import JsonObject, NetworkData
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Condition:
-    """A condition; ``status`` is ``True``, ``False`` or ``Unknown``. The sink keeps or sets ``lastTransitionTime``."""
-
-    type: str
-    status: str
-    reason: str
-    message: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
