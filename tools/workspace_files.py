@@ -13,7 +13,7 @@ from distributions import WORKSPACE
 
 from dragoman.cli import command_plugins, descriptors
 from dragoman.model import standard_plugins
-from dragoman_hookspecs import Descriptor, DeviceManager
+from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, LinkPlugin
 
 _WITH_IMAGE_TAG = ("README.md", "docs/**/*.md", "docs/**/Dockerfile", "deploy/Dockerfile", "deploy/manifests/**/*.yaml")
 _STANDARD_PLUGINS = '''\
@@ -35,6 +35,10 @@ PLUGIN_KEYS = (
 COMMAND_FOLDERS: Mapping[str, str] = {{
 {commands}}}
 """Command to the folder of a checkout that provides it, with its extras."""
+
+PACKAGES: Mapping[str, str] = {{
+{packages}}}
+"""Distribution by each key under which users name a plugin, and that name."""
 '''
 
 
@@ -102,8 +106,34 @@ def _standard_plugins() -> str:
     registered, _ = command_plugins.commands(taken=())
     commands = {each.settings_key: owner for each, owner in _descriptors() if each.settings_key in registered}
     return _STANDARD_PLUGINS.format(
-        types=_items(manager_types()), keys=_lines(map(json.dumps, others)), commands=_items(commands)
+        types=_items(manager_types()),
+        keys=_lines(map(json.dumps, others)),
+        commands=_items(commands),
+        packages=_items(_packages()),
     )
+
+
+def _packages() -> dict[str, str]:
+    ours, packages = {each.name for each in distributions.members()}, {}
+    for entry in entry_points(group="dragoman.plugins"):
+        if entry.dist and entry.dist.name in ours:
+            for descriptor in descriptors.installed([entry]):
+                for name in _names(descriptor):
+                    packages[name] = entry.dist.name
+            packages[f"requiredPlugins.{entry.name}"] = entry.dist.name
+    return packages
+
+
+def _names(descriptor: Descriptor) -> Iterator[str]:
+    if isinstance(descriptor, DeviceManager):
+        yield f"deviceManagerConfigs.{descriptor.settings_key}"
+        yield f"deviceManager.{descriptor.type}"
+        return
+    yield f"pluginConfigs.{descriptor.settings_key}"
+    if isinstance(descriptor, LinkPlugin):
+        yield f"linkPlugins.{descriptor.type}"
+    elif isinstance(descriptor, AddressProvider):
+        yield f"addressFrom.{descriptor.type}"
 
 
 def _descriptors() -> Iterator[tuple[Descriptor, str]]:

@@ -22,7 +22,10 @@ kind: NodeReport
 metadata: {name: worker-1.net.dragoman.dev}
 spec: {nodeName: worker-1, driver: net.dragoman.dev}
 status:
-  unhealthy: [{cause: host link ens2f0 has no carrier, devices: [0000-5e-00-2]}]
+  unhealthy:
+    - cause: host link ens2f0 has no carrier
+      devices: [0000-5e-00-2]
+      facts: {reason: NoCarrier, links: [ens2f0], advice: check the cable and the switch port of ens2f0}
 ---
 apiVersion: resource.k8s.io/v1
 kind: DeviceClass

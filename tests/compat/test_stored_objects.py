@@ -16,7 +16,7 @@ from dragoman_addresses import pool_provider
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
-from dragoman_multus._absence import node_of
+from dragoman_kit.causes import NodeCauses
 from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.integration.conftest import api  # noqa: F401 - a fixture
 from tests.addresses.objects import NODES, node_object
@@ -86,8 +86,9 @@ def test_the_status_of_the_cluster_shows_the_reports_problems(stored):
 
 @pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)
 def test_the_reports_links_and_withheld_entries_are_read(stored):
-    node = node_of(stored.one("NodeReport"), "net.dragoman.dev")
-    assert ({"uplink0", "uplinked"} <= node.links, node.withheld) == (True, {"in-no-pool": "no pool matches it"})
+    node = NodeCauses.of(stored.one("NodeReport"), "net.dragoman.dev")
+    withheld = {entry: cause.message for entry, cause in node.withheld.items()}
+    assert ({"uplink0", "uplinked"} <= node.links, withheld) == (True, {"in-no-pool": "no pool matches it"})
 
 
 @pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)

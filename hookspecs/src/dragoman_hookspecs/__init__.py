@@ -27,6 +27,7 @@ from dragoman_hookspecs._link_plugins import (
     SweepLinks,
     VerifyLinks,
 )
+from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.allocations import (
     AddressLease,
     Allocation,
@@ -137,7 +138,6 @@ from dragoman_hookspecs.results import (
     Health,
     HealthReport,
     ParameterFindings,
-    Problem,
     Recovered,
     Recovery,
     Verified,

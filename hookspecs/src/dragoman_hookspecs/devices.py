@@ -7,10 +7,11 @@ value that the API would reject, with a warning, so that other devices are not a
 from __future__ import annotations
 
 import enum
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from typing import Any
 
+from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.values import Quantity
 
 
@@ -154,6 +155,8 @@ class Device:
     ``selected_by_name``: the settings give the exact name or PCI address of the link that the device takes. Only then
     may it take a link with a default route that the node does not depend on.
     ``unhealthy``: why the device cannot work now; empty if it can. An unhealthy device is published with a taint.
+    ``cause``: the reason, facts and advice behind ``unhealthy``. Set both through ``with_cause``: a cause counts only
+    while its message is ``unhealthy``.
     ``private``: a JSON object for the manager's own hooks, which get it back in ``allocation.device``. It is in no
     ResourceSlice or metadata file, but is part of the recovery data in the claim's status, so keep secrets out of it.
     ``filter_values``: answers to the pool filter fields ``ifNames``, ``pfNames``, ``parentIfNames``, ``pciAddrs``,
@@ -183,6 +186,11 @@ class Device:
     private: Mapping[str, Any] = field(default_factory=dict)
     selected_by_name: bool = False
     pool_attributes: tuple[str, ...] = ()
+    cause: Problem | None = None
+
+    def with_cause(self, cause: Problem | None) -> Device:
+        """Return the device as unhealthy for this cause, or unchanged for None."""
+        return replace(self, unhealthy=cause.message, cause=cause) if cause else self
 
     @property
     def effective_link_source(self) -> LinkSource:
@@ -198,9 +206,17 @@ class Inventory:
     ``partition_type_attribute``: the string attribute that has the partition type of this manager's devices
     (``spec.partitionTypeAttribute``, Kubernetes 1.37).
     ``warnings``: what is configured and cannot be offered, such as a missing link; ``dragoman status`` shows them.
+    ``causes``: such warnings with their reason, facts and advice. ``with_causes`` adds to both fields.
     """
 
     devices: tuple[Device, ...]
     counter_sets: tuple[CounterSet, ...] = ()
     partition_type_attribute: str | None = None
     warnings: tuple[str, ...] = ()
+    causes: tuple[Problem, ...] = ()
+
+    def with_causes(self, causes: Iterable[Problem]) -> Inventory:
+        """Return the inventory with these further causes, and with their messages among its warnings."""
+        added = tuple(causes)
+        messages = (each.message for each in added)
+        return replace(self, warnings=(*self.warnings, *messages), causes=(*self.causes, *added))

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import enum
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.allocations import Attached, Prepared
 from dragoman_hookspecs.errors import Fault
 
@@ -21,36 +21,16 @@ class Health(enum.Enum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HealthReport:
-    """Health of one device. It becomes unknown after ``timeout`` seconds without a new report."""
+    """Health of one device. It becomes unknown after ``timeout`` seconds without a new report.
+
+    ``cause``: the reason, facts and advice behind the ``message`` of an unhealthy device.
+    """
 
     device: str
     health: Health
     message: str = ""
     timeout: float = 30.0
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Problem:
-    """Something that an operator should fix, for ``Context.report_problems`` or ``Verified.problems``.
-
-    ``reason``: a CamelCase constant of up to 63 characters. It becomes a metric label and the reason of an event, so it
-    never holds a name.
-    ``message``: what is wrong and where.
-    ``advice``: what to do.
-
-    Raises ``ValueError``.
-    """
-
-    reason: str
-    message: str
-    advice: str = ""
-
-    def __post_init__(self) -> None:
-        if not all(isinstance(each, str) for each in (self.reason, self.message, self.advice)) or not self.message:
-            raise ValueError("the reason, message and advice of a problem must be text, and the message not empty")
-        (self.message + self.advice).encode()  # a lone surrogate could not be sent to the API server
-        if not re.fullmatch(r"[A-Z][A-Za-z0-9]{0,62}", self.reason):
-            raise ValueError(f"the reason of a problem must be one CamelCase word such as LinkDown: {self.reason!r}")
+    cause: Problem | None = None
 
 
 class Recovery(enum.Enum):

@@ -19,9 +19,9 @@ def offering(name, *devices):
     return node(name), slice_(*devices, name=name, of=name, pool={"name": name, "resourceSliceCount": 1})
 
 
-def node_report(name, cause):
+def node_report(name, cause, **more):
     head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeReport", "metadata": {"name": name}}
-    status = {"unhealthy": [{"cause": cause, "devices": ["d1"]}]}
+    status = {"unhealthy": [{"cause": cause, "devices": ["d1"], **more}]}
     return head | {"spec": {"nodeName": name, "driver": DRIVER}, "status": status}
 
 
@@ -36,8 +36,10 @@ def explain(tmp_path):
 
 def test_nodes_with_one_fault_are_one_cause_and_its_taint_is_never_to_be_tolerated(explain):
     world = [device_class(), claim()]
+    facts = {"reason": "NoCarrier", "links": ["eth1"], "advice": "check the cable and the switch port of eth1"}
     for name in "ab":
-        world += [*offering(name, device("d1", taints=UNHEALTHY)), node_report(name, "host link eth1 has no carrier")]
+        world += offering(name, device("d1", taints=UNHEALTHY))
+        world.append(node_report(name, "host link eth1 has no carrier", facts=facts))
     assert explain(*world).splitlines() == [
         "claim default/mine: stuck because class nic has no healthy device on nodes a, b: "
         "host link eth1 has no carrier",
@@ -46,6 +48,14 @@ def test_nodes_with_one_fault_are_one_cause_and_its_taint_is_never_to_be_tolerat
     (report,) = json.loads(explain(*world, options=["-o", "json"]))["subjects"]
     assert "no carrier" in report["text"]
     assert [each["kind"] for each in report["nodes"][0]["reasons"]["remedies"]] == ["repair"]
+
+
+@pytest.mark.parametrize("more", [{}, {"facts": "damaged"}, {"facts": {"reason": 7, "advice": "check the cable"}}])
+def test_a_cause_without_facts_is_shown_as_it_is_and_nothing_is_concluded_from_its_words(explain, more):
+    words = "bridge br7 has no working uplink: eth7 has no carrier"
+    world = device_class(), claim(), *offering("a", device("d1", taints=UNHEALTHY)), node_report("a", words, **more)
+    first, advice = explain(*world).splitlines()
+    assert (first.endswith(words), "cable" in advice) == (True, False)
 
 
 @pytest.mark.parametrize("reports", [[], [node_report("a", ["damaged"])]])
@@ -105,7 +115,9 @@ def test_the_holder_of_a_generated_claims_device_is_called_a_pod(explain):
     assert shown.endswith("would help: stop the pod that has it: kubectl -n default delete pods/db\n")
 
 
-@pytest.mark.parametrize(("stopped", "wanted"), [(DRIVER, DRIVER), ("other", DRIVER), (DRIVER, "other")])
+@pytest.mark.parametrize(
+    ("stopped", "wanted"), [(DRIVER, DRIVER), ("other", DRIVER), (DRIVER, "other"), (DRIVER, f"other.{DRIVER}")]
+)
 def test_stopped_agents_are_the_cause_only_for_their_own_devices(explain, stopped, wanted):
     template = {
         "metadata": {"annotations": {"dragoman.dev/spec-before-uninstall": "{}"}},

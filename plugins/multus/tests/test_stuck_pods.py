@@ -75,18 +75,20 @@ def test_each_node_gets_its_own_cause():
     assert not causes
 
 
-@pytest.mark.parametrize(
-    ("config", "warning"),
-    [
-        ({"type": "bridge", "bridge": "eth1"}, "bridge device of network shop/lan is not offered: it is no bridge"),
-        ({"master": "eth1"}, "macvlan devices on eth1 are not offered: it is no bridge"),
-    ],
-)
-def test_the_warning_of_a_manager_is_the_cause(config, warning):
-    others = ["ipvlan devices on eth1 are not offered: other", "macvlan devices on eth10 are not offered: other"]
-    problems = [{"reason": "DevicesNotOffered", "message": each} for each in (*others, warning)]
-    [cause] = unmatched(definition(**config), report("a", "eth1", problems=problems), nodes=["a"])
-    assert cause.text == "network shop/lan is not offered on any node: it is no bridge"
+@pytest.mark.parametrize(("reason", "wins"), [("LinkDeleted", True), ("PluginMissing", True), ("NoParent", False)])
+def test_the_reason_and_not_the_words_decides_whether_a_missing_link_is_blamed_on_the_definition(reason, wins):
+    lan = definition(type="host-device", device="eth1")
+    entries = [translate(lan).link.attributes["entry"]]
+    withheld = [{"cause": "xyzzy", "entries": entries, "facts": {"reason": reason, "advice": "plugh"}}]
+    [cause] = unmatched(lan, report("a", "eth2", withheld=withheld), nodes=["a"])
+    assert (cause.text.endswith(": xyzzy"), cause.advice == "plugh") == (wins, wins)
+
+
+def test_a_warning_without_facts_is_quoted_and_not_taken_for_the_cause():
+    of_another = {"reason": "DevicesNotOffered", "message": "plugh", "facts": {"entries": ["other"]}}
+    problems = [of_another, {"reason": "DevicesNotOffered", "message": "xyzzy"}]
+    [cause] = unmatched(definition(master="eth1"), report("a", "eth1", problems=problems), nodes=["a"])
+    assert cause.text.endswith('about this network or another: "xyzzy"')
 
 
 @pytest.mark.parametrize("reports", [[], [report("a") | {"status": {}}], [report("a") | {"status": {"links": 7}}]])

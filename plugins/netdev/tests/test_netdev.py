@@ -7,7 +7,7 @@ import pytest
 from dragoman_hookspecs import InvalidConfig
 from dragoman_kit.hardware.rdma import RdmaMover
 from dragoman_kit.host import identity
-from dragoman_kit.netlink import LinkInfo
+from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_netdev import plugin
 from dragoman_netdev.discovery import discover
 from dragoman_netdev.settings import NamedSelector, NetdevSettings, Selector
@@ -39,6 +39,21 @@ class TestNetdev(ManagerContract):
         devices = Bench.of(plugin, settings, tmp_path, self.limit).scan().devices
         found = {each.name: (each.attributes.get("entry"), each.selected_by_name) for each in devices}
         assert found == {"nic-data0": (None, False), "nic-data1": ("both", True)}
+
+    def test_a_link_that_ended_with_its_pod_is_reported_while_it_is_selected_and_missing(self, bench, movable, pod):
+        def causes(settings):
+            restarted = plugin.create(bench.manager.context, settings)
+            return [(each.reason, each.links) for each in restarted.discover_devices().causes]
+
+        attached = bench.attach(movable, pod.netns)
+        assert causes(self.settings()) == []
+        pod.end()
+        bench.free(bench.detach(attached, None))
+        assert causes(self.settings()) == [("LinkDeleted", ("data0",))]
+        assert causes(NetdevSettings(selectors=(Selector(if_names=("data1",)),))) == []
+        with Netlink() as netlink:
+            netlink.add_link("data0", "veth", peer="another")
+        assert causes(self.settings()) == []
 
 
 @pytest.fixture
@@ -150,7 +165,7 @@ def test_a_link_that_cannot_be_offered_is_reported_and_affects_no_other(tmp_path
     devices, problems = discover(tmp_path, [Selector(if_names=tuple(link.name for link in links))], links)
     assert [device.link for device in devices] == ["ens1"]
     for problem, reason in zip(problems, ("vendor", "ens1 also has", "a bridge", "nor a MAC"), strict=True):
-        assert reason in problem
+        assert reason in problem.message
 
 
 def test_only_a_nic_that_is_named_exactly_counts_as_selected_by_name(tmp_path, add_nic):
@@ -190,7 +205,7 @@ def test_on_azure_the_netvsc_link_is_offered_with_the_rdma_device_and_pcie_root_
 
 def test_on_azure_the_vf_is_never_offered(tmp_path, azure):
     devices, (problem,) = discover(tmp_path, [Selector(drivers=("mlx5_core",))], azure)
-    assert (devices, problem.endswith("select eth1")) == ([], True)
+    assert (devices, problem.message.endswith("select eth1")) == ([], True)
     (tmp_path / "class/net/enP1s1/master").symlink_to("in-a-pod")
     assert discover(tmp_path, EVERYTHING, azure[:1]) == ([], [])
 

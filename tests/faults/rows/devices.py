@@ -51,6 +51,19 @@ async def parent_does_not_exist(node):
     add_nics("late0")
 
 
+@fault("DevicesNotOffered", "was deleted while a pod had it", naming=["lent0"])
+async def virtual_link_ends_with_its_pod(node):
+    await node.offer_nic("lent0")
+    await node.running_pod("app", "netdev")
+    handle = node.node.pods.netns("app")
+    await node.agent.kill()
+    node.delete_pod("app")
+    await node.until(lambda: not handle.exists(), "the runtime removes the namespace's handle")
+    await node.agent.launch()
+    yield
+    add_nics("lent0")
+
+
 @fault("DeviceWithheld", "carries a default route of the host", naming=["wan0"])
 async def link_gets_the_default_route(node):
     await node.offer_nic("wan0")

@@ -103,12 +103,12 @@ def test_the_wrapper_of_v1beta1_does_not_count() -> None:
 )
 def test_a_dropped_field_is_named_with_its_device_and_gate(field: str, gate: str) -> None:
     stored = {key: value for key, value in DEVICE.items() if key != field}
-    (text,) = dropped(form(DEVICE), form(stored))
+    (text,) = map(str, dropped(form(DEVICE), form(stored)))
     assert text == f"device a: the API server dropped {field}: feature gate {gate} is off there"
 
 
 def test_a_dropped_request_policy_is_named() -> None:
-    (text,) = dropped(form(DEVICE), form(changed(capacity={"m": {"value": "1Gi"}})))
+    (text,) = map(str, dropped(form(DEVICE), form(changed(capacity={"m": {"value": "1Gi"}}))))
     assert "device a: the API server dropped requestPolicy: feature gate DRAConsumableCapacity" in text
 
 
@@ -120,7 +120,7 @@ def test_a_dropped_request_policy_is_named() -> None:
     ],
 )
 def test_a_dropped_field_of_the_slice_is_named(field: str, value: object, gate: str) -> None:
-    (text,) = dropped(comparable({field: value}), comparable({}))
+    (text,) = map(str, dropped(comparable({field: value}), comparable({})))
     assert field in text
     assert gate in text
 

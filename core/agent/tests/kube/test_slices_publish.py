@@ -246,7 +246,7 @@ async def test_a_dropped_field_is_a_warning_and_is_not_written_again_and_again(
 ) -> None:
     server.faults.off.add(gate)
     warnings = await publisher.publish(pool([gated]))
-    assert any("device a" in w and field in w and gate in w for w in warnings)
+    assert any("device a" in w and field in w and gate in w for w in map(str, warnings))
     assert await publisher.publish(pool([gated])) == warnings
     await clock.advance(120)
     assert writes(server) == ["create"]
@@ -282,7 +282,7 @@ async def test_list_attributes_are_left_out_where_the_server_knows_none(
 ) -> None:
     server.faults.off.add("DRAListTypeAttributes")
     listed = device("a", attributes={"ifName": "a", "numaNode": (0, 1)})
-    (warning,) = await publisher.publish(pool([listed], [device("b")]))
+    (warning,) = map(str, await publisher.publish(pool([listed], [device("b")])))
     assert "device a" in warning
     assert "numaNode" in warning
     assert "DRAListTypeAttributes" in warning

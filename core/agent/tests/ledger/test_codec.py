@@ -31,6 +31,7 @@ from dragoman_hookspecs import (
     NodeAllocatableMapping,
     NodeAllocatableOverhead,
     Prepared,
+    Problem,
     RequestPolicy,
     Route,
     Taint,
@@ -91,6 +92,7 @@ devices = full(
     depends_on=some(words),
     private=json_objects,
     selected_by_name=st.booleans(),
+    cause=st.sampled_from([None, Problem(reason="NoCarrier", message="why", links=("eth1",))]),
     pool_attributes=some(words),
     unhealthy=words,
 )

@@ -78,7 +78,7 @@ def test_a_link_in_a_pod_does_not_block_the_link_that_now_has_its_name():
     ("link", "problem"), [("eth2", "is down"), ("eth3", "has no carrier"), ("x", "does not exist")]
 )
 def test_a_broken_dependency_is_named(link, problem):
-    assert dependency_problem(device(depends_on=("enp0", link)), HOST) == f"host link {link} {problem}"
+    assert dependency_problem(device(depends_on=("enp0", link)), HOST).message == f"host link {link} {problem}"
 
 
 def test_a_link_that_the_host_can_do_without_goes_only_to_a_device_selected_by_name():
@@ -153,3 +153,9 @@ def test_an_outage_between_two_readings_is_counted_unless_one_of_them_shows_it(b
     link = HostLink(name="eth1", identity="pci:1", carrier_losses=5)
     now = {"eth1": link._replace(**after), "new0": HostLink(name="new0", carrier_losses=1)}
     assert missed_outages({"eth1": link._replace(**before)}, now) == ({"eth1": missed} if missed else {})
+
+
+def test_the_advice_for_a_vlan_without_carrier_names_the_port_below_it():
+    links = HostLink("eth1", carrier=False), HostLink("storage", carrier=False, built_on=("eth1",))
+    cause = dependency_problem(device(depends_on=("storage",)), Topology(links={each.name: each for each in links}))
+    assert (cause.reason, cause.links, cause.advice.endswith("port of eth1")) == ("NoCarrier", ("eth1",), True)

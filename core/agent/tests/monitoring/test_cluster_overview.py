@@ -160,3 +160,24 @@ def test_an_agent_that_an_uninstall_has_stopped_is_one_problem_with_the_way_back
     (problem,) = overview(ClusterObjects(reports=[report(said(pod="a"))], pods=[idle], read_at=NOW), "d").problems
     assert "stopped for an uninstall" in problem.message
     assert problem.advice.endswith("--undo --namespace own --daemonset agents")
+
+
+@pytest.mark.parametrize(
+    ("reported", "count"),
+    [
+        ({"message": "xyzzy", "facts": {"claimUID": "u"}}, 1),
+        ({"message": "claim shop/c: xyzzy", "facts": {"claimUID": "its predecessor"}}, 2),
+        ({"message": "claim shop/c: no lease"}, 1),
+    ],
+)
+def test_a_failing_claim_is_added_unless_its_node_is_known_to_report_it(reported, count):
+    key = {"driver": "d", "pool": "n", "device": "d0"}
+    failed = {"type": "NetworkReady", "status": "False", "reason": "AttachFailed", "message": "no lease"}
+    status = {
+        "allocation": {"devices": {"results": [key | {"request": "r"}]}},
+        "devices": [key | {"conditions": [failed]}],
+    }
+    claim = {"metadata": {"namespace": "shop", "name": "c", "uid": "u"}, "status": status}
+    reports = [report(said(), problems=[{"reason": "ClaimFailing", **reported}])]
+    found = overview(ClusterObjects(claims=[claim], reports=reports, read_at=NOW), "d")
+    assert [each.reason for each in found.problems] == ["ClaimFailing"] * count

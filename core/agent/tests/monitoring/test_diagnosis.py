@@ -3,7 +3,7 @@
 import pytest
 
 from dragoman.config import Settings
-from dragoman.model.devices.publication import DRAINING
+from dragoman.model.causes import Facts
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.reporting.diagnosis import device_problems, plugin_problems
 from dragoman.reporting.views import DeviceView
@@ -38,6 +38,13 @@ def test_a_withdrawn_shared_device_is_a_problem_only_if_its_holders_suffer(healt
         pool_attributes={},
         health=health,
         holders=("default/a",),
-        note="link eth2 is gone" if reasons else DRAINING,
+        note="link eth2 is gone" if reasons else "xyzzy",
+        facts=Facts(reason="NoParent" if reasons else "Draining"),
     )
     assert [each.reason for each in device_problems([device])] == reasons
+
+
+def test_a_missing_standard_plugin_is_named_with_its_package():
+    settings = Settings(device_manager_configs={"rxQueue": {}}, plugin_configs={"cniIpam": {}, "vendor": {}})
+    queues, ipam, vendor = (each.message for each in plugin_problems([], settings))
+    assert ("dragoman-rxqueue" in queues, "dragoman-addresses" in ipam, "package" in vendor) == (True, True, False)

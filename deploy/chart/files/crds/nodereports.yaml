@@ -40,7 +40,20 @@ spec:
                   items:
                     type: object
                     required: [reason, message]
-                    properties: {reason: {type: string}, message: {type: string}, advice: {type: string}}
+                    properties:
+                      reason: {type: string}
+                      message: {type: string}
+                      advice: {type: string}
+                      facts:
+                        description: The cause as data, for programs. Missing if only its text is known.
+                        type: object
+                        properties:
+                          reason: {type: string}
+                          links: {type: array, items: {type: string}}
+                          entries: {type: array, items: {type: string}}
+                          evidence: {type: string}
+                          advice: {type: string}
+                          claimUID: {type: string}
                 conditions:
                   type: array
                   items:
@@ -67,6 +80,16 @@ spec:
                     required: [cause, devices]
                     properties:
                       cause: {type: string}
+                      facts:
+                        description: The cause as data, for programs. Missing if only its text is known.
+                        type: object
+                        properties:
+                          reason: {type: string}
+                          links: {type: array, items: {type: string}}
+                          entries: {type: array, items: {type: string}}
+                          evidence: {type: string}
+                          advice: {type: string}
+                          claimUID: {type: string}
                       devices: {type: array, maxItems: 256, items: {type: string}}
                 withheld:
                   description: Why named entries of the managers' settings, such as a fragment's, have no published device.
@@ -77,6 +100,16 @@ spec:
                     required: [cause, entries]
                     properties:
                       cause: {type: string}
+                      facts:
+                        description: The cause as data, for programs. Missing if only its text is known.
+                        type: object
+                        properties:
+                          reason: {type: string}
+                          links: {type: array, items: {type: string}}
+                          entries: {type: array, items: {type: string}}
+                          evidence: {type: string}
+                          advice: {type: string}
+                          claimUID: {type: string}
                       entries: {type: array, maxItems: 256, items: {type: string}}
                 candidate:
                   description: The same of an agent that fails or waits to become the active one.
@@ -91,4 +124,17 @@ spec:
                       items:
                         type: object
                         required: [reason, message]
-                        properties: {reason: {type: string}, message: {type: string}, advice: {type: string}}
+                        properties:
+                          reason: {type: string}
+                          message: {type: string}
+                          advice: {type: string}
+                          facts:
+                            description: The cause as data, for programs. Missing if only its text is known.
+                            type: object
+                            properties:
+                              reason: {type: string}
+                              links: {type: array, items: {type: string}}
+                              entries: {type: array, items: {type: string}}
+                              evidence: {type: string}
+                              advice: {type: string}
+                              claimUID: {type: string}

@@ -30,6 +30,7 @@ from dragoman_hookspecs import (
     Inventory,
     Match,
     Prepared,
+    Problem,
     Record,
     RecoverDevices,
     Recovered,
@@ -42,6 +43,7 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_kit import entries, netns
+from dragoman_kit.causes import link_outage, not_offered
 from dragoman_kit.host import host_links, made, tags
 from dragoman_kit.managers import LINKS, NetdevManager, vlan_ids
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
@@ -66,7 +68,7 @@ class Bridge(NetdevManager[BridgeSettings]):
 
     def inventory(self) -> Inventory:
         """Return a device for each entry whose bridge exists, may be created, or is awaited by claims."""
-        devices, warnings = [], []
+        devices, causes = [], []
         with step("look for bridges"), Netlink() as netlink:
             links = host_links(netlink) if self.settings.bridges else []
             named, in_use = made.by_name(links), set(self._in_use.values())
@@ -74,11 +76,10 @@ class Bridge(NetdevManager[BridgeSettings]):
                 link = named.get(entry.bridge)
                 device = _device(entry, has_uplink=bool(link and _uplinks.of(link, links)))
                 if link and link.kind != "bridge":
-                    warnings.append(f"bridge device {entry.name} is not offered: link {entry.bridge} is not a bridge")
+                    causes.append(_not_offered(entry, "NotABridge", f"link {entry.bridge} is not a bridge"))
                 elif link and self._bridges.is_ours(link):
-                    devices.append(
-                        replace(device, unhealthy=self._kernel_problem(entry) or _uplinks.outage(link, links))
-                    )
+                    device = device.with_cause(_uplinks.outage(link, links))
+                    devices.append(replace(device, unhealthy=self._kernel_problem(entry) or device.unhealthy))
                 elif link:
                     device = self._on_the_nodes_bridge(entry, link, links)
                     problem = self._bridges.vlan_problem(netlink, link) if entry.vlans else ""
@@ -89,22 +90,23 @@ class Bridge(NetdevManager[BridgeSettings]):
                     devices.append(replace(device, unhealthy=self._kernel_problem(entry)))
                 elif not entry.optional:
                     missing = f"bridge {entry.bridge} does not exist; add it to the node, or set create: true"
-                    warnings.append(f"bridge device {entry.name} is not offered: {missing}")
-        return Inventory(devices=tuple(devices), warnings=tuple(warnings))
+                    causes.append(_not_offered(entry, "NoParent", missing))
+        return Inventory(devices=tuple(devices)).with_causes(causes)
 
     def _on_the_nodes_bridge(self, entry: BridgeEntry, bridge: LinkInfo, links: Sequence[LinkInfo]) -> Device:
         name, uplinks = entry.bridge, [link.name for link in _uplinks.of(bridge, links)]
         known = self._of_the_node.remember(name, uplinks)
-        problem = _uplinks.outage(bridge, links) if bridge.up else f"bridge {name} is down"
+        problem = _uplinks.outage(bridge, links) if bridge.up else link_outage(f"bridge {name} is down", down=[name])
         if uplinks:
             # The agent then also counts the outages between two scans. One of several uplinks may fail.
             needed = (name, *uplinks) if len(uplinks) == 1 else (name,)
-            return replace(_device(entry, has_uplink=True), depends_on=needed, unhealthy=problem)
+            return replace(_device(entry, has_uplink=True), depends_on=needed).with_cause(problem)
         if known.uplinks and made.by_name(links).keys().isdisjoint(known.uplinks):
             advice = f"restore it, or delete {self._of_the_node.path(name)} if the bridge needs none"
-            problem = f"bridge {name} has lost its uplink {', '.join(known.uplinks)}; {advice}"
+            lost = f"bridge {name} has lost its uplink {', '.join(known.uplinks)}; {advice}"
+            return replace(_device(entry, has_uplink=False), unhealthy=lost)
         # Without depends_on: this bridge loses its carrier with its last pod, and only the next pod brings it back.
-        return replace(_device(entry, has_uplink=False), unhealthy=problem)
+        return _device(entry, has_uplink=False).with_cause(problem)
 
     def _kernel_problem(self, entry: BridgeEntry) -> str:
         """Only a success is remembered, because a module may get loaded."""
@@ -237,6 +239,11 @@ class Bridge(NetdevManager[BridgeSettings]):
                 only_mac=_mac(allocation, tag) if ours.spoof_check else "",
             ),
         )
+
+
+def _not_offered(entry: BridgeEntry, reason: str, evidence: str) -> Problem:
+    headline = f"bridge device {entry.name} is not offered"
+    return replace(not_offered(reason, headline, evidence, link=entry.bridge, entries=[entry.name]), device=entry.name)
 
 
 def _device(entry: BridgeEntry, *, has_uplink: bool) -> Device:

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from dragoman_hookspecs import Problem
+from dragoman_kit.causes import link_outage
 from dragoman_kit.netlink import LinkInfo
 
 _LOCAL_KINDS = ("tun", "netkit", "dummy")
@@ -18,10 +20,17 @@ def of(bridge: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:
     return [link for link in links if link.master == bridge.index and _leads_out(link)]
 
 
-def outage(bridge: LinkInfo, links: Sequence[LinkInfo]) -> str:
-    """Return why none of a bridge's uplinks works, or "" if one does or there is none."""
-    cause = _cause_of_all(of(bridge, links), links)
-    return cause and f"bridge {bridge.name} has no working uplink: {cause}"
+def outage(bridge: LinkInfo, links: Sequence[LinkInfo]) -> Problem | None:
+    """Return why none of a bridge's uplinks works, or None if one does or there is none."""
+    dead = _dead_below_all(of(bridge, links), links)
+    if not dead:
+        return None
+    states = ", ".join(f"{link.name} {'has no carrier' if link.up else 'is down'}" for link in dead)
+    return link_outage(
+        f"bridge {bridge.name} has no working uplink: {states}",
+        down=[link.name for link in dead if not link.up],
+        no_carrier=[link.name for link in dead if link.up],
+    )
 
 
 def _leads_out(port: LinkInfo) -> bool:
@@ -29,16 +38,19 @@ def _leads_out(port: LinkInfo) -> bool:
     return port.name.startswith(_NIC_NAMES) if port.kind == "veth" else port.kind not in _LOCAL_KINDS
 
 
-def _cause_of_all(ways: Sequence[LinkInfo], links: Sequence[LinkInfo]) -> str:
-    causes = [_cause(link, links) for link in ways]
-    return ", ".join(causes) if all(causes) else ""
+def _dead_below_all(ways: Sequence[LinkInfo], links: Sequence[LinkInfo]) -> list[LinkInfo]:
+    """Return the links that interrupt these alternative ways, or nothing if one way works."""
+    dead = []
+    for way in ways:
+        if not (found := _dead_below(way, links)):
+            return []
+        dead += found
+    return dead
 
 
-def _cause(link: LinkInfo, links: Sequence[LinkInfo]) -> str:
+def _dead_below(link: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:
     """A tunnel, or a bond without link monitoring, keeps its carrier when the links below it lose theirs."""
-    if not link.up:
-        return f"{link.name} is down"
-    if not link.carrier:
-        return f"{link.name} has no carrier"
+    if not (link.up and link.carrier):
+        return [link]
     others = [each for each in links if each is not link]  # The two ends of a veth pair name each other as lower.
-    return _cause_of_all([each for each in others if each.index == link.lower] or of(link, others), others)
+    return _dead_below_all([each for each in others if each.index == link.lower] or of(link, others), others)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from dragoman_allocator.cel.errors import CompileError
+from dragoman_allocator.cel.lexer import tokens
+from dragoman_explain.node_failures import NodeFailure
 from dragoman_explain.report import Report
 from dragoman_explain.store import GROUP
 from dragoman_hookspecs import Cause, DragomanError, ExplainSubject, JsonObject, ObjectKind
@@ -35,8 +37,8 @@ def with_agents(report: Report, request: ExplainSubject) -> Report:
 def _only_guarded(report: Report, driver: str) -> bool:
     """Return whether the runtime lacks only the driver's guards, and nothing else has failed."""
     for reason in report.blocked:
-        devices = reason.text.partition("unresolvable CDI devices ")[2].split(", ")
-        if not all(each.startswith(f"{driver}/guard=") for each in devices):
+        devices = reason.missing_cdi_devices if isinstance(reason, NodeFailure) else []
+        if not devices or not all(each.startswith(f"{driver}/guard=") for each in devices):
             return False
     return bool(report.blocked)
 
@@ -63,7 +65,21 @@ def _needs_agents(report: Report, request: ExplainSubject) -> bool:
             return True
     classes = request.objects.list(_CLASSES) if request.unmatched else ()
     unmatched = [each for each in classes or () if each["metadata"]["name"] in request.unmatched]
-    return any(request.driver in json.dumps(each.get("spec"), default=str) for each in unmatched)
+    return any(_selects_driver(each, request.driver) for each in unmatched)
+
+
+def _selects_driver(device_class: JsonObject, driver: str) -> bool:
+    """Return whether a selector has the driver's name as a string, other than to exclude it."""
+    for selector in (device_class.get("spec") or {}).get("selectors") or ():
+        try:
+            found = tokens((selector.get("cel") or {}).get("expression") or "")
+        except CompileError:
+            continue
+        for index, token in enumerate(found):
+            is_name = token.kind == "string" and token.text.lstrip("rR").strip("\"'") == driver
+            if is_name and "!=" not in (found[index - 1].kind, found[index + 1].kind):
+                return True
+    return False
 
 
 def _is_stopped(daemon_set: JsonObject, driver: str) -> bool:

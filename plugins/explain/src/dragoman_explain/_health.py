@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from dragoman_allocator.allocation import Check, DeviceId
@@ -11,7 +11,8 @@ from dragoman_allocator.reasons import Remedy, RequestReasons
 from dragoman_allocator.reasons.checking import UNWANTED
 from dragoman_explain._wording import class_title
 from dragoman_explain.report import NodeReport, Report
-from dragoman_hookspecs import Cause, DragomanError, ObjectReader
+from dragoman_hookspecs import Cause, DragomanError, ObjectReader, Problem
+from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands.kinds import NODE_REPORTS
 from dragoman_kit.commands.terminal import node_names
 
@@ -23,19 +24,21 @@ def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
     if not any(tainted.values()):
         return report
     known = dict(_reported(objects, driver))
-    nodes = [_repaired(node, {each: known.get(each, "") for each in tainted[node.node]}, key) for node in report.nodes]
-    groups: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
+    nodes = [_repaired(node, tainted[node.node], known, key) for node in report.nodes]
+    groups: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
     for node in nodes:
-        for request in (each for each in node.short if _only_unhealthy(each, key)):
-            why = "; ".join(dict.fromkeys(filter(None, (node.unhealthy[each] for each in _tainted(request, key)))))
-            groups[request.device_class, why].append(node.node)
+        for request in node.short:
+            if _only_unhealthy(request, key):
+                found = [known[each] for each in _tainted(request, key) if each in known]
+                why = "; ".join(dict.fromkeys(each.message for each in found))
+                groups[request.device_class, why, _advice(found)].append(node.node)
     causes = [
         Cause(
             text=f"{class_title(report, name)} has no healthy device on {node_names(names)}{why and f': {why}'}",
-            advice=_advice(why),
+            advice=advice,
             nodes=names,
         )
-        for (name, why), names in groups.items()
+        for (name, why, advice), names in groups.items()
     ]
     return replace(report, nodes=nodes, causes=[*report.causes, *causes])
 
@@ -54,34 +57,30 @@ def _only_unhealthy(request: RequestReasons, key: str) -> bool:
     return only_taints and len(wanted) == len(list(_tainted(request, key))) > 0
 
 
-def _reported(objects: ObjectReader, driver: str) -> Iterator[tuple[DeviceId, str]]:
+def _reported(objects: ObjectReader, driver: str) -> Iterator[tuple[DeviceId, Problem]]:
     try:
         reports = objects.list(NODE_REPORTS)
     except DragomanError:
         return  # the advice then names the command that has the cause
     for report in reports or ():
-        match report:
-            case {"spec": {"driver": own, "nodeName": str(node)}, "status": {"unhealthy": list(groups)}} if (
-                own == driver
-            ):
-                for group in groups:
-                    match group:
-                        case {"cause": str(cause), "devices": list(names)}:
-                            yield from (((driver, node, str(name)), cause) for name in names)
+        if node := NodeCauses.of(report, driver):
+            for device, cause in node.unhealthy.items():
+                yield (driver, node.name, device), cause
 
 
-def _repaired(node: NodeReport, unhealthy: Mapping[DeviceId, str], key: str) -> NodeReport:
-    if not unhealthy or node.reasons is None:
+def _repaired(node: NodeReport, tainted: Sequence[DeviceId], known: Mapping[DeviceId, Problem], key: str) -> NodeReport:
+    if not tainted or node.reasons is None:
         return node
-    device, why = next(iter(unhealthy.items()))
-    repair = Remedy(kind="repair", text=_advice(why), data={"device": "/".join(device)})
+    unhealthy = {each: known[each].message if each in known else "" for each in tainted}
+    first = tainted[0]
+    advice = _advice([known[first]] if first in known else [])
+    repair = Remedy(kind="repair", text=advice, data={"device": "/".join(first)})
     remedies = [repair if each.data.get("toleration", {}).get("key") == key else each for each in node.reasons.remedies]
     return replace(node, unhealthy=unhealthy, reasons=replace(node.reasons, remedies=remedies))
 
 
-def _advice(why: str) -> str:
-    if not why:
+def _advice(causes: Sequence[Problem]) -> str:
+    if not causes:
         return "repair the unhealthy device; dragoman status --cluster shows the cause"
-    if why.endswith("has no carrier"):
-        return f"check the cable and the switch port of {why.removeprefix('host link ').split()[0]}"
-    return "repair that on the node; the device then recovers by itself"
+    reported = dict.fromkeys(each.advice for each in causes if each.advice)
+    return "; ".join(reported) or "repair that on the node; the device then recovers by itself"

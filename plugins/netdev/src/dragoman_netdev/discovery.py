@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from dragoman_hookspecs import AttributeValue, Device, DeviceError
+from dragoman_hookspecs import AttributeValue, Device, DeviceError, Problem
 from dragoman_kit import hardware
+from dragoman_kit.causes import link_outage, not_offered
 from dragoman_kit.hardware import pci, rdma
 from dragoman_kit.hardware.rdma_only import Facts
 from dragoman_kit.host import Selected, Selector, identity, select, tags
@@ -56,7 +57,7 @@ class _Nic:
         return "nic-" + _mac(self.link).replace(":", "")
 
 
-def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]) -> tuple[list[Device], list[str]]:
+def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]) -> tuple[list[Device], list[Problem]]:
     """Return the devices, and the reason for each selected link that cannot be offered."""
     devices, problems = [], []
     rdma_devices, groups = rdma.devices(sys), by_entry(selectors)
@@ -64,17 +65,19 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
     for link in links:
         by_mac.setdefault(_mac(link), []).append(link)
     for link in links:
+        matches: dict[str, Selected] = {}
         try:
-            matches = ((entry, found) for entry, group in groups.items() if (found := _select(sys, group, link)))
-            if match := next(matches, None):
-                entry, selected = match
+            matches = {entry: found for entry, group in groups.items() if (found := _select(sys, group, link))}
+            if matches:
+                entry, selected = next(iter(matches.items()))
                 multiport = selected.device is not None and hardware.link_count(sys, selected.device) > 1
                 twins = [other for other in by_mac[_mac(link)] if other is not link]
                 nic = _Nic(selected=selected, multiport=multiport, twins=twins)
                 if _is_offered(sys, selectors, nic):
                     devices.append(with_entry(_device(sys, nic, rdma_devices), entry))
         except (OSError, DeviceError) as error:
-            problems.append(f"link {link.name} is not offered: {error}")
+            headline = f"link {link.name} is not offered"
+            problems.append(not_offered("LinkUnusable", headline, str(error), link=link.name, entries=matches))
     return devices, problems
 
 
@@ -135,8 +138,9 @@ def _device(sys: Path, nic: _Nic, rdma_devices: Sequence[rdma.RdmaDevice]) -> De
         selected_by_name=nic.selected.by_name,
         attributes={name: value for name, value in attributes.items() if value is not None} | topology,
         filter_values={"ifNames": frozenset({link.name, *link.altnames}), "drivers": driver or ""},
-        unhealthy=f"link {link.name} has no carrier" if link.up and not (link.carrier or nic.virtual) else "",
     )
+    if link.up and not (link.carrier or nic.virtual):
+        device = device.with_cause(link_outage(f"link {link.name} has no carrier", no_carrier=[link.name]))
     return functions.with_function(sys, device, function) if function else device
 
 

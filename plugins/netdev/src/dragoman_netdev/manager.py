@@ -49,6 +49,7 @@ from dragoman_kit.host import host_links, identity
 from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink, step, watch_links
 from dragoman_netdev import binding, functions, parameters
+from dragoman_netdev._deleted_links import DeletedLinks
 from dragoman_netdev.binding import Nic, Plan, Write
 from dragoman_netdev.discovery import discover
 from dragoman_netdev.functions import is_rdma_only
@@ -72,6 +73,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         self._write = write
         self._rdma = mover or RdmaMover(context.host.sys)
         self._rdma_only = RdmaOnly(context.host.sys, self._rdma)
+        self._deleted = DeletedLinks(context, settings.selectors)
         self._held: dict[str, Record] = {}
         """By device name. Threads share it: read it through ``_records``."""
         super().__init__(context, settings, movers=[self._rdma])
@@ -86,12 +88,14 @@ class Netdev(NetdevManager[NetdevSettings]):
         if not self.settings.selectors:
             return Inventory(devices=())
         with step("list the host's links"), Netlink() as netlink:
-            nics, problems = discover(self.context.host.sys, self.settings.selectors, host_links(netlink))
-            others, more = self._without_link()
+            links = host_links(netlink)
+            nics, causes = discover(self.context.host.sys, self.settings.selectors, links)
+            others, warnings = self._without_link()
         # A function that changed its driver between the two looks is in both lists.
         names = {nic.name for nic in nics}
         devices = (*nics, *(device for device in others if device.name not in names))
-        return Inventory(devices=devices, warnings=(*problems, *more))
+        causes += self._deleted.causes(links, nics)
+        return Inventory(devices=devices, warnings=tuple(warnings)).with_causes(causes)
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
@@ -131,14 +135,19 @@ class Netdev(NetdevManager[NetdevSettings]):
         """Move the link, or in exclusive mode the RDMA device that has none."""
         if is_rdma_only(request.record.allocation.device):
             return self._rdma_only.attach(request.record, request.netns)
-        return super().attach_device(request)
+        attached = super().attach_device(request)
+        self._deleted.forget(request.record.allocation.device.name)
+        return attached
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
-        """Undo ``attach_device``."""
+        """Undo ``attach_device``, and remember a virtual link that no longer exists."""
         if is_rdma_only(request.record.allocation.device):
             return self._rdma_only.detach(request.record, request.netns)
-        return super().detach_device(request)
+        state, snapshot = super().detach_device(request), request.record.snapshot
+        if state.get("gone") and snapshot and snapshot["kind"] and not snapshot.get("device"):
+            self._deleted.add(request.record.allocation.device, name=snapshot["name"], kind=snapshot["kind"])
+        return state
 
     @hookimpl
     def free_device(self, request: FreeDevice) -> None:

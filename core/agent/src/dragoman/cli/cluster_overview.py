@@ -11,9 +11,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
+import msgspec
+
 from dragoman.cli import cluster_devices
 from dragoman.cli.cluster_objects import ClusterObjects, decode, decode_claims, is_unfiltered_by_earlier_agent
 from dragoman.config.spelling import suggestion
+from dragoman.model.causes import NO_FACTS, OptionalFacts
 from dragoman.model.claims.claim import Claim
 from dragoman.model.problems import some
 from dragoman.reporting.api_objects import (
@@ -42,6 +45,8 @@ _RENEW_DEADLINE: Final = dt.timedelta(seconds=10)
 _TAKEOVER: Final = dt.timedelta(seconds=25)
 """A standby has taken over a Lease that was last renewed this long ago."""
 
+_ByNode = Mapping[str, Sequence[ProblemView]]
+
 
 def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
     """Return counts, pool usage and problems. Raises ``DragomanError`` for a malformed object."""
@@ -50,12 +55,12 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
     pods = [pod for pod in decode(found.pods, Pod) if pod.serves(driver)]
     configs = decode(found.cluster_configs, Config)
     nodes = _nodes(found, pods, devices, driver)
-    of_nodes = list(_node_problems(nodes, found, pods))
+    of_nodes = _node_problems(nodes, found, pods)
     problems = [
         *_pod_problems(pods),
         *_controller_problems(found, pods),
         *_config_problems(configs),
-        *of_nodes,
+        *_merged(of_nodes),
         *_claim_problems(claims, driver, of_nodes),
     ]
     if not any(each.reason == _NOT_ENFORCED for each in problems):
@@ -85,7 +90,7 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
     if name not in nodes and not found.unreadable:
         raise DragomanError(f"node {name} has no agent or device of {driver}{suggestion(name, sorted(nodes))}")
     node = nodes.get(name, _Node())
-    own = list(_node_problems({name: node}, found, pods))
+    own = _node_problems({name: node}, found, pods)
     return OneNodeOverview(
         node=name,
         driver=driver,
@@ -96,7 +101,7 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
         problems=(
             *([_forbidden(found)] if found.unreadable else []),
             *_pod_problems(list(node.pods.values())),
-            *own,
+            *_merged(own),
             *_claim_problems(claims, driver, own),
             *_policy_problems(found, claims, driver),
         ),
@@ -147,20 +152,29 @@ def _nodes(
     return nodes
 
 
-def _node_problems(nodes: Mapping[str, _Node], found: ClusterObjects, pods: Sequence[Pod]) -> Iterator[ProblemView]:
-    """Equal problems of many nodes become one."""
-    names: dict[ProblemView, set[str]] = defaultdict(set)
+def _node_problems(nodes: Mapping[str, _Node], found: ClusterObjects, pods: Sequence[Pod]) -> _ByNode:
+    problems = {}
     runs_in_pods = any(pod.component == "agent" and pod.spec.node_name for pod in pods)
     for name, node in sorted(nodes.items()):
         if stopped := _stopped_for_uninstall(node):
-            names[stopped].add(name)
+            problems[name] = [stopped]
             continue
         down = _why_down(node, found, runs_in_pods=runs_in_pods)
-        for problem in (*_candidate_problems(node, found, alone=bool(down) or not node.active), *_of_node(node, down)):
-            names[problem].add(name)
-    for problem, affected in sorted(names.items(), key=lambda each: each[0].reason != "AgentDown"):
-        message = f"node {some(sorted(affected))}: {problem.message}"
-        yield ProblemView(reason=problem.reason, message=message, advice=problem.advice)
+        of_candidate = _candidate_problems(node, found, alone=bool(down) or not node.active)
+        problems[name] = [*of_candidate, *_of_node(node, down)]
+    return problems
+
+
+def _merged(of_nodes: _ByNode) -> Iterator[ProblemView]:
+    """Equal problems of many nodes become one, which has facts if all of them report the same."""
+    groups: dict[ProblemView, dict[str, OptionalFacts]] = defaultdict(dict)
+    for name, problems in of_nodes.items():
+        for problem in problems:
+            groups[problem.without_facts()][name] = problem.facts
+    for problem in sorted(groups, key=lambda each: each.reason != "AgentDown"):
+        facts, *differing = set(groups[problem].values())
+        message = f"node {some(sorted(groups[problem]))}: {problem.message}"
+        yield msgspec.structs.replace(problem, message=message, facts=NO_FACTS if differing else facts)
 
 
 def _stopped_for_uninstall(node: _Node) -> ProblemView | None:
@@ -241,22 +255,42 @@ def _pod_problems(pods: Sequence[Pod]) -> Iterator[ProblemView]:
 def _controller_problems(found: ClusterObjects, pods: Sequence[Pod]) -> Iterator[ProblemView]:
     """Without a Lease or a pod there is no trace of a controller: none is installed, or it runs without election."""
     controllers = [pod for pod in pods if pod.component == "controller"]
+    leases = _controller_leases(found, controllers)
+    if held := [lease for lease in leases if _is_held(lease, found.read_at)]:
+        for lease in held:
+            yield from lease.problems
+    elif leases or controllers:
+        yield from _without_leader(found, controllers, leases)
+
+
+def _controller_leases(found: ClusterObjects, controllers: Sequence[Pod]) -> list[Lease]:
+    """Anyone may create a Lease of this name in their own namespace, so only those beside the pods count."""
     namespaces = {pod.metadata.namespace for pod in controllers}
-    # Anyone may create a Lease of this name in their own namespace.
-    leases = [each for each in decode(found.leases, Lease) if not namespaces or each.metadata.namespace in namespaces]
-    ages = [(found.read_at - each.spec.renew_time, each) for each in leases if each.spec.renew_time]
-    if held := [lease for age, lease in ages if age <= _RENEW_DEADLINE and lease.spec.holder_identity]:
-        yield from (problem for lease in held for problem in lease.problems)
-        return
+    return [each for each in decode(found.leases, Lease) if not namespaces or each.metadata.namespace in namespaces]
+
+
+def _is_held(lease: Lease, now: dt.datetime) -> bool:
+    return bool(lease.spec.holder_identity) and _renewed_since(lease, now - _RENEW_DEADLINE)
+
+
+def _renewed_since(lease: Lease, moment: dt.datetime) -> bool:
+    return lease.spec.renew_time is not None and lease.spec.renew_time >= moment
+
+
+def _without_leader(
+    found: ClusterObjects, controllers: Sequence[Pod], leases: Sequence[Lease]
+) -> Iterator[ProblemView]:
     ready = [pod for pod in controllers if pod.ready and not pod.metadata.deletion_timestamp]
-    if ready and ("leases" in found.unreadable or all(pod.has_argument("--no-leader-elect") for pod in ready)):
+    needs_no_lease = all(pod.has_argument("--no-leader-elect") for pod in ready)
+    if ready and (needs_no_lease or "leases" in found.unreadable):
         return
-    if ready and all(age > _TAKEOVER for age, _ in ages):
+    awaits_takeover = any(_renewed_since(lease, found.read_at - _TAKEOVER) for lease in leases)
+    if ready and not awaits_takeover:
         message = "the controller is running without leader election: it is ready, but does not hold its Lease"
         yield ProblemView(
             reason="NoLeaderElection", message=message, advice="allow it to get, create and update leases"
         )
-    elif leases or controllers:
+    else:
         message = "no controller runs, so changes to ClusterConfigs do not reach the nodes and their status is stale"
         advice = "start dragoman controller; if none is wanted, delete the Lease dragoman-controller"
         yield ProblemView(reason="NoController", message=message, advice=advice)
@@ -274,14 +308,17 @@ def _config_problems(configs: Sequence[Config]) -> Iterator[ProblemView]:
             yield ProblemView(reason=reason, message=f"{title}: {applied.message}", advice=advice)
 
 
-def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: Sequence[ProblemView]) -> Iterator[ProblemView]:
+def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: _ByNode) -> Iterator[ProblemView]:
     """Add the failing claims that no node's report names: it is cut short, or its agent writes none."""
-    named = {part for problem in of_nodes for part in problem.message.split(": ", 2)[1:2]}
+    reported = [each for problems in of_nodes.values() for each in problems if each.reason == "ClaimFailing"]
+    uids = {each.facts.claim_uid for each in reported if each.facts}
+    # Without facts, only a report that says exactly the same is known to be about the claim.
+    shown = {each.message for each in reported}
     for claim in claims:
-        title = f"claim {claim.ref.path}"
         failure = next((entry.failure for entry in claim.entries_of(driver) if entry.failure), "")
-        if failure and title not in named:
-            yield ProblemView(reason="ClaimFailing", message=f"{title}: {failure}", advice="see the events of its pod")
+        message = f"{claim.ref}: {failure}"
+        if failure and claim.ref.uid not in uids and message not in shown:
+            yield ProblemView(reason="ClaimFailing", message=message, advice="see the events of its pod")
 
 
 def _policy_problems(found: ClusterObjects, claims: Sequence[Claim], driver: str) -> Iterator[ProblemView]:

@@ -14,6 +14,7 @@ from dragoman.cli import hints
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
 from dragoman.cli.output import FULL, complete
+from dragoman.model.packages import package_note
 from dragoman.model.standard_plugins import COMMAND_FOLDERS
 from dragoman_hookspecs import DragomanError
 from dragoman_kit.commands.terminal import printable
@@ -38,7 +39,8 @@ class Program(LazyGroup):
         found = super().get_command(ctx, cmd_name) or self._of_plugins(ctx).get(cmd_name)
         if found is None and cmd_name in COMMAND_FOLDERS and not ctx.resilient_parsing:
             ctx.fail(
-                f"No such command {cmd_name!r}. Install its plugin from a checkout of this release: "
+                f"No such command {cmd_name!r}{package_note('pluginConfigs', cmd_name)}. "
+                "Install its plugin from a checkout of this release: "
                 f"pip install '{COMMAND_FOLDERS[cmd_name]}'. "
                 "If it is installed, dragoman plugins shows why it is not loaded."
             )

@@ -15,9 +15,10 @@ from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, Source, layer_name
 from dragoman.config.verdict import Verdict, evaluate, only, sections_of
 from dragoman.model.installed import MANAGER_PART, Installed, section_schemas
+from dragoman.model.packages import package_note
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
-from dragoman_kit.schema import below, unknown_key
+from dragoman_kit.schema import MISSING_KEY, below, unknown_key
 
 _OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec", "status")
 _NO_ENVIRONMENT = Source(DEFAULT_FILE, environ={})
@@ -104,13 +105,13 @@ def _check_spec(spec: Any, installed: Installed, on: tuple[Source, Files] | None
 
 def _left_to_files(fault: Fault) -> bool:
     """A NodeConfig is merged over the files, which may supply a required key. Lists are replaced whole."""
-    return fault.message == "is missing" and "[" not in fault.path
+    return fault.message == MISSING_KEY and "[" not in fault.path
 
 
 def _unread_sections(raw: JsonObject, installed: Installed) -> list[str]:
     return [
         f"{part}.{key} is not checked: no plugin with this settings key is installed here"
-        + spelling.suggestion(key, list(known))
+        + (package_note(part, key) or spelling.suggestion(key, list(known)))
         for part, known in section_schemas(installed.descriptors).items()
         for key in sections_of(raw, part)
         if key not in known and not spelling.misspelt_section(part, key, installed)

@@ -117,8 +117,13 @@ def cast(cls: Schema, path: Sequence[str], text: str) -> Any:
         return schema.normalise(cls, value, path)
     fault = errors[0][0]
     message = redact_text(fault.message, secrets_in({name: value}))
-    advice = " (write it as JSON)" if "must be a list" in message or "must be an object" in message else ""
+    needs_json = _is_container(hints[0]) and not isinstance(value, list | dict)
+    advice = " (write it as JSON)" if needs_json else ""
     raise InvalidConfig.at(schema.below(name, fault.path), message + advice)
+
+
+def _is_container(hint: Any) -> bool:
+    return dataclasses.is_dataclass(hint) or not _type_errors(hint, []) or not _type_errors(hint, {})
 
 
 def _keys(cls: Schema, path: Path, words: Sequence[str], *, camel: bool = False) -> Path:

@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any
 
 from dragoman.hooks.calls import PluginCalls, PluginError, PluginMissing, about
+from dragoman.model.packages import package_note
 from dragoman_hookspecs import (
     AddressLease,
     AddressProvider,
@@ -145,7 +146,8 @@ class AddressHooks:
         providers = self._providers()
         if type_ not in providers:
             raise PluginMissing(
-                f"addressFrom names the address provider {type_!r}, which is not loaded on this node "
+                f"addressFrom names the address provider {type_!r}, which is not loaded on this node"
+                f"{package_note('addressFrom', type_)} "
                 f"(loaded: {', '.join(sorted(providers)) or 'none'}); correct the name or install its distribution"
             )
         return providers[type_]

@@ -12,6 +12,7 @@ from dragoman.hooks.lifecycle import Applied, Lifecycle, RunRequest
 from dragoman.hooks.link_plugins import LinkHooks
 from dragoman.hooks.watches import WatchClock
 from dragoman.model.claims.parameters import Kind
+from dragoman.model.packages import package_note
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginStatus, Sections
 from dragoman_hookspecs import (
     Allocation,
@@ -307,7 +308,8 @@ class Hooks:
                 return calls
         found = [f" ({status}: {status.reason})" for status in self.statuses() if status.type == type_]
         how = "install and enable the distribution that brings it"
-        raise PluginMissing(f"device manager {type_} is not loaded{''.join(found)}: {how}")
+        detail = "".join(found) or package_note("deviceManager", type_)
+        raise PluginMissing(f"device manager {type_} is not loaded{detail}: {how}")
 
     def _with(self, type_: str, hook: str) -> PluginCalls:
         calls = self._of(type_)

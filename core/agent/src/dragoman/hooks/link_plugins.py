@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
 
 from dragoman.aio.locks import SharedLocks
 from dragoman.hooks.calls import PluginCalls, PluginMissing, PluginTimeout, about
+from dragoman.model.packages import package_note
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import (
     AdmitDevice,
@@ -66,7 +67,9 @@ class LinkHooks:
             if isinstance(plugin, LinkPlugin) and (plugin.type in missing or (plugin.all_links and broken)):
                 raise _unavailable(plugin, status)
         if missing:
-            raise PluginMissing(f"link plugin {min(missing)} is not installed on this node; install its distribution")
+            name = min(missing)
+            package = package_note("linkPlugins", name)
+            raise PluginMissing(f"link plugin {name} is not installed on this node{package}; install its distribution")
         return self.wanted(named)
 
     def broken(self, type_: str) -> PluginMissing | None:

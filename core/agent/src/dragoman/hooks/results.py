@@ -66,11 +66,16 @@ def without_secrets(result: Any) -> Any:
         case Inventory() if any(each.unhealthy for each in result.devices):
             result = replace(result, devices=tuple(without_secrets(result.devices)))
         case Device() if result.unhealthy:
-            result = replace(result, unhealthy=redact_text(result.unhealthy))
+            result = replace(result, unhealthy=redact_text(result.unhealthy), cause=without_secrets(result.cause))
         case HealthReport() | Recovered() if result.message:
             result = replace(result, message=redact_text(result.message))
         case Problem():
-            result = replace(result, message=redact_text(result.message), advice=redact_text(result.advice))
+            result = replace(
+                result,
+                message=redact_text(result.message),
+                advice=redact_text(result.advice),
+                evidence=redact_text(result.evidence),
+            )
         case Verified() if result.lost or result.drift or result.problems:
             drift, problems = (tuple(without_secrets(each)) for each in (result.drift, result.problems))
             result = replace(result, lost=redact_text(result.lost), drift=drift, problems=problems)

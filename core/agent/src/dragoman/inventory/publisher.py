@@ -13,6 +13,7 @@ from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.model.devices.publication import Publication
 from dragoman.model.errors import Refused, Unavailable
+from dragoman.model.slices.limits import SliceWarning
 from dragoman.model.slices.slice import PoolSpec
 
 _DEBOUNCE_SECONDS, _MAX_DEBOUNCE_SECONDS = 0.1, 1.0
@@ -23,7 +24,7 @@ _CPU_SHARE = 0.03
 class SliceSink(Protocol):
     """Makes the API server's slices of this node and driver equal to what is wanted."""
 
-    async def publish(self, pool: PoolSpec) -> Sequence[str]:
+    async def publish(self, pool: PoolSpec) -> Sequence[SliceWarning]:
         """Write what differs, and keep it so until the next call.
 
         Returns warnings: fields that the server dropped, by device and name. Raises ``Unavailable`` or ``Refused``
@@ -68,9 +69,10 @@ class Publisher:
         self._changed = Wakeup()
         self._retry_now = Wakeup()
         self._published: PoolSpec | None = None
-        self._dropped: tuple[str, ...] = ()
+        self._dropped: tuple[SliceWarning, ...] = ()
         self._cost = 0.0
         self._warn = LogOnce(logger.warning)
+        self.warnings: tuple[SliceWarning, ...] = ()
         self.state = PublishState()
 
     def schedule(self) -> None:
@@ -117,7 +119,8 @@ class Publisher:
         except Refused as error:
             self.fail(f"the API server refused a slice, which is tried again after a change: {error}")
         finally:
-            self.state = replace(self.state, warnings=(*map(str, wanted.warnings), *self._dropped))
+            self.warnings = (*wanted.warnings, *self._dropped)
+            self.state = replace(self.state, warnings=tuple(map(str, self.warnings)))
             self._warn.update(self.state.warnings)
         self._published = wanted.pool
         return True

@@ -17,6 +17,7 @@ from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.hooks import Hooks, PluginError
 from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.causes import Explanation, warnings_of
 from dragoman.model.devices.host_links import Topology, taken
 from dragoman.model.devices.inventory import MergedInventory, listing_error, merge, merge_one
 from dragoman_hookspecs import DragomanError, Inventory
@@ -172,9 +173,9 @@ class NodeInventory:
         returned = (each.returned[name] for each in self._managers.values() if name in each.returned)
         return found if found.devices else merge_one(name, self._lists(), returned)
 
-    def warnings(self) -> Sequence[str]:
+    def warnings(self) -> Sequence[Explanation]:
         """Return the warnings of each manager's last scan."""
-        return [warning for listing in self._lists().values() for warning in listing.warnings]
+        return [warning for listing in self._lists().values() for warning in warnings_of(listing)]
 
     def degraded(self) -> Mapping[str, Degraded]:
         """Return the managers whose list may be stale."""

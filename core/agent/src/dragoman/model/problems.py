@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from dragoman.model.causes import NO_FACTS, OptionalFacts
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Problem:
@@ -12,6 +14,7 @@ class Problem:
 
     ``reason`` is a CamelCase constant: it becomes a metric label and an event reason, so it never holds a name.
     ``claim`` is the UID for a problem of one claim, whose events go to its pods and not to the Node.
+    ``pool`` is the name for a problem of one pool. ``facts`` are those of its cause.
     """
 
     reason: str
@@ -19,6 +22,8 @@ class Problem:
     advice: str = ""
     blocks_readiness: bool = False
     claim: str = ""
+    pool: str = ""
+    facts: OptionalFacts = NO_FACTS
 
     def __str__(self) -> str:
         return f"{self.message}; {self.advice}" if self.advice else self.message

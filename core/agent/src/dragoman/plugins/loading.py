@@ -15,6 +15,7 @@ import pluggy
 from loguru import logger
 
 from dragoman.model.installed import Installed, is_unconfigured
+from dragoman.model.packages import package_note
 from dragoman.model.sections import BrokenSettingsClass
 from dragoman.plugins.catalog import Catalog, Entry, is_named
 from dragoman.plugins.entrypoints import PluginState, PluginStatus
@@ -177,6 +178,7 @@ class PluginSet:
         for path, key in sections.paths():
             if path not in known:
                 reason = f"{path} is set, and no plugin with this settings key is loaded on this node"
+                reason += package_note(path.partition(".")[0], key)
                 yield PluginStatus(name=key, settings_key=key, state=PluginState.NOT_AVAILABLE, reason=reason)
 
     def _record(self, old: PluginStatus, new: PluginStatus) -> None:
@@ -324,6 +326,6 @@ def _missing(required: Iterable[str], statuses: Sequence[PluginStatus]) -> Itera
         ]
         reasons = [f"{status}: {status.reason}" for status in found if status.state is not PluginState.LOADED]
         if not found:
-            yield f"plugin {name} is required and not installed"
+            yield f"plugin {name} is required and not installed{package_note('requiredPlugins', name)}"
         elif reasons:
             yield f"plugin {name} is required and not loaded ({'; '.join(reasons)})"

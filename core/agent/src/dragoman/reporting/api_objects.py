@@ -8,6 +8,7 @@ from typing import Final
 
 import msgspec
 
+from dragoman.model.causes import NO_FACTS, OptionalFacts
 from dragoman.reporting.views import PoolUsage, ProblemView, Record
 from dragoman_hookspecs import JsonObject
 
@@ -102,6 +103,7 @@ class UnhealthyDevices(Record, frozen=True, kw_only=True):
     """Published devices that are unhealthy for one cause."""
 
     cause: str
+    facts: OptionalFacts = NO_FACTS
     devices: tuple[str, ...]
 
 
@@ -109,6 +111,7 @@ class WithheldEntries(Record, frozen=True, kw_only=True):
     """Named entries of the managers' settings that have no published device for one cause."""
 
     cause: str
+    facts: OptionalFacts = NO_FACTS
     entries: tuple[str, ...]
 
 

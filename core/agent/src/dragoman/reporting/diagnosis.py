@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import fields
 
 from dragoman.config import Settings
 from dragoman.config.spelling import suggestion
+from dragoman.model.causes import NO_FACTS, Explanation, Facts
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
-from dragoman.model.devices.publication import DRAINING
+from dragoman.model.devices.publication import Intended
+from dragoman.model.installed import MANAGER_PART, PLUGIN_PART
+from dragoman.model.packages import package_note
 from dragoman.model.problems import Problem, some
 from dragoman.model.sections import is_disabled
-from dragoman.model.standard_plugins import MANAGER_TYPES
+from dragoman.model.slices.limits import SliceWarning, WarningKind
 from dragoman.plugins import LoadedPlugin, PluginState, PluginStatus
 from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Device, Health
@@ -24,8 +26,7 @@ from dragoman_kit.redaction import redact_text, secrets_in
 Known = Sequence[tuple[Device, str]]
 """Devices, each with the type of its manager."""
 
-_OF_A_DEVICE = re.compile(r"device (\S+): (.*)", re.DOTALL)
-_DIAGNOSED = ("not published (", "pool: ")
+_DIAGNOSED = (WarningKind.WITHHELD, WarningKind.SEVERAL_POOLS)
 """Warnings of the publisher that ``DeviceWithheld`` and ``OverlappingPools`` already report."""
 _PLUGIN_PROBLEMS: Mapping[PluginState, tuple[str, str]] = {
     PluginState.DEGRADED: (
@@ -51,6 +52,7 @@ def pool_problems(pools: Sequence[PoolConfig], known: Known) -> Iterator[Problem
                 reason="EmptyPool",
                 message=f"pool {pool.name} matches no device: {_why_empty(pool.filter, known)}",
                 advice="compare its filter with dragoman devices",
+                pool=pool.name,
             )
     for names, devices in by_pools.items():
         if len(names) > 1:
@@ -91,31 +93,38 @@ def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[Problem]:
             secrets = list(secrets_in(schema.encode(plugin.settings)))
             for each in problems:
                 message = f"plugin {plugin.status.name}: {redact_text(each.message, secrets)}"
-                yield Problem(reason=each.reason, message=message, advice=redact_text(each.advice, secrets))
+                advice = redact_text(each.advice, secrets)
+                facts = Facts.of(each, secrets) if each.links or each.entries or each.evidence else NO_FACTS
+                yield Problem(reason=each.reason, message=message, advice=advice, facts=facts)
 
 
 def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iterator[Problem]:
     """Find plugins that do not work, and sections of the settings that no plugin reads."""
     yield from broken_plugins(plugins)
     installed = [plugin for plugin in plugins if plugin.state is not PluginState.NOT_AVAILABLE]
-    # A plugin that was not imported has no known settings key. Most are named like their key.
     unimported = [each.name for each in installed if not each.settings_key and each.state is not PluginState.DUPLICATE]
-    explained = {name.replace("-", "").replace("_", "").lower() for name in unimported}
-    parts = {"deviceManagerConfigs": settings.device_manager_configs, "pluginConfigs": settings.plugin_configs}
-    for part, sections in parts.items():
-        keys = [each.settings_key for each in installed if bool(each.type) == (part == "deviceManagerConfigs")]
-        for key, section in sections.items():
-            if key not in keys and key.lower() not in explained and not is_disabled(section):
-                standard = key in MANAGER_TYPES and part == "deviceManagerConfigs"
-                source = " from a checkout of Dragoman" if standard else ""
-                advice = f"install the plugin{source} and send the agent SIGHUP, or correct the key"
-                if unimported and not standard:
-                    advice += f", unless it belongs to a plugin that is blocked or failed: {some(unimported)}"
-                yield Problem(
-                    reason="PluginMissing",
-                    message=f"no plugin on this node reads {part}.{key}{'' if standard else suggestion(key, keys)}",
-                    advice=advice,
-                )
+    manager_keys = [each.settings_key for each in installed if each.type]
+    other_keys = [each.settings_key for each in installed if not each.type]
+    yield from _unread_sections(MANAGER_PART, settings.device_manager_configs, manager_keys, unimported)
+    yield from _unread_sections(PLUGIN_PART, settings.plugin_configs, other_keys, unimported)
+
+
+def _unread_sections(
+    part: str, sections: Mapping[str, Mapping[str, object]], read: Sequence[str], unimported: Sequence[str]
+) -> Iterator[Problem]:
+    # A plugin that was not imported has no known settings key. Most are named like their key.
+    of_unimported = {name.replace("-", "").replace("_", "").lower() for name in unimported}
+    for key, section in sections.items():
+        if key in read or key.lower() in of_unimported or is_disabled(section):
+            continue
+        package = package_note(part, key)
+        source = " from a checkout of Dragoman" if package else ""
+        advice = f"install the plugin{source} and send the agent SIGHUP, or correct the key"
+        is_standard_manager = package and part == MANAGER_PART
+        if unimported and not is_standard_manager:
+            advice += f", unless it belongs to a plugin that is blocked or failed: {some(unimported)}"
+        message = f"no plugin on this node reads {part}.{key}{package or suggestion(key, read)}"
+        yield Problem(reason="PluginMissing", message=message, advice=advice)
 
 
 def device_problems(devices: Sequence[DeviceView], origins: Mapping[str, str] | None = None) -> Iterator[Problem]:
@@ -123,39 +132,60 @@ def device_problems(devices: Sequence[DeviceView], origins: Mapping[str, str] | 
 
     ``origins`` has what the user wrote, by the name of each device that was generated from it.
     """
-    unhealthy = [each for each in devices if (each.published or each.holders) and each.health is Health.UNHEALTHY]
-    for note, names in _by_note(unhealthy, origins or {}):
+    unhealthy, withheld = [], []
+    for device in devices:
+        if device.health is Health.UNHEALTHY and (device.published or device.holders):
+            unhealthy.append(device)
+        elif not device.published and not _is_intended(device):
+            withheld.append(device)
+    for (note, facts), subject in _by_cause(unhealthy, origins or {}):
         advice = "it recovers when that cause is gone; for a link, check the cable and ip link"
-        yield Problem(reason="DeviceUnhealthy", message=f"{names} unhealthy: {note}", advice=advice)
-    intended = ("no pool matches it", DRAINING)
-    named = {each.device for each in unhealthy}
-    withheld = (each for each in devices if not (each.published or each.note in intended or each.device in named))
-    for note, names in _by_note(withheld, origins or {}):
+        if facts and facts.advice:
+            advice = facts.advice
+        yield Problem(reason="DeviceUnhealthy", message=f"{subject} unhealthy: {note}", advice=advice, facts=facts)
+    for (note, facts), subject in _by_cause(withheld, origins or {}):
         advice = "remove the cause, or leave the device out of its manager's settings"
-        yield Problem(reason="DeviceWithheld", message=f"{names} not published: {note}", advice=advice)
+        yield Problem(reason="DeviceWithheld", message=f"{subject} not published: {note}", advice=advice, facts=facts)
 
 
-def _by_note(devices: Iterable[DeviceView], origins: Mapping[str, str]) -> list[tuple[str, str]]:
-    groups: dict[str, dict[str, None]] = defaultdict(dict)
+def _is_intended(device: DeviceView) -> bool:
+    return isinstance(device.facts, Facts) and device.facts.reason in tuple(Intended)
+
+
+def _by_cause(devices: Iterable[DeviceView], origins: Mapping[str, str]) -> Iterator[tuple[Explanation, str]]:
+    """Yield each cause with the start of a sentence about its devices, such as ``a, b are``."""
+    groups: dict[Explanation, list[str]] = defaultdict(list)
     for each in devices:
-        groups[each.note][f"the device of {origins[each.device]}" if each.device in origins else each.device] = None
-    return [(note, f"{some(list(names))} {'is' if len(names) == 1 else 'are'}") for note, names in groups.items()]
+        title = f"the device of {origins[each.device]}" if each.device in origins else each.device
+        groups[Explanation(each.note, each.facts)].append(title)
+    for cause, titles in groups.items():
+        distinct = list(dict.fromkeys(titles))
+        yield cause, f"{some(distinct)} {'is' if len(distinct) == 1 else 'are'}"
 
 
-def publish_problems(warnings: Sequence[str]) -> Iterator[Problem]:
+def inventory_problems(warnings: Iterable[Explanation]) -> Iterator[Problem]:
+    """Report what is configured, but cannot be offered."""
+    for message, facts in warnings:
+        advice = "check the node's links with ip link, or correct the network's definition or deviceManagerConfigs"
+        if facts and facts.advice:
+            advice = facts.advice
+        yield Problem(reason="DevicesNotOffered", message=message, advice=advice, facts=facts)
+
+
+def publish_problems(warnings: Sequence[SliceWarning]) -> Iterator[Problem]:
     """Find what was changed or left out of the published devices. One warning about many devices is one problem."""
-    groups: dict[str, list[str]] = defaultdict(list)
+    groups: dict[tuple[WarningKind, str], list[str]] = {}
     for warning in warnings:
-        device, text = found.groups() if (found := _OF_A_DEVICE.fullmatch(warning)) else ("", warning)
-        if not text.startswith(_DIAGNOSED):
-            groups[text] += [device] if device else []
-    for text, names in groups.items():
+        if warning.kind not in _DIAGNOSED:
+            devices = groups.setdefault((warning.kind, warning.text), [])
+            if warning.device:
+                devices.append(warning.device)
+    for (kind, text), devices in groups.items():
         advice = "selectors and requests cannot rely on it; correct the pool's attributes, the label or the device"
-        if "the API server dropped" in text:
+        if kind is WarningKind.DROPPED_BY_SERVER:
             advice = "turn the feature on in the control plane, or do not use it in the settings"
-        yield Problem(
-            reason="PublishWarning", message=f"device {some(names)}: {text}" if names else text, advice=advice
-        )
+        message = f"device {some(devices)}: {text}" if devices else text
+        yield Problem(reason="PublishWarning", message=message, advice=advice)
 
 
 def claim_problems(failures: Iterable[tuple[ClaimRef, str]]) -> Iterator[Problem]:

@@ -6,6 +6,8 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from typing import Final, NamedTuple
 
+import msgspec
+
 from dragoman.aio.clock import Clock
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.problems import Problem
@@ -89,8 +91,8 @@ class Persistence:
 
 def _transient_key(problem: Problem) -> tuple[str, str] | None:
     if problem.reason == "EmptyPool":
-        # A new pool is empty until its manager has been scanned. The cause after the colon may change while it lasts.
-        return problem.reason, problem.message.partition(":")[0]
+        # A new pool is empty until its manager has been scanned. The cause may change while it lasts.
+        return problem.reason, problem.pool
     return (problem.reason, problem.claim) if problem.blocks_readiness or problem.claim else None
 
 
@@ -103,8 +105,8 @@ def summary(problems: Sequence[Problem], limit: int) -> tuple[ProblemView, ...]:
         seen[problem.reason] += 1
     kept = (problems[index] for index in sorted(index for _, index in sorted(ranks)[:limit]))
     return tuple(
-        ProblemView(
-            reason=each.reason, message=redact_text(each.message)[:_MAX_MESSAGE], advice=each.advice[:_MAX_ADVICE]
+        msgspec.structs.replace(
+            ProblemView.of(each), message=redact_text(each.message)[:_MAX_MESSAGE], advice=each.advice[:_MAX_ADVICE]
         )
         for each in kept
     )

@@ -8,8 +8,9 @@ from dragoman.inventory.scanner import Degraded
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
+from dragoman.model.causes import NO_FACTS, Explanation, Facts
 from dragoman.model.claims.claim import ClaimRef
-from dragoman.model.devices.publication import DRAINING, Decision
+from dragoman.model.devices.publication import Decision, Intended
 from dragoman.model.slices.attribute_json import attribute_json
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.reporting.usage import amount
@@ -61,10 +62,13 @@ def _with_scan_state(status: PluginStatus, degraded: Degraded | None) -> PluginS
     return status.became(PluginState.DEGRADED, degraded.reason)
 
 
-def _note(refusal: str, report: HealthReport, degraded: Degraded | None) -> str:
-    if refusal == DRAINING and report.health is Health.UNHEALTHY:
-        return report.message  # its holders are affected
-    return refusal or (degraded.reason if degraded else report.message)
+def _note(decision: Decision, report: HealthReport, degraded: Degraded | None) -> Explanation:
+    of_health = Explanation(report.message, Facts.of(report.cause) if report.cause else NO_FACTS)
+    if decision.intended is Intended.DRAINING and report.health is Health.UNHEALTHY:
+        return of_health  # its holders are affected
+    if decision.refusal:
+        return Explanation(decision.refusal, Facts(reason=decision.intended.value) if decision.intended else NO_FACTS)
+    return Explanation(degraded.reason) if degraded else of_health
 
 
 def _device(
@@ -75,6 +79,7 @@ def _device(
     of_pool = () if decision.refusal else device.pool_attributes
     holders = [row for row in rows if not row.admin_access]
     shares, driver = [row.consumed_capacity for row in holders], holders[0].key.driver if holders else ""
+    note = _note(decision, report, degraded)
     return DeviceView(
         device=device.name,
         manager=decision.manager,
@@ -85,7 +90,8 @@ def _device(
         pool_attributes={name: attribute_json(device.attributes[name]) for name in of_pool},
         health=report.health,
         holders=tuple(row.claim.path for row in holders),
-        note=_note(decision.refusal, report, degraded),
+        note=note.message,
+        facts=note.facts,
     )
 
 

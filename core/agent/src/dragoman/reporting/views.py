@@ -9,6 +9,7 @@ from __future__ import annotations
 import msgspec
 
 from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.causes import NO_FACTS, Facts, OptionalFacts
 from dragoman.model.problems import Problem
 from dragoman_hookspecs import Health, JsonObject
 
@@ -23,11 +24,19 @@ class ProblemView(Record, frozen=True, kw_only=True):
     reason: str
     message: str
     advice: str = ""
+    facts: OptionalFacts = NO_FACTS
 
     @classmethod
     def of(cls, problem: Problem) -> ProblemView:
         """Convert it."""
-        return cls(reason=problem.reason, message=problem.message, advice=problem.advice)
+        facts = problem.facts
+        if problem.claim:
+            facts = msgspec.structs.replace(facts or Facts(), claim_uid=problem.claim)
+        return cls(reason=problem.reason, message=problem.message, advice=problem.advice, facts=facts)
+
+    def without_facts(self) -> ProblemView:
+        """Return what an agent of any release would report."""
+        return msgspec.structs.replace(self, facts=NO_FACTS)
 
 
 class Amount(Record, frozen=True, kw_only=True):
@@ -50,6 +59,7 @@ class DeviceView(Record, frozen=True, kw_only=True):
     holders: tuple[str, ...]
     pool_attributes: dict[str, JsonObject] = msgspec.field(default_factory=dict)
     note: str = ""
+    facts: OptionalFacts = NO_FACTS
 
 
 class AllocationView(Record, frozen=True, kw_only=True):

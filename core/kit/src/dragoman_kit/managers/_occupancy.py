@@ -7,6 +7,7 @@ The kernel refuses the other combinations, except that a new ipvlan link silentl
 from __future__ import annotations
 
 import functools
+from collections.abc import Callable
 from typing import NamedTuple
 
 from dragoman_hookspecs import Device
@@ -34,14 +35,14 @@ class Occupancy:
             use = use._replace(vlans=use.vlans | _UNTAGGED) if also_untagged and manager != "vlan" else use
             self._users.setdefault(device.depends_on[0], {}).setdefault(use, device.name)
 
-    def conflict(self, manager: str, device: Device) -> str:
-        """Return why a device cannot be used beside the recorded ones, or ""."""
+    def conflict(self, manager: str, device: Device, title: Callable[[str], str] = "device {}".format) -> str:
+        """Return why a device cannot be used beside the recorded ones, or "". ``title`` words a device's name."""
         if use := _use(manager, device):
             parent = device.depends_on[0]
             for other, name in self._users.get(parent, {}).items():
                 if other.kind != use.kind and (common := other.vlans & use.vlans):
                     where = f"VLAN {min(common)} on {parent}" if min(common) else f"parent {parent}"
-                    return f"{where} is used by device {name} for {other.kind}"
+                    return f"{where} is used by {title(name)} for {other.kind}"
         return ""
 
 

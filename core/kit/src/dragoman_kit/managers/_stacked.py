@@ -40,6 +40,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
 from dragoman_kit import entries
+from dragoman_kit.causes import not_offered
 from dragoman_kit.host import host_links, identity, made, parents, tags
 from dragoman_kit.managers._netdev import NetdevManager
 from dragoman_kit.managers._occupancy import Occupancy
@@ -142,12 +143,14 @@ class StackedManager(NetdevManager[Settings[P]]):
                 for chosen in found.chosen
                 for device in self.__devices_on(chosen, links, inherited[chosen.link.index])
             ]
-        warnings = [
-            f"{self.type} devices on {parents.label(entry, iface.choice)} are not offered: {problem}"
-            for entry, problem in found.problems.items()
-            if (iface := ifaces[entry]).link_count and not (isinstance(iface, NamedParent) and iface.optional)
-        ]
-        return Inventory(devices=tuple(_first_come(self.type, devices)), warnings=tuple(warnings))
+        causes = []
+        for index, why in found.problems.items():
+            iface = ifaces[index]
+            if iface.link_count and not (isinstance(iface, NamedParent) and iface.optional):
+                headline = f"{self.type} devices on {parents.label(index, iface.choice)} are not offered"
+                link, entry = iface.parent_if_name, entry_name(iface)
+                causes.append(not_offered("NoParent", headline, why, link=link, entries=[entry]))
+        return Inventory(devices=tuple(_first_come(self.type, devices))).with_causes(causes)
 
     def __devices_on(
         self, chosen: parents.Chosen, links: Sequence[LinkInfo], inherited: Mapping[str, AttributeValue]

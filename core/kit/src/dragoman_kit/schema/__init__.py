@@ -8,11 +8,13 @@ has its path and is redacted, including those that a ``__post_init__`` raises as
 from dragoman_kit.schema._annotations import annotations_at, field_types, keys, types_at
 from dragoman_kit.schema._encoding import encode
 from dragoman_kit.schema._json import json_errors
+from dragoman_kit.schema._messages import MISSING_KEY
 from dragoman_kit.schema._paths import Segment, below, close_keys, dotted, unknown_key
 from dragoman_kit.schema._spellings import format_of, normalise
 from dragoman_kit.schema._validation import UnusableSchema, check_schema, decode, type_errors
 
 __all__ = [
+    "MISSING_KEY",
     "Segment",
     "UnusableSchema",
     "annotations_at",

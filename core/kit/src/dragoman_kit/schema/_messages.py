@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from dragoman_hookspecs import Fault, InvalidConfig, values
 from dragoman_kit.redaction import REDACTED, is_secret, redact
@@ -12,21 +12,23 @@ from dragoman_kit.schema._annotations import keys
 from dragoman_kit.schema._paths import Segment, below, dotted, unknown_key
 
 _EXPECTED = {
-    "string_type": "must be text",
-    "int_type": "must be a whole number",
-    "int_from_float": "must be a whole number",
-    "float_type": "must be a number",
-    "bool_type": "must be true or false",
-    "tuple_type": "must be a list",
-    "list_type": "must be a list",
-    "set_type": "must be a list",
-    "frozen_set_type": "must be a list",
-    "dict_type": "must be an object",
-    "mapping_type": "must be an object",
-    "dataclass_type": "must be an object",
-    "dataclass_exact_type": "must be an object",
-    "none_required": "must be null",
+    "string_type": "text",
+    "int_type": "a whole number",
+    "int_from_float": "a whole number",
+    "float_type": "a number",
+    "bool_type": "true or false",
+    "tuple_type": "a list",
+    "list_type": "a list",
+    "set_type": "a list",
+    "frozen_set_type": "a list",
+    "dict_type": "an object",
+    "mapping_type": "an object",
+    "dataclass_type": "an object",
+    "dataclass_exact_type": "an object",
+    "none_required": "null",
 }
+MISSING_KEY = "is missing"
+"""The message of the fault for a required key that is absent."""
 _ADVICE: Mapping[str, Callable[[object], str]] = {
     "string_type": values.quote_advice,
     "int_type": values.INTEGER.advice,
@@ -34,9 +36,22 @@ _ADVICE: Mapping[str, Callable[[object], str]] = {
 }
 
 
+class _Mismatch(NamedTuple):
+    """A value is not of the type, or among the choices, that it must be."""
+
+    path: str
+    expected: str
+    found: str
+    advice: str = ""
+
+    @property
+    def message(self) -> str:
+        return f"must be {self.expected}, not {self.found}{self.advice and '; '}{self.advice}"
+
+
 def from_errors(hint: Any, data: object, errors: Iterable[Mapping[str, Any]]) -> list[Fault]:
     """Turn the errors of pydantic into faults; those of several union members at one path become one."""
-    found: dict[str, list[Fault]] = {}
+    found: dict[str, list[Fault | _Mismatch]] = {}
     for error in errors:
         path = _real_path(data, error)
         for fault in _faults(hint, path, error):
@@ -76,48 +91,41 @@ def _holds(data: Any, step: Segment) -> bool:
     return step in data if isinstance(data, dict) else isinstance(data, list) and step in range(len(data))
 
 
-def _faults(hint: Any, path: Sequence[Segment], error: Mapping[str, Any]) -> list[Fault]:
+def _faults(hint: Any, path: Sequence[Segment], error: Mapping[str, Any]) -> Sequence[Fault | _Mismatch]:
     cause = error.get("ctx", {}).get("error")
     if isinstance(cause, InvalidConfig):
         return [Fault(below(dotted(path), fault.path), fault.message) for fault in cause.faults]
-    return [Fault(dotted(path), _message(hint, path, error))]
+    return [_fault(hint, path, error)]
 
 
-def _message(hint: Any, path: Sequence[Segment], error: Mapping[str, Any]) -> str:
-    kind = error["type"]
-    special = _SPECIAL.get(kind)
-    if special is not None:
-        return special(hint, path, error)
-    expected = _EXPECTED.get(kind) or error["msg"].replace("Input should", "must")
-    advice = _ADVICE[kind](error["input"]) if kind in _ADVICE else ""
-    return f"{expected}, not {shown(error['input'], path)}{advice and '; '}{advice}"
+def _fault(hint: Any, path: Sequence[Segment], error: Mapping[str, Any]) -> Fault | _Mismatch:
+    kind, place = error["type"], dotted(path)
+    if kind == "missing":
+        return Fault(place, MISSING_KEY)
+    if kind == "unexpected_keyword_argument":
+        return Fault(place, unknown_key(str(path[-1]), keys(hint, path[:-1])))
+    if kind in ("value_error", "assertion_error"):
+        cause = error["ctx"]["error"]
+        return Fault(place, str(cause) or f"is refused ({type(cause).__name__})")
+    found = shown(error["input"], path)
+    if expected := _expected(error):
+        return _Mismatch(place, expected, found, _ADVICE[kind](error["input"]) if kind in _ADVICE else "")
+    return Fault(place, f"{error['msg'].replace('Input should', 'must')}, not {found}")
 
 
-def _value_error(_hint: Any, _path: Sequence[Segment], error: Mapping[str, Any]) -> str:
-    cause = error["ctx"]["error"]
-    return str(cause) or f"is refused ({type(cause).__name__})"
+def _expected(error: Mapping[str, Any]) -> str:
+    """Return what the value must be, or "" if pydantic words its demand in another way."""
+    if error["type"] in ("enum", "literal_error"):
+        return str(error["ctx"]["expected"])
+    return _EXPECTED.get(error["type"]) or str(error["msg"]).partition("Input should be ")[2]
 
 
-def _choice(_hint: Any, path: Sequence[Segment], error: Mapping[str, Any]) -> str:
-    return f"must be {error['ctx']['expected']}, not {shown(error['input'], path)}"
-
-
-_SPECIAL: Mapping[str, Callable[[Any, Sequence[Segment], Mapping[str, Any]], str]] = {
-    "missing": lambda _hint, _path, _error: "is missing",
-    "unexpected_keyword_argument": lambda hint, path, _error: unknown_key(str(path[-1]), keys(hint, path[:-1])),
-    "value_error": _value_error,
-    "assertion_error": _value_error,
-    "enum": _choice,
-    "literal_error": _choice,
-}
-
-
-def _merge(path: str, faults: Sequence[Fault]) -> Fault:
+def _merge(path: str, faults: Sequence[Fault | _Mismatch]) -> Fault:
     """Join alternatives: ``must be text, not 1.5`` and ``must be null, not 1.5``."""
-    messages = list(dict.fromkeys(fault.message for fault in faults))
-    starts, _, ends = zip(*(message.rpartition(", not ") for message in messages), strict=True)
-    # Advice for one alternative may be wrong for another.
-    found = {end.partition("; ")[0] for end in ends}
-    if len(messages) > 1 and len(found) == 1 and all(starts):
-        return Fault(path, f"{' or '.join(starts).replace(' or must be', ' or')}, not {found.pop()}")
-    return Fault(path, "; ".join(messages))
+    distinct = list(dict.fromkeys(faults))
+    mismatches = [each for each in distinct if isinstance(each, _Mismatch)]
+    if len(mismatches) == len(distinct) > 1 and len({each.found for each in mismatches}) == 1:
+        # Without advice: that for one alternative may be wrong for another.
+        expected = " or ".join(each.expected for each in mismatches)
+        return Fault(path, _Mismatch(path, expected, mismatches[0].found).message)
+    return Fault(path, "; ".join(each.message for each in distinct))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Sequence
 
+from dragoman.model.slices.limits import SliceWarning
 from dragoman.model.slices.slice import PoolSpec
 from dragoman_hookspecs import Device
 
@@ -19,12 +20,12 @@ class MemorySlices:
     def __init__(self) -> None:
         self.pools: list[PoolSpec] = []
         self.attempts = 0
-        self.warnings: tuple[str, ...] = ()
+        self.warnings: tuple[SliceWarning, ...] = ()
         self.errors: list[Exception] = []
         self.gate = asyncio.Event()
         self.gate.set()
 
-    async def publish(self, pool: PoolSpec) -> Sequence[str]:
+    async def publish(self, pool: PoolSpec) -> Sequence[SliceWarning]:
         """Take the pool, or raise the next of ``errors``."""
         self.attempts += 1
         await self.gate.wait()

@@ -9,7 +9,6 @@ from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, JsonObject, api_path
 from dragoman_kit.controllers import WorkQueue
-from dragoman_multus._absence import NotOffered, absences
 from dragoman_multus._controller import events
 from dragoman_multus._controller.conflicts import Footprint, ParentTaken, conflicts
 from dragoman_multus._controller.definitions import DEFINITION_ANNOTATION, DRIVER_LABEL, Definition
@@ -19,6 +18,7 @@ from dragoman_multus._controller.settings import ALL, MultusSettings
 from dragoman_multus._controller.status import Outcome, StatusWriter, is_transient
 from dragoman_multus._controller.watches import COLLECTIONS, Watches, annotated, annotation
 from dragoman_multus._network import Network, NetworkName
+from dragoman_multus._not_offered import NotOffered, why_not_offered
 from dragoman_multus._objects import DRA_VERSION
 from dragoman_multus._refusal import Refusal, RefusalCause
 
@@ -155,10 +155,10 @@ class Networks:
             return Outcome(refusal=events.shortened(error or definition.refusal), foreign=definition.foreign)
         notes = (*conflicts(definition.footprint, self._neighbours(definition.footprint)), *definition.network.notes)
         if not any(isinstance(each, ParentTaken) for each in notes):
-            notes = (*self._absence(definition.network, definition.entry), *notes)
+            notes = (*self._not_offered(definition.network, definition.entry), *notes)
         return Outcome(network=definition.network, counted_as=counted_as, notes=notes)
 
-    def _absence(self, network: Network, entry: str) -> list[NotOffered]:
+    def _not_offered(self, network: Network, entry: str) -> list[NotOffered]:
         """Return a note if no node offers the network, and each reports why."""
         if not entry:
             return []
@@ -167,7 +167,7 @@ class Networks:
             self._unoffered.discard(network.name)
             return []
         nodes = self._watches.nodes.get(None)
-        causes = absences(network, nodes, are_all=True)
+        causes = why_not_offered(network, nodes, are_all=True)
         if sum(len(each.nodes or nodes) for each in causes) < len(nodes):
             return []
         return [NotOffered("", each.text) for each in causes]

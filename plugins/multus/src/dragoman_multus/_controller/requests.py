@@ -11,7 +11,6 @@ from http import HTTPStatus
 
 from dragoman_hookspecs import Context, Fault, InvalidConfig, JsonObject
 from dragoman_multus import _persistent_ips, _quotas
-from dragoman_multus._absence import NotOffered
 from dragoman_multus._annotation import parse_annotation
 from dragoman_multus._claims import claim_spec
 from dragoman_multus._controller.conflicts import ParentTaken
@@ -21,6 +20,7 @@ from dragoman_multus._controller.status import Outcome
 from dragoman_multus._controller.watches import Watches
 from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._network import NetworkName
+from dragoman_multus._not_offered import NotOffered
 from dragoman_multus._refusal import RefusalCause
 
 

@@ -12,11 +12,11 @@ from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, Fault, JsonObject, Problem, api_path
 from dragoman_kit.networks import STATUS_ANNOTATION, NetworkState, NetworkStatus
-from dragoman_multus._absence import NotOffered
 from dragoman_multus._controller import events
 from dragoman_multus._controller.definitions import Definition
 from dragoman_multus._controller.watches import annotated, annotation
 from dragoman_multus._network import Network, NetworkName
+from dragoman_multus._not_offered import NotOffered
 
 _API_VERSION: Final = "k8s.cni.cncf.io/v1"
 _MAX_WRITES: Final = 3

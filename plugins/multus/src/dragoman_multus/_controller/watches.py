@@ -8,8 +8,8 @@ from http import HTTPStatus
 from typing import Any, Final, NamedTuple, TypeVar
 
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
+from dragoman_kit.causes import NodeCauses
 from dragoman_kit.controllers import Index, Informer
-from dragoman_multus._absence import Node, node_of
 from dragoman_multus._admission import (
     CONVERTED_LABEL,
     LIMITS_ANNOTATION,
@@ -120,7 +120,7 @@ class Watches:
         self.pods_by_uid = Index[str, Pod](lambda _, each: [each.uid])
         self.offers = Index[str, frozenset[str]](lambda _, entries: entries)
         self.entries = Index[str, Definition](lambda _, each: [each.entry] if each.entry else ())
-        self.nodes = Index[None, Node](lambda *_: [None])
+        self.nodes = Index[None, NodeCauses](lambda *_: [None])
         self.quotas = Index[str, Quota](lambda _, each: [each.namespace])
 
         ours, dra = {DRIVER_LABEL: context.driver_name}, f"/apis/{DRA_VERSION}"
@@ -133,7 +133,9 @@ class Watches:
         slices = api_path(f"{dra}/resourceslices", fields={"spec.driver": context.driver_name})
         self._watch(slices, _entries, self.offers)
         reports = f"/apis/{API_VERSION}/nodereports"
-        node_informer = self._watch(reports, lambda body: node_of(body, context.driver_name), self.nodes, optional=True)
+        node_informer = self._watch(
+            reports, lambda body: NodeCauses.of(body, context.driver_name), self.nodes, optional=True
+        )
         # The sandbox has no quotas.
         self.quota_informer = self._watch("/api/v1/resourcequotas", Quota.of, self.quotas, optional=True)
         self.required = [each for each in self.informers if each not in (node_informer, self.quota_informer)]

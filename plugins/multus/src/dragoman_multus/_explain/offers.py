@@ -8,13 +8,15 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig, ObjectKind
+from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands.kinds import NODE_REPORTS
 from dragoman_kit.commands.terminal import node_names
-from dragoman_multus._absence import Node, absences, definition, node_of
+from dragoman_kit.wording import some
 from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._explain.origins import classes
 from dragoman_multus._names import NODE_SELECTOR_ANNOTATION, RESOURCE_ANNOTATION, resource_attributes, tag_class_name
 from dragoman_multus._network import Network, NetworkName
+from dragoman_multus._not_offered import definition, why_not_offered
 from dragoman_multus._objects import DRA_VERSION
 from dragoman_multus._translate import translate
 from dragoman_multus._workloads import objects, part
@@ -35,7 +37,7 @@ def explain_offers(request: ExplainSubject) -> Iterator[Cause]:
 def missing_everywhere(request: ExplainSubject, name: NetworkName) -> list[Cause]:
     """Return the cause for which no node can offer a network, if they report one."""
     network = _network(request, name)
-    causes = absences(network, _nodes(request), are_all=True) if network else ()
+    causes = why_not_offered(network, _nodes(request), are_all=True) if network else ()
     return [each for each in causes if not each.nodes]
 
 
@@ -46,8 +48,8 @@ def _network(request: ExplainSubject, name: NetworkName) -> Network | None:
     return None
 
 
-def _nodes(request: ExplainSubject) -> list[Node]:
-    return [node for each in request.objects.list(NODE_REPORTS) or () if (node := node_of(each, request.driver))]
+def _nodes(request: ExplainSubject) -> list[NodeCauses]:
+    return [node for each in request.objects.list(NODE_REPORTS) or () if (node := NodeCauses.of(each, request.driver))]
 
 
 def _without_label(network: Network, names: Sequence[str]) -> Cause:
@@ -65,20 +67,26 @@ def _without_device(request: ExplainSubject, network: Network, names: Sequence[s
         return
     reported, wanted = _nodes(request), set(names)
     nodes = [each for each in reported if each.name in wanted]
-    causes = absences(network, nodes, are_all=len(nodes) == len(reported))
+    causes = why_not_offered(network, nodes, are_all=len(nodes) == len(reported))
     yield from causes
     explained = {name for each in causes for name in each.nodes or names}
     if rest := [each for each in names if each not in explained]:
-        yield _unexplained(network, rest, {each.name for each in reported})
+        yield _unexplained(network, rest, reported)
 
 
-def _unexplained(network: Network, names: Sequence[str], reporting: set[str]) -> Cause:
+def _unexplained(network: Network, names: Sequence[str], reported: Sequence[NodeCauses]) -> Cause:
     start = f"network {network.name} is not offered on {node_names(names)}"
-    if reporting and reporting.isdisjoint(names):
+    wanted = set(names)
+    nodes = [each for each in reported if each.name in wanted]
+    if reported and not nodes:
         return Cause(text=f"{start}, where no agent reports", advice="check the agent's pod there", nodes=names)
     parent = network.link.parent or "a default route"
+    text = start if network.link.members else f"{start}, where it needs {parent}"
+    if node := next((each for each in nodes if each.warnings), None):
+        quoted = some([f'"{each}"' for each in node.warnings])
+        text += f"; node {node.name} reports, about this network or another: {quoted}"
     return Cause(
-        text=f"{start}, where it needs {parent}" if not network.link.members else start,
+        text=text,
         advice=f"check that the node has it; dragoman status {names[0]} shows why a link is not offered",
         nodes=names,
     )

@@ -7,9 +7,11 @@ from dataclasses import dataclass
 
 from loguru import logger
 
+from dragoman.model.causes import Facts
 from dragoman.model.claims.claim import Claim, ClaimRef, Consumer, base_request
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Failure
+from dragoman.model.packages import package_note
 from dragoman.model.problems import Problem, some
 from dragoman.model.spelling import near_miss
 from dragoman.reconcile.engine import Engine
@@ -111,7 +113,9 @@ class ClaimProblems:
             for row in self._context.ledger.of_claim(uid):
                 for each in worker.reporter.warnings.get(row.key, ()):
                     message = f"device {row.key.device} of {row.claim}: {each.message}"
-                    yield Problem(reason=each.reason, message=message, advice=each.advice, claim=uid)
+                    yield Problem(
+                        reason=each.reason, message=message, advice=each.advice, claim=uid, facts=Facts.of(each)
+                    )
 
     def _of_link_plugins(self) -> Iterator[Problem]:
         attachments, loaded = self._context.ledger.attachments(), self._context.hooks.link_plugins.loaded()
@@ -119,7 +123,8 @@ class ClaimProblems:
             pods = some(sorted({each.sandbox.label for each in attachments if each.link_plan(type_)}))
             yield Problem(
                 reason="LinkPluginMissing",
-                message=f"link plugin {type_} is not loaded, so nothing verifies or undoes its work for {pods}",
+                message=f"link plugin {type_} is not loaded, so nothing verifies or undoes its work for {pods}"
+                + package_note("linkPlugins", type_),
                 advice="install it again, or replace those pods; dragoman plugins shows why it is not loaded",
             )
         for type_, error in self.engine.verifier.link_errors.items():

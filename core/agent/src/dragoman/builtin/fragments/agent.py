@@ -19,7 +19,9 @@ from dragoman.builtin.fragments.extension import FragmentExtension
 from dragoman.builtin.fragments.fragment import KIND, Fragment, parse
 from dragoman.builtin_registry import hookimpl
 from dragoman.config import Loaded, Settings
+from dragoman.model.causes import Explanation, Facts
 from dragoman.model.installed import MANAGER_PART, Installed
+from dragoman.model.packages import package_note
 from dragoman.model.problems import Problem
 from dragoman_hookspecs import Fault, JsonObject
 
@@ -80,20 +82,20 @@ class Fragments:
         added = self._in_force.compose(self._agent.live.now).added
         return {name: origin for (_, name), each in added.items() if (origin := each.origin)}
 
-    def withheld_entries(self) -> Mapping[str, str]:
-        """Return why entries that were added to the settings give no device, by their name."""
+    def withheld_entries(self) -> Mapping[str, Explanation]:
+        """Return why entries that were to be added to the settings reach no manager, by their name."""
         settings = self._agent.live.now
         composition = self._in_force.compose(settings)
-        found = dict(self._in_force.placement(settings).conflicts)
+        found: dict[str, Explanation] = {}
         for fragment in self._in_force.fragments:
             for key in fragment.unknown:
-                found |= dict.fromkeys(fragment.entry_names, f"the node has no plugin for {key}, or blocks it")
+                found |= dict.fromkeys(fragment.entry_names, _plugin_missing(key))
             for entry in fragment.entries:
                 if not is_usable(settings, entry.manager):
                     section = f"{MANAGER_PART}.{entry.manager.settings_key}"
-                    found[entry.name] = f"{section} is disabled or invalid in the node's settings"
+                    found[entry.name] = Explanation(f"{section} is disabled or invalid in the node's settings")
         for fragment, faults in {**composition.left_out, **self._refused}.items():
-            found |= dict.fromkeys(fragment.entry_names, _why(fragment, faults))
+            found |= dict.fromkeys(fragment.entry_names, Explanation(_why(fragment, faults)))
         return found
 
     async def _follow(self, tasks: Background) -> None:
@@ -162,10 +164,17 @@ class Fragments:
             for key in fragment.unknown:
                 if key.lower() not in blocked and key not in settings.device_manager_configs:
                     message = f"{fragment.title} has entries for {key}, which no manager on this node reads"
+                    message += package_note(MANAGER_PART, key)
                     yield Problem(reason=REASON, message=message, advice="install it, or narrow the nodeSelector")
         if fragments and self._client.denied:
             message = f"{KIND}s cannot be read, so the last ones stay in force"
             yield Problem(reason=REASON, message=message, advice="allow list and watch on configfragments")
+
+
+def _plugin_missing(key: str) -> Explanation:
+    message = f"the node has no plugin for {key}, or blocks it{package_note(MANAGER_PART, key)}"
+    advice = "install the plugin where the agent runs, or remove it from blockedPlugins"
+    return Explanation(message, Facts(reason="PluginMissing", advice=advice))
 
 
 def _why(fragment: Fragment, faults: Sequence[Fault]) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
@@ -11,10 +10,12 @@ from dragoman.builtin.fragments.composition import Composition, EntryKey, own_en
 from dragoman.builtin.fragments.fragment import entry_classes
 from dragoman.config import Settings
 from dragoman.model.allocations.records import AllocationRow
-from dragoman.model.devices.host_links import LinkUsage, Topology, moved_link
+from dragoman.model.causes import text_only_warnings
+from dragoman.model.devices.host_links import LinkUsage, Topology, host_conflict, moved_link
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, assign, matches
 from dragoman.model.installed import Installed
-from dragoman_hookspecs import Device, DeviceManager, Inventory
+from dragoman_hookspecs import Device, DeviceManager, Inventory, Problem
+from dragoman_kit.causes import not_offered
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.managers._occupancy import Occupancy
 
@@ -22,8 +23,6 @@ DEFAULT_POOL: Final = PoolConfig(name="dragoman.dev/fragments", filter=PoolFilte
 """No pool of the settings can have this name."""
 
 Lists = Mapping[str, Inventory]
-
-_DEVICE: Final = re.compile(r"\bdevice ([a-z0-9-]+)")
 
 
 class Placement:
@@ -35,8 +34,6 @@ class Placement:
         managers = (each for each in installed.descriptors if isinstance(each, DeviceManager) and entry_classes(each))
         self._own = {each.type: own_entries(settings, each).keys() for each in managers}
         self._last: tuple[object, Lists] = (None, {})
-        self.conflicts: dict[str, str] = {}
-        """Why the last ``adjust`` removed devices of an entry, by its name."""
 
     def pools(self, device: Device, manager: str) -> Sequence[PoolConfig]:
         """Return the only pool that a device of a fragment can be in, or nothing for any other device."""
@@ -60,80 +57,112 @@ class Placement:
         return (manager, str(name)) if is_added else None
 
     def _adjust(self, lists: Lists, held: Iterable[AllocationRow], topology: Topology | None) -> Lists:
-        earlier = _Earlier(topology)
+        kept, by_entry = self._split(lists)
+        earlier = _Earlier(topology or Topology(), self._origins(by_entry))
         for row in held:
             earlier.occupancy.add(row.manager, row.device)
-        kept: dict[str, list[Device]] = {manager: [] for manager in lists}
-        warnings: dict[str, dict[str, None]] = {manager: {} for manager in lists}
-        by_entry: dict[EntryKey, list[Device]] = {key: [] for key in self._added}
+        for manager, devices in kept.items():
+            for device in devices:
+                earlier.add_own(manager, device, in_pool=not assign(device, manager, self._pools).refusal)
+        causes: dict[str, list[Problem]] = {manager: [] for manager in lists}
+        for key, devices in by_entry.items():
+            manager, _ = key
+            admitted, conflicts = earlier.admit(manager, devices)
+            kept[manager] += admitted
+            if key in self._added:
+                causes[manager] += (self._conflict(key, why) for why in conflicts)
+        return {
+            manager: self._listing(manager, each, kept[manager], causes[manager]) for manager, each in lists.items()
+        }
+
+    def _split(self, lists: Lists) -> tuple[dict[str, list[Device]], dict[EntryKey, list[Device]]]:
+        """Return the node's own devices by manager, and the others by entry in the order of precedence."""
+        own: dict[str, list[Device]] = {manager: [] for manager in lists}
+        by_entry: dict[EntryKey, list[Device]] = {key: [] for key in self._added if key[0] in lists}
         for manager, listing in lists.items():
             for device in listing.devices:
                 if key := self._key(device, manager):
                     # Only the administrator may give away a link that the host has routes on.
                     by_entry.setdefault(key, []).append(replace(device, selected_by_name=False))
                 else:
-                    kept[manager].append(device)
-                    earlier.add_own(manager, device, in_pool=not assign(device, manager, self._pools).refusal)
-        self.conflicts = {}
-        origins = {
-            device.name: origin
-            for key, added in self._added.items()
-            if (origin := added.origin)
-            for device in by_entry[key]
-        }
-        for (manager, name), devices in by_entry.items():
-            for device, conflict in [(each, earlier.conflict(manager, each)) for each in devices]:
-                if not conflict:
-                    earlier.add(manager, device)
-                    kept[manager].append(device)
-                elif added := self._added.get((manager, name)):
-                    why = self.conflicts[name] = _DEVICE.sub(lambda m: origins.get(m[1], m[0]), conflict)
-                    source = added.origin or added.fragments[0].title
-                    warnings[manager][f"{manager} devices of {source} are not offered: {why}"] = None
-        return {
-            manager: replace(
-                each,
-                devices=tuple(kept[manager]),
-                warnings=(*(self._with_origin(manager, text) for text in each.warnings), *warnings[manager]),
-            )
-            for manager, each in lists.items()
-        }
+                    own[manager].append(device)
+        return own, by_entry
 
-    def _with_origin(self, manager: str, warning: str) -> str:
-        """Name what a generated entry comes from in a manager's warning about it."""
-        found = _DEVICE.search(warning)
-        added = self._added.get((manager, found[1])) if found else None
-        return _DEVICE.sub(lambda _: f"device of {added.origin}", warning, 1) if added and added.origin else warning
+    def _origins(self, by_entry: Mapping[EntryKey, Sequence[Device]]) -> dict[str, str]:
+        """Return what the user wrote, by the name of each device that was generated from it."""
+        origins: dict[str, str] = {}
+        for key, added in self._added.items():
+            if origin := added.origin:
+                origins |= {device.name: origin for device in by_entry.get(key, ())}
+        return origins
+
+    def _conflict(self, key: EntryKey, evidence: str) -> Problem:
+        (manager, entry), added = key, self._added[key]
+        headline = f"{manager} devices of {added.origin or added.fragments[0].title} are not offered"
+        return not_offered("EntryConflict", headline, evidence, entries=[entry])
+
+    def _listing(
+        self, manager: str, listed: Inventory, kept: Sequence[Device], conflicts: Sequence[Problem]
+    ) -> Inventory:
+        causes = [self._with_origin(manager, each) for each in listed.causes]
+        rest = replace(listed, devices=tuple(kept), warnings=text_only_warnings(listed), causes=())
+        return rest.with_causes([*causes, *conflicts])
+
+    def _with_origin(self, manager: str, cause: Problem) -> Problem:
+        """The user has never seen the name of a generated device, so name what it was generated from."""
+        if cause.device and cause.evidence:
+            for entry in cause.entries:
+                added = self._added.get((manager, entry))
+                if added and added.origin:
+                    message = f"{manager} device of {added.origin} is not offered: {cause.evidence}"
+                    return replace(cause, message=message)
+        return cause
 
 
 class _Earlier:
-    """The devices that have precedence."""
+    """The devices that have precedence. ``origins`` stand for the names of generated devices in messages."""
 
-    def __init__(self, topology: Topology | None) -> None:
+    def __init__(self, topology: Topology, origins: Mapping[str, str]) -> None:
         self.occupancy = Occupancy()
-        self._links = LinkUsage((), topology or Topology())
-        self._host = LinkUsage((), topology or Topology())
+        self._topology = topology
+        self._origins = origins
+        self._links = LinkUsage((), topology)
         self._owners: dict[tuple[str, str], str] = {}
 
     def add_own(self, manager: str, device: Device, *, in_pool: bool) -> None:
         """One that is never published, such as an uplink that a wildcard matches, keeps only its name and hardware."""
         self._own_hardware(device)
-        if in_pool and not self._host.conflict(device):
+        if in_pool and not host_conflict(device, self._topology):
             self.occupancy.add(manager, device, also_untagged=True)
             self._links.add(device)
 
-    def add(self, manager: str, device: Device) -> None:
-        self._own_hardware(device)
-        self.occupancy.add(manager, device)
-        self._links.add(device)
+    def admit(self, manager: str, devices: Sequence[Device]) -> tuple[list[Device], list[str]]:
+        """Add and return the devices of one entry that exclude no earlier one. Also return why the others do."""
+        admitted, conflicts = [], []
+        for device in devices:
+            conflict = self._conflict(manager, device)
+            if not conflict:
+                admitted.append(device)
+            elif conflict not in conflicts:
+                conflicts.append(conflict)
+        # Only now: the devices of one entry are not compared with each other.
+        for device in admitted:
+            self._own_hardware(device)
+            self.occupancy.add(manager, device)
+            self._links.add(device)
+        return admitted, conflicts
 
-    def conflict(self, manager: str, device: Device) -> str:
-        for key in _hardware(device):
-            if key in self._owners:
-                return f"{key[0]} {key[1]} belongs to device {self._owners[key]}"
-        return self.occupancy.conflict(manager, device) or self._links.conflict(device).removesuffix(
-            ", which is in use"
-        )
+    def _conflict(self, manager: str, device: Device) -> str:
+        for kind, value in _hardware(device):
+            if owner := self._owners.get((kind, value)):
+                return f"{kind} {value} belongs to {self._title(owner)}"
+        if conflict := self.occupancy.conflict(manager, device, self._title) or host_conflict(device, self._topology):
+            return conflict
+        rival = self._links.rival(device)
+        return rival.sentence(self._title(rival.device)) if rival else ""
+
+    def _title(self, device: str) -> str:
+        return self._origins.get(device, f"device {device}")
 
     def _own_hardware(self, device: Device) -> None:
         for key in _hardware(device):

@@ -19,8 +19,9 @@ from dragoman.aio.wakeup import Wakeup
 from dragoman.builtin.health.debounce import Debouncer, Observation
 from dragoman.hooks import Hooks, PluginMissing
 from dragoman.inventory.scanner import Degraded, NodeInventory
+from dragoman.model.causes import current_cause
 from dragoman.model.devices.inventory import MergedInventory, NodeDevice
-from dragoman_hookspecs import DragomanError, Health, HealthReport, Taint
+from dragoman_hookspecs import DragomanError, Health, HealthReport, Problem, Taint
 
 DEFAULT_TIMEOUT = 30.0
 """Seconds for which a report without a timeout is valid (the kubelet's default)."""
@@ -172,18 +173,22 @@ class HealthBoard:
 
     def _report(self, item: NodeDevice, degraded: Degraded | None, *, watched: bool) -> HealthReport:
         name, manager = item.device.name, item.manager
-        if reason := item.device.unhealthy or ("" if watched else item.link_problem):
-            return self._unhealthy(item, reason)
+        if item.device.unhealthy:
+            return self._unhealthy(item, item.device.unhealthy, current_cause(item.device))
         if watched:
             return self._last_report(manager, name)
+        if item.link_problem:
+            return self._unhealthy(item, item.link_problem.message, item.link_problem)
         if degraded:
             return _unknown(name, f"manager {manager} cannot be scanned: {degraded.reason}")
         if not item.seen:
             return _unknown(name, f"the {manager} manager cannot check it while it is inside a pod")
         return HealthReport(device=name, health=Health.HEALTHY, timeout=self._times.lease)
 
-    def _unhealthy(self, item: NodeDevice, reason: str) -> HealthReport:
-        return HealthReport(device=item.device.name, health=Health.UNHEALTHY, message=reason, timeout=self._times.lease)
+    def _unhealthy(self, item: NodeDevice, message: str, cause: Problem | None = None) -> HealthReport:
+        return HealthReport(
+            device=item.device.name, health=Health.UNHEALTHY, message=message, cause=cause, timeout=self._times.lease
+        )
 
     def _last_report(self, manager: str, name: str) -> HealthReport:
         entry = self._entries.get((manager, name))

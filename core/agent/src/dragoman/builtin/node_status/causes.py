@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+import msgspec
+
+from dragoman.model.causes import Explanation, OptionalFacts
 from dragoman.model.devices.host_links import moved_link
 from dragoman.model.devices.publication import Decision
 from dragoman.reporting.api_objects import DeviceCauses, UnhealthyDevices, WithheldEntries
@@ -24,25 +27,57 @@ def device_causes(
     links: Sequence[str] | None,
     decisions: Sequence[Decision],
     devices: Sequence[DeviceView],
-    withheld: Mapping[str, str],
+    warnings: Sequence[Explanation],
+    left_out: Mapping[str, Explanation],
 ) -> DeviceCauses:
-    """``links`` are the names of the host's links. ``withheld`` has the entries that never reached a manager's list."""
-    created = {each.device.attributes.get("kernelIfName") for each in decisions}
-    own = {link for each in decisions if (link := moved_link(each.device))}
-    names = sorted(own.union(each for each in links or () if each not in created and not _OF_A_POD.fullmatch(each)))
-    entries = [(str(each.device.attributes.get(ATTRIBUTE, "")), each.refusal) for each in decisions]
-    offered = {entry for entry, refusal in entries if not refusal}
-    refused = {entry: why for entry, why in (*entries, *withheld.items()) if entry and entry not in offered}
-    unhealthy = {each.device: each.note for each in devices if each.published and each.health is Health.UNHEALTHY}
+    """``links`` are the host's, and ``warnings`` the managers'. ``left_out`` has the entries that no manager got."""
+    unhealthy = {
+        each.device: Explanation(each.note, each.facts)
+        for each in devices
+        if each.published and each.health is Health.UNHEALTHY
+    }
+    withheld = _withheld_entries(decisions, warnings, left_out)
     return DeviceCauses(
-        links=tuple(names) if links is not None and len(names) <= _MAX_LINKS else None,
-        unhealthy=tuple(UnhealthyDevices(cause=cause, devices=each) for cause, each in _by_cause(unhealthy)),
-        withheld=tuple(WithheldEntries(cause=cause, entries=each) for cause, each in _by_cause(refused)),
+        links=None if links is None else _own_links(links, decisions),
+        unhealthy=tuple(
+            UnhealthyDevices(cause=why, facts=facts, devices=names) for why, facts, names in _grouped(unhealthy)
+        ),
+        withheld=tuple(
+            WithheldEntries(cause=why, facts=facts, entries=names) for why, facts, names in _grouped(withheld)
+        ),
     )
 
 
-def _by_cause(causes: Mapping[str, str]) -> list[tuple[str, tuple[str, ...]]]:
+def _own_links(links: Sequence[str], decisions: Sequence[Decision]) -> tuple[str, ...] | None:
+    created = {each.device.attributes.get("kernelIfName") for each in decisions}
+    names = {each for each in links if each not in created and not _OF_A_POD.fullmatch(each)}
+    names |= {link for each in decisions if (link := moved_link(each.device))}
+    return tuple(sorted(names)) if len(names) <= _MAX_LINKS else None
+
+
+def _withheld_entries(
+    decisions: Sequence[Decision], warnings: Sequence[Explanation], left_out: Mapping[str, Explanation]
+) -> dict[str, Explanation]:
+    """Return a cause for each entry that has no published device."""
+    causes, offered = {}, set()
+    for decision in decisions:
+        entry = str(decision.device.attributes.get(ATTRIBUTE, ""))
+        if decision.refusal:
+            causes[entry] = Explanation(decision.refusal)
+        else:
+            offered.add(entry)
+    for message, facts in warnings:
+        if facts:
+            # Without its entries, a cause that many share takes up one place in the report.
+            shared = Explanation(facts.evidence or message, msgspec.structs.replace(facts, entries=()))
+            causes |= dict.fromkeys(facts.entries, shared)
+    causes |= left_out
+    return {entry: cause for entry, cause in causes.items() if entry and entry not in offered}
+
+
+def _grouped(causes: Mapping[str, Explanation]) -> Iterator[tuple[str, OptionalFacts, tuple[str, ...]]]:
     groups = defaultdict(list)
-    for name, cause in sorted(causes.items()):
-        groups[cause].append(name)
-    return [(redact_text(cause)[:_MAX_TEXT], tuple(each[:_MAX_NAMES])) for cause, each in groups.items()][:_MAX_CAUSES]
+    for name in sorted(causes):
+        groups[causes[name]].append(name)
+    for cause, names in list(groups.items())[:_MAX_CAUSES]:
+        yield redact_text(cause.message)[:_MAX_TEXT], cause.facts, tuple(names[:_MAX_NAMES])

@@ -124,7 +124,7 @@ class NodeStatusWriter:
         self._of_devices = self._inspector.device_problems(devices)
         decisions = self._agent.devices.advertised.publication().decisions
         withheld = self._agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.withheld_entries()) or {}
-        self._causes = device_causes(links, decisions, devices, withheld)
+        self._causes = device_causes(links, decisions, devices, self._agent.devices.inventory.warnings(), withheld)
         pools = pool_usage((pool.name for pool in self._agent.live.now.pools), devices)
         counts = DeviceCounts(
             discovered=len(devices),
@@ -141,7 +141,9 @@ class NodeStatusWriter:
         current, metadata = msgspec.convert(self.node_config, Config), msgspec.convert(live.observed, Config).metadata
         if current.metadata.uid != metadata.uid:
             return
-        shown, old, now = summary(problems, _MAX_PROBLEMS), current.status.conditions, format_time(self._clock.now())
+        # The status is compared with the stored one, so a field that the CRD prunes would be written again and again.
+        shown = tuple(each.without_facts() for each in summary(problems, _MAX_PROBLEMS))
+        old, now = current.status.conditions, format_time(self._clock.now())
         applied = new_condition("Applied", *self._not_applied(), old=old, now=now, generation=metadata.generation)
         status = msgspec.structs.replace(
             self._counted,

@@ -12,8 +12,8 @@ from dragoman.builtin.status.inspector import Inspector, query
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Handler
 from dragoman.inventory.publisher import PublishState
-from dragoman.model.problems import Problem
 from dragoman.nri.state import NriState
+from dragoman.reporting.diagnosis import inventory_problems
 from dragoman.reporting.views import (
     AgentStatus,
     NodeOverview,
@@ -39,10 +39,7 @@ class _Status:
 
     @hookimpl
     def devices_changed(self) -> None:
-        advice = "check the node's links with ip link, or correct the network's definition or deviceManagerConfigs"
-        warnings = self._agent.devices.inventory.warnings()
-        problems = (Problem(reason="DevicesNotOffered", message=warning, advice=advice) for warning in warnings)
-        self._agent.problems.report("inventory", problems)
+        self._agent.problems.report("inventory", inventory_problems(self._agent.devices.inventory.warnings()))
 
     def _status(self) -> AgentStatus:
         agent, live, engine = self._agent, self._agent.live, self._agent.current.engine

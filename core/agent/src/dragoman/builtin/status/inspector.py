@@ -145,7 +145,7 @@ class Inspector:
         if error := self.agent.devices.publisher.state.error:
             advice = "check the API server and the agent's permissions"
             yield Problem(reason="PublishFailed", message=f"devices are not published: {error}", advice=advice)
-        yield from diagnosis.publish_problems(self.agent.devices.publisher.state.warnings)
+        yield from diagnosis.publish_problems(self.agent.devices.publisher.warnings)
         yield from (problem for problem in self.agent.problems.current() if not problem.blocks_readiness)
         yield from self.agent.own_problems()
         for (name, _), reason in self.agent.builtins.failures.items():

@@ -11,6 +11,7 @@ from dragoman.cli.check.results import Results
 from dragoman.config import Settings
 from dragoman.config.documents import header_errors
 from dragoman.model.installed import MANAGER_PART, Installed
+from dragoman.model.packages import package_note
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
 from dragoman_kit.labels import LabelSelector
@@ -29,7 +30,8 @@ def check(
         places[fragment] = place
         results.add(place, [*header_errors(document), *compose(Settings(), [fragment]).left_out.get(fragment, ())])
         for key in fragment.unknown:
-            results.note(place, f"{MANAGER_PART}.{key} is not checked: no manager with this key is installed here")
+            note = f"{MANAGER_PART}.{key} is not checked: no manager with this key is installed here"
+            results.note(place, note + package_note(MANAGER_PART, key))
     # Of the copies that share a name, as in overlays, only one is in a cluster.
     together = sorted({each.name: each for each in places}.values(), key=lambda each: each.age[0])
     selectors = [*(each.selector for each in together), *(selector for selector, _ in bases)]

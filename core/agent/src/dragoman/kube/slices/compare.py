@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
+from dragoman.model.slices.limits import SliceWarning, WarningKind
 from dragoman_allocator.quantity import InvalidQuantity, parse
 from dragoman_hookspecs import JsonObject
 
@@ -115,20 +116,24 @@ _GATED: Sequence[tuple[str, str, _Count]] = (
 """Field of a device, the feature gate behind it, and how much of it a device has."""
 
 
-def dropped(wanted: JsonObject, stored: JsonObject) -> Iterator[str]:
+def dropped(wanted: JsonObject, stored: JsonObject) -> Iterator[SliceWarning]:
     """Yield a warning for each dropped field, given the comparable forms of what was sent and what was stored."""
     for field, gate in (
         ("sharedCounters", "DRAPartitionableDevices"),
         ("partitionTypeAttribute", "DRAPartitionableDevicesType"),
     ):
         if field in wanted and field not in stored:
-            yield f"the API server dropped {field}: feature gate {gate} is off there"
+            yield _dropped("", f"{field}: feature gate {gate} is off there")
     kept = {device["name"]: device for device in stored.get("devices") or ()}
     for device in wanted.get("devices") or ():
         other = kept.get(device["name"])
         if other is None:
-            yield f"device {device['name']}: the API server dropped it"
+            yield _dropped(device["name"], "it")
             continue
         for field, gate, count in _GATED:
             if count(other) < count(device):
-                yield f"device {device['name']}: the API server dropped {field}: feature gate {gate} is off there"
+                yield _dropped(device["name"], f"{field}: feature gate {gate} is off there")
+
+
+def _dropped(device: str, what: str) -> SliceWarning:
+    return SliceWarning(device=device, why=f"the API server dropped {what}", kind=WarningKind.DROPPED_BY_SERVER)

@@ -12,6 +12,7 @@ from dragoman.kube.slices import legacy as slice_legacy
 from dragoman.kube.slices.compare import comparable, dropped, flat, within
 from dragoman.kube.slices.encoding import LIST_MEMBERS, content_json
 from dragoman.kube.slices.plan import StoredSlice
+from dragoman.model.slices.limits import SliceWarning
 from dragoman.model.slices.slice import PoolSpec, SliceSpec
 from dragoman_hookspecs import JsonObject
 
@@ -42,7 +43,7 @@ class DesiredSlices:
         self._contents: dict[int, JsonObject] = {}
         self._forms: dict[int, JsonObject] = {}
         self.behaviour: ServerBehaviour = previous.behaviour if previous else ServerBehaviour()
-        self._omissions: list[str] = []
+        self._omissions: list[SliceWarning] = []
         self._refused: dict[int, str] = {}
 
     def render_for(self, api: Api) -> None:
@@ -114,17 +115,15 @@ class DesiredSlices:
         """Return a message for each rejected slice."""
         return [text for _, text in sorted(self._refused.items())]
 
-    def warnings(self) -> Sequence[str]:
-        """Return a message for everything that is left out of the slices."""
+    def warnings(self) -> Sequence[SliceWarning]:
+        """Return a warning for everything that is left out of the slices."""
         return [*self._omissions, *self._drops()]
 
-    def _drops(self) -> Iterator[str]:
+    def _drops(self) -> Iterator[SliceWarning]:
         for index, (wanted, stored) in sorted(self.behaviour.adopted.items()):
             if self._forms.get(index) == wanted:
-                texts = list(dropped(wanted, stored))
-                yield from texts or [
-                    f"slice {index} of pool {self.pool.name}: the API server keeps other values than sent"
-                ]
+                why = f"slice {index} of pool {self.pool.name}: the API server keeps other values than sent"
+                yield from list(dropped(wanted, stored)) or [SliceWarning(why=why)]
 
     def _compare(self) -> None:
         # Cluster Autoscaler ignores the CPU and memory of a node that has any slice, even one without devices.
@@ -138,10 +137,9 @@ class DesiredSlices:
                 attributes: JsonObject = device.get("basic", device).get("attributes") or {}
                 for name in [name for name, value in attributes.items() if _is_list(value)]:
                     del attributes[name]
-                    self._omissions.append(
-                        f"device {device['name']}: attribute {name} is a list and is left out: "
-                        f"feature gate {_LIST_GATE} is off at the API server"
-                    )
+                    what = f"attribute {name} is a list and is left out"
+                    why = f"feature gate {_LIST_GATE} is off at the API server"
+                    self._omissions.append(SliceWarning(device=device["name"], what=what, why=why))
 
     def _still_wanted(self, index: int, stored: StoredSlice) -> JsonObject:
         wanted = {device["name"] for device in self._contents[index].get("devices") or ()}

@@ -21,6 +21,7 @@ from dragoman.kube.slices.content import DesiredSlices
 from dragoman.kube.slices.sync import SliceSync
 from dragoman.kube.slices.writer import SliceWriter, collection
 from dragoman.model.errors import Refused, Unavailable
+from dragoman.model.slices.limits import SliceWarning
 from dragoman.model.slices.slice import PoolSpec
 from dragoman_kit.controllers._repair_backoff import RepairBackoff
 
@@ -56,7 +57,7 @@ class SlicePublisher:
         self._lock = asyncio.Lock()
         self._wanted: DesiredSlices | None = None
         self._backoff = Backoff()
-        self._reported: tuple[Sequence[str], Sequence[str]] | None = None
+        self._reported: tuple[Sequence[str], Sequence[SliceWarning]] | None = None
         self._listeners: list[Callable[[], None]] = []
         self._versions = versions
         self._writer = SliceWriter(client, driver=driver, node=node)
@@ -73,7 +74,7 @@ class SlicePublisher:
         )
         self._watch_task: asyncio.Task[None] | None = None
 
-    async def publish(self, pool: PoolSpec) -> Sequence[str]:
+    async def publish(self, pool: PoolSpec) -> Sequence[SliceWarning]:
         """Write what differs, keep it that way until the next call, and return warnings about omitted fields.
 
         A slice rejected with 422 keeps the still desired devices of its last accepted content, or is left out, so the

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from dragoman.model.slices.limits import SliceWarning
 from dragoman.model.slices.slice import DEVICES_PER_SLICE, SliceSpec
 from dragoman_hookspecs import CounterSet, Device
 
@@ -16,12 +17,12 @@ _SHARED_COUNTERS_PER_SLICE = 32
 _CONSUMED_COUNTERS_PER_SLICE = 1024
 
 
-def rearrange(slices: Sequence[SliceSpec]) -> tuple[list[SliceSpec], list[str]]:
+def rearrange(slices: Sequence[SliceSpec]) -> tuple[list[SliceSpec], list[SliceWarning]]:
     """Return slices within the old limits, and a warning for everything left out.
 
     A device that does not fit is left out whole: without its counters the scheduler would overcommit it.
     """
-    warnings: list[str] = []
+    warnings: list[SliceWarning] = []
     trimmed = [[_trim_taints(device, warnings) for device in spec.devices] for spec in slices]
     plain = [tuple(device for device in devices if not device.counters) for devices in trimmed]
     result = [SliceSpec(devices=devices) for devices in plain if devices]
@@ -35,12 +36,12 @@ def rearrange(slices: Sequence[SliceSpec]) -> tuple[list[SliceSpec], list[str]]:
     return result, warnings
 
 
-def _trim_taints(device: Device, warnings: list[str]) -> Device:
+def _trim_taints(device: Device, warnings: list[SliceWarning]) -> Device:
     """Keep the first taints: the model sorts the health taint and the strongest effects to the front."""
-    warnings.extend(
-        f"device {device.name}: taint {taint.key} is left out: Kubernetes before 1.35 allows {_TAINTS_PER_DEVICE}"
-        for taint in device.taints[_TAINTS_PER_DEVICE:]
-    )
+    why = f"Kubernetes before 1.35 allows {_TAINTS_PER_DEVICE}"
+    for taint in device.taints[_TAINTS_PER_DEVICE:]:
+        what = f"taint {taint.key} is left out"
+        warnings.append(SliceWarning(device=device.name, what=what, why=why))
     return replace(device, taints=device.taints[:_TAINTS_PER_DEVICE])
 
 
@@ -54,7 +55,7 @@ def _connected_sets(devices: Iterable[Device]) -> list[list[str]]:
     return sorted(sorted(group) for group in groups)
 
 
-def _fit(devices: Iterable[Device], sets: Sequence[CounterSet], warnings: list[str]) -> tuple[Device, ...]:
+def _fit(devices: Iterable[Device], sets: Sequence[CounterSet], warnings: list[SliceWarning]) -> tuple[Device, ...]:
     shared = sum(len(counter_set.counters) for counter_set in sets)
     kept: list[Device] = []
     consumed = 0
@@ -69,8 +70,9 @@ def _fit(devices: Iterable[Device], sets: Sequence[CounterSet], warnings: list[s
         else:
             kept.append(device)
             continue
-        warnings.append(
+        why = (
             f"device {device.name} is not published: before Kubernetes 1.35 it must share a slice with counter set "
             f"{device.counters[0].counter_set}, and a slice holds at most {limit}"
         )
+        warnings.append(SliceWarning(why=why))
     return tuple(kept)

@@ -7,6 +7,7 @@ from dataclasses import field, make_dataclass
 from functools import cache
 from typing import Any
 
+from dragoman.model.packages import package_note
 from dragoman_hookspecs import Fault, InvalidConfig, LinkPlugin
 from dragoman_hookspecs.descriptors import Schema
 from dragoman_kit import schema
@@ -49,6 +50,8 @@ def errors(parameters: Mapping[str, Any], plugins: Iterable[LinkPlugin]) -> list
 
 
 def _missing(name: str, installed: Mapping[str, LinkPlugin]) -> str:
+    if package := package_note(KEY, name):
+        return f"no link plugin of this name is installed{package}: install it"
     if close := schema.close_keys(name, installed):
         return f"no link plugin of this name is installed: did you mean {' or '.join(close)}?"
     others = f" (there is {', '.join(sorted(installed))})" if installed else ""

@@ -11,7 +11,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from dragoman_hookspecs import Device, Link, LinkSource, Target
+from dragoman_hookspecs import Device, Link, LinkSource, Problem, Target
+from dragoman_kit.causes import link_outage
 
 
 class HostLink(NamedTuple):
@@ -55,6 +56,20 @@ class Topology:
         return found
 
 
+class Rival(NamedTuple):
+    """Another ``device`` that takes a ``link``, or else needs it."""
+
+    device: str
+    link: str
+    takes: bool
+
+    def sentence(self, title: str) -> str:
+        """Return why this excludes a device. ``title`` stands for the rival."""
+        if self.takes:
+            return f"it needs link {self.link}, which is taken by {title}"
+        return f"it would take link {self.link} from {title}"
+
+
 class LinkUsage:
     """The host links that the devices in use take and need."""
 
@@ -74,18 +89,32 @@ class LinkUsage:
 
     def conflict(self, device: Device) -> str:
         """Return why the device cannot be used now, or ""."""
+        if of_host := host_conflict(device, self._topology):
+            return of_host
+        if rival := self.rival(device):
+            return rival.sentence(f"device {rival.device}") + ("" if rival.takes else ", which is in use")
+        return ""
+
+    def rival(self, device: Device) -> Rival | None:
+        """Return a device in use that excludes this one."""
         for name in map(self._topology.primary_name, taken(device)):
-            use = self._topology.host_use.get(name)
-            if name in self._topology.uplinks:
-                return use or f"link {name} carries a default route of the host, or is part of a link that does"
-            if use and not device.selected_by_name:
-                return f"{use}; it is offered only if the settings select it by its exact name or PCI address"
             if users := self._needed_by.get(name, set()) - {device.name}:
-                return f"it would take link {name} from device {min(users)}, which is in use"
+                return Rival(min(users), name, takes=False)
         for name in sorted(self._topology.with_lower(_needed(device))) if self._taken_by else ():
             if users := self._taken_by.get(name, set()) - {device.name}:
-                return f"it needs link {name}, which is taken by device {min(users)}"
-        return ""
+                return Rival(min(users), name, takes=True)
+        return None
+
+
+def host_conflict(device: Device, topology: Topology) -> str:
+    """Return why the host cannot do without a link that the device takes, or ""."""
+    for name in map(topology.primary_name, taken(device)):
+        use = topology.host_use.get(name)
+        if name in topology.uplinks:
+            return use or f"link {name} carries a default route of the host, or is part of a link that does"
+        if use and not device.selected_by_name:
+            return f"{use}; it is offered only if the settings select it by its exact name or PCI address"
+    return ""
 
 
 def conflict(device: Device, in_use: Iterable[Device], topology: Topology) -> str:
@@ -98,15 +127,29 @@ def needs_topology(device: Device, in_use: Iterable[Device]) -> bool:
     return bool(taken(device)) or (bool(_needed(device)) and any(map(taken, in_use)))
 
 
-def dependency_problem(device: Device, topology: Topology) -> str:
-    """Return why a link in ``depends_on`` cannot carry the device's traffic, or ""."""
+def dependency_problem(device: Device, topology: Topology) -> Problem | None:
+    """Return why a link in ``depends_on`` cannot carry the device's traffic."""
     for name in device.depends_on:
         link = topology.links.get(name)
         if link is None:
-            return f"host link {name} does not exist"
-        if not (link.up and link.carrier):
-            return f"host link {name} {'has no carrier' if link.up else 'is down'}"
-    return ""
+            shown = name.encode(errors="replace").decode()
+            return Problem(reason="NoParent", message=f"host link {shown} does not exist", links=(shown,))
+        if not link.up:
+            return link_outage(f"host link {name} is down", down=[name])
+        if not link.carrier:
+            dead = _dead_ports(link, topology) or [link]
+            return link_outage(
+                f"host link {name} has no carrier",
+                down=[each.name for each in dead if not each.up],
+                no_carrier=[each.name for each in dead if each.up],
+            )
+    return None
+
+
+def _dead_ports(link: HostLink, topology: Topology) -> list[HostLink]:
+    """A VLAN or a bond has no cable, so return the lowest links below it that do not work."""
+    below = (topology.links.get(name) for name in sorted(topology.with_lower(link.built_on)))
+    return [each for each in below if each and not each.built_on and not (each.up and each.carrier)]
 
 
 def as_prepared(device: Device, target: Target) -> Device:

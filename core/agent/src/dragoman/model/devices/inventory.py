@@ -8,7 +8,7 @@ from typing import Any
 
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.host_links import HostLink, LinkUsage, Topology, dependency_problem, moved_link, taken
-from dragoman_hookspecs import CounterSet, Device, Inventory, LinkSource
+from dragoman_hookspecs import CounterSet, Device, Inventory, LinkSource, Problem
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -23,7 +23,7 @@ class NodeDevice:
     manager: str
     withheld: str = ""
     seen: bool = True
-    link_problem: str = ""
+    link_problem: Problem | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,7 +66,7 @@ def merge(lists: Mapping[str, Inventory], rows: Iterable[AllocationRow], topolog
 
     def checked(item: NodeDevice) -> NodeDevice:
         withheld = item.withheld or ("" if item.device.name in held else _link_conflict(item.device, usage))
-        problem = dependency_problem(item.device, topology) if topology else ""
+        problem = dependency_problem(item.device, topology) if topology else None
         return replace(item, withheld=withheld, link_problem=problem) if withheld or problem else item
 
     merged = _assemble(lists, map(checked, devices))
@@ -151,7 +151,14 @@ def _as_held(listed: NodeDevice | None, row: AllocationRow, listing: Inventory |
     # The API rejects a device that consumes from a counter set which is no longer published.
     sets = {each.name for each in listing.counter_sets} if listing else set()
     counters = tuple(each for each in row.device.counters if each.counter_set in sets)
-    device = _with(row.device, counters=counters, taints=live.taints, unhealthy=unhealthy, depends_on=live.depends_on)
+    device = _with(
+        row.device,
+        counters=counters,
+        taints=live.taints,
+        unhealthy=unhealthy,
+        cause=live.cause,
+        depends_on=live.depends_on,
+    )
     return NodeDevice(device=device, manager=row.manager, seen=listed is not None)
 
 

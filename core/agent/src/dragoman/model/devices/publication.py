@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -11,12 +12,19 @@ from dragoman.model.devices.pool_attributes import own_attributes, with_pool_att
 from dragoman.model.devices.pools import PoolConfig, assign
 from dragoman.model.slices.attributes import with_core_attributes
 from dragoman.model.slices.fitting import fit_counter_sets, fit_device
-from dragoman.model.slices.limits import Server, SliceWarning, is_qualified_name
+from dragoman.model.slices.limits import Server, SliceWarning, WarningKind, is_qualified_name
 from dragoman.model.slices.slice import Placed, PoolSpec, split
 from dragoman_hookspecs import CounterSet, Device, Taint
 
 DRAINING = "it is no longer offered; the shares in use keep working"
 """Why a shared device with holders is withdrawn. A taint would keep it listed, but not every cluster has taints."""
+
+
+class Intended(enum.StrEnum):
+    """The reasons for not publishing a device that are not a problem."""
+
+    DRAINING = "Draining"
+    NO_POOL = "NoPool"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,6 +35,7 @@ class Decision:
     manager: str
     pool: str | None = None
     refusal: str = ""
+    intended: Intended | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,7 +118,7 @@ class _Build:
         inputs = (item, self._rules, self._pinned.get(name), self._taints.get(name), of_manager)
         try:
             if name in self._shared and not item.withheld and not self._is_offered(item):
-                return self._refuse(item, DRAINING, warn=False)
+                return self._refuse(item, DRAINING, Intended.DRAINING)
             if name in cache and cache[name][0] == inputs:
                 self.warnings += cache[name][2]
             else:
@@ -130,11 +139,11 @@ class _Build:
             return self._refuse(item, item.withheld)
         assignment = assign(device, item.manager, pools, self._pinned.get(device.name, frozenset()))
         if assignment.ambiguity:
-            self._warn(device.name, "pool", f"{assignment.ambiguity}; {assignment.pool or 'none'} is used")
+            why = f"{assignment.ambiguity}; {assignment.pool or 'none'} is used"
+            self._warn(device.name, "pool", why, WarningKind.SEVERAL_POOLS)
         if assignment.refusal:
-            # Matching no pool is not an error.
-            conflict = bool(self._pinned.get(device.name))
-            return self._refuse(item, assignment.refusal, warn=conflict)
+            is_held = bool(self._pinned.get(device.name))
+            return self._refuse(item, assignment.refusal, None if is_held else Intended.NO_POOL)
         pool = next((each for each in pools if each.name == assignment.pool), PoolConfig(name=""))
         warn = partial(self._warn, device.name)
         attributes = with_core_attributes(
@@ -193,10 +202,10 @@ class _Build:
         domain, _, bare = name.rpartition("/")
         return (name, bare) if domain == self._rules.driver else (name,)
 
-    def _refuse(self, item: NodeDevice, why: str, *, warn: bool = True) -> Decision:
-        if warn:
-            self._warn(item.device.name, f"not published ({item.manager})", why)
-        return Decision(device=item.device, manager=item.manager, refusal=why)
+    def _refuse(self, item: NodeDevice, why: str, intended: Intended | None = None) -> Decision:
+        if not intended:
+            self._warn(item.device.name, f"not published ({item.manager})", why, WarningKind.WITHHELD)
+        return Decision(device=item.device, manager=item.manager, refusal=why, intended=intended)
 
-    def _warn(self, device: str, what: str, why: str) -> None:
-        self.warnings.append(SliceWarning(device=device, what=what, why=why))
+    def _warn(self, device: str, what: str, why: str, kind: WarningKind = WarningKind.ADJUSTED) -> None:
+        self.warnings.append(SliceWarning(device=device, what=what, why=why, kind=kind))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 import re
 from dataclasses import dataclass
 
@@ -39,6 +40,15 @@ class Unfit(DragomanError):
     """The device cannot be published at all, and why."""
 
 
+class WarningKind(enum.StrEnum):
+    """What a ``SliceWarning`` is about."""
+
+    ADJUSTED = enum.auto()
+    WITHHELD = enum.auto()
+    SEVERAL_POOLS = enum.auto()
+    DROPPED_BY_SERVER = enum.auto()
+
+
 @dataclass(frozen=True, slots=True, kw_only=True, order=True)
 class SliceWarning:
     """Something was changed, dropped or left out so that the API accepts the rest.
@@ -46,12 +56,18 @@ class SliceWarning:
     ``device`` is "" where it concerns no single device; ``what`` names the field.
     """
 
-    device: str
-    what: str
+    device: str = ""
+    what: str = ""
     why: str
+    kind: WarningKind = WarningKind.ADJUSTED
+
+    @property
+    def text(self) -> str:
+        """The sentence without the device."""
+        return f"{self.what}: {self.why}" if self.what else self.why
 
     def __str__(self) -> str:
-        return f"device {self.device}: {self.what}: {self.why}" if self.device else f"{self.what}: {self.why}"
+        return f"device {self.device}: {self.text}" if self.device else self.text
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

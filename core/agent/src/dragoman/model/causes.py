@@ -1,0 +1,67 @@
+"""The facts behind a message, on their way from a plugin or a check to statuses and the NodeReport."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+import msgspec
+
+from dragoman_hookspecs import Device, Inventory, Problem
+from dragoman_kit.redaction import redact_text
+
+_MAX_NAMES, _MAX_NAME, _MAX_TEXT = 16, 128, 512
+
+
+class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """The fields of a plugin's ``Problem``, and the UID of a claim. Its JSON is the key ``facts`` beside a message.
+
+    Plugins and older agents may send none, and an older CRD prunes them, so their absence proves nothing.
+    """
+
+    reason: str = ""
+    links: tuple[str, ...] = ()
+    entries: tuple[str, ...] = ()
+    evidence: str = ""
+    advice: str = ""
+    claim_uid: str = msgspec.field(default="", name="claimUID")
+
+    @classmethod
+    def of(cls, cause: Problem, secrets: Sequence[str] = ()) -> Facts:
+        """Return the facts of a cause, bounded and without secrets."""
+        return cls(
+            reason=cause.reason,
+            links=tuple(each[:_MAX_NAME] for each in cause.links[:_MAX_NAMES]),
+            entries=tuple(each[:_MAX_NAME] for each in cause.entries[:_MAX_NAMES]),
+            evidence=redact_text(cause.evidence, secrets)[:_MAX_TEXT],
+            advice=redact_text(cause.advice, secrets)[:_MAX_TEXT],
+        )
+
+
+OptionalFacts = Facts | msgspec.UnsetType
+NO_FACTS: Final = msgspec.UNSET
+"""It is false, and left out of JSON."""
+
+
+class Explanation(NamedTuple):
+    """A message for people, and its facts if there are any."""
+
+    message: str
+    facts: OptionalFacts = NO_FACTS
+
+
+def current_cause(device: Device) -> Problem | None:
+    """Return the cause behind ``unhealthy``, unless a subclass of its manager has since replaced that text."""
+    return device.cause if device.cause and device.cause.message == device.unhealthy else None
+
+
+def text_only_warnings(listing: Inventory) -> tuple[str, ...]:
+    """Return the warnings that have no cause."""
+    explained = {each.message for each in listing.causes}
+    return tuple(each for each in listing.warnings if each not in explained)
+
+
+def warnings_of(listing: Inventory) -> list[Explanation]:
+    """Return all of a manager's warnings."""
+    with_facts = [Explanation(each.message, Facts.of(each)) for each in listing.causes]
+    return [*with_facts, *map(Explanation, text_only_warnings(listing))]

@@ -1,0 +1,116 @@
+"""Common causes of a missing or unhealthy device, and the causes that a node reports to the cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Final
+
+from dragoman_hookspecs import JsonObject, Problem
+
+__all__ = ["NodeCauses", "link_outage", "not_offered"]
+
+_UNKNOWN: Final = "Unknown"
+
+
+def link_outage(message: str, *, down: Sequence[str] = (), no_carrier: Sequence[str] = ()) -> Problem:
+    """Return the cause ``NoCarrier``, or ``LinkDown`` if all of the links are switched off, with advice for each."""
+    steps = []
+    if no_carrier:
+        steps.append(f"check the cable and the switch port of {' and '.join(no_carrier)}")
+    if down:
+        steps.append(f"bring {' and '.join(down)} up on the node, unless the outage is intended")
+    return Problem(
+        reason="NoCarrier" if no_carrier else "LinkDown",
+        message=_encodable(message),
+        advice=_encodable(", or ".join(steps)),
+        links=tuple(map(_encodable, (*no_carrier, *down))),
+    )
+
+
+def not_offered(reason: str, headline: str, evidence: str, *, link: str = "", entries: Iterable[str] = ()) -> Problem:
+    """Return a cause for ``Inventory.with_causes`` whose message is ``headline: evidence``. Empty names are dropped."""
+    return Problem(
+        reason=reason,
+        message=_encodable(f"{headline}: {evidence}"),
+        evidence=_encodable(evidence),
+        links=(_encodable(link),) if link else (),
+        entries=tuple(filter(None, entries)),
+    )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeCauses:
+    """Why the node ``name`` lacks usable devices, according to its NodeReport.
+
+    ``links``: the node's links, or None if they are unknown.
+    ``unhealthy``: causes by device. ``withheld``: causes by entry of the settings. One that came as text alone, from a
+    plugin, an older agent or through an older CRD, has the reason ``Unknown``.
+    ``warnings``: managers' warnings that came as text alone, so that it is unknown which entry they concern.
+    """
+
+    name: str
+    links: frozenset[str] | None
+    unhealthy: Mapping[str, Problem]
+    withheld: Mapping[str, Problem]
+    warnings: tuple[str, ...]
+
+    @classmethod
+    def of(cls, report: JsonObject, driver: str) -> NodeCauses | None:
+        """Read a report, or return None if it is another driver's. Malformed parts, as in a file, are skipped."""
+        match report:
+            case {"spec": {"driver": own, "nodeName": str(name)}, "status": dict(status)} if own == driver:
+                links = status.get("links")
+                return cls(
+                    name=name,
+                    links=frozenset(map(str, links)) if isinstance(links, list) else None,
+                    unhealthy=_by_name(status.get("unhealthy"), "devices"),
+                    withheld=_by_name(status.get("withheld"), "entries"),
+                    warnings=_text_only_warnings(status.get("problems")),
+                )
+        return None
+
+
+def _by_name(groups: object, key: str) -> dict[str, Problem]:
+    found: dict[str, Problem] = {}
+    for group in _items(groups):
+        match group:
+            case {"cause": str(message)} if message:
+                cause = _with_facts(_encodable(message), group.get("facts"))
+                found |= dict.fromkeys(map(str, _items(group.get(key))), cause)
+    return found
+
+
+def _with_facts(message: str, facts: object) -> Problem:
+    text_only = Problem(reason=_UNKNOWN, message=message)
+    if not isinstance(facts, dict):
+        return text_only
+    try:
+        return Problem(
+            reason=facts.get("reason", _UNKNOWN),
+            message=message,
+            advice=facts.get("advice", ""),
+            links=tuple(_items(facts.get("links"))),
+            entries=tuple(_items(facts.get("entries"))),
+            evidence=facts.get("evidence", ""),
+        )
+    except ValueError:
+        return text_only
+
+
+def _text_only_warnings(problems: object) -> tuple[str, ...]:
+    found = []
+    for problem in _items(problems):
+        match problem:
+            case {"reason": "DevicesNotOffered", "message": str(message)} if not problem.get("facts"):
+                found.append(message)
+    return tuple(found)
+
+
+def _items(value: object) -> list[Any]:
+    return value if isinstance(value, list) else []
+
+
+def _encodable(text: str) -> str:
+    """The kernel allows bytes in a link's name that are not UTF-8."""
+    return text.encode(errors="replace").decode()

@@ -1,0 +1,44 @@
+"""A cause as data: a reason and facts for programs, and sentences for people."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Problem:
+    """Something that an operator should fix. Programs decide by its reason and facts, and only show its sentences.
+
+    ``reason``: a CamelCase constant of up to 63 characters. It may become a metric label and the reason of an event, so
+    it never holds a name.
+    ``message``: what is wrong and where.
+    ``advice``: what to do.
+    ``links``: the host links that are at fault.
+    ``entries``: the named entries of the manager's settings that lack a device because of it.
+    ``device``: the device that is not offered, if the message names one.
+    ``evidence``: what was found, as a clause without the device or entry, such as ``link br0 is not a bridge``. Others
+    put it into sentences about what the user wrote.
+
+    Raises ``ValueError``.
+    """
+
+    reason: str
+    message: str
+    advice: str = ""
+    links: tuple[str, ...] = ()
+    entries: tuple[str, ...] = ()
+    device: str = ""
+    evidence: str = ""
+
+    def __post_init__(self) -> None:
+        if not all(isinstance(each, str) for each in (self.reason, self.message, self.advice)) or not self.message:
+            raise ValueError("the reason, message and advice of a problem must be text, and the message not empty")
+        if not all(isinstance(each, tuple) for each in (self.links, self.entries)):
+            raise ValueError("the links and entries of a problem must be tuples")
+        facts = (*self.links, *self.entries, self.device, self.evidence)
+        if not all(isinstance(each, str) for each in facts):
+            raise ValueError("the links, entries, device and evidence of a problem must be text")
+        "".join((self.message, self.advice, *facts)).encode()  # a lone surrogate could not be sent to the API server
+        if not re.fullmatch(r"[A-Z][A-Za-z0-9]{0,62}", self.reason):
+            raise ValueError(f"the reason of a problem must be one CamelCase word such as LinkDown: {self.reason!r}")
