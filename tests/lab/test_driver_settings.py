@@ -58,9 +58,9 @@ def timestamping(name, *wanted):
 def lend(name, pod):
     with Netlink() as netlink:
         link = Link(name=name, identity=identity.identify(netlink.link(name)))
-    former = json.loads(json.dumps(snapshot(link)))
-    move_in(former, Parameters(pod_if_name="net1"), pod.netns)
-    return former
+    saved = json.loads(json.dumps(snapshot(link)))
+    move_in(saved, Parameters(pod_if_name="net1"), pod.netns)
+    return saved
 
 
 def change(pod, settings, before):
@@ -75,14 +75,14 @@ def change(pod, settings, before):
 def test_igb(nics, dies, caplog):
     before = shown("pf0", IGB)
     with netns.pod() as pod:
-        former = lend("pf0", pod)
+        saved = lend("pf0", pod)
         change(pod, IGB, before)
         with pod.entered():
             timestamping("net1", 0, 1, 12)  # Transmitted packets, and PTPv2 events.
         if dies:
             pod.end()
             wait_until(nics["pf0"].link_name)
-        move_back(former, pod.netns)
+        move_back(saved, pod.netns)
     assert shown("pf0", IGB) == before
     assert timestamping("pf0") == [0, 0, 0]
     assert caplog.messages == []
@@ -95,9 +95,9 @@ def test_the_hosts_own_rss_table_returns(nics):
     sh("ethtool -L pf0 combined 4; ethtool -X pf0 weight 1 0 0 3")
     before = shown("pf0", IGB)
     with netns.pod() as pod:
-        former = lend("pf0", pod)
+        saved = lend("pf0", pod)
         run(pod, "ethtool -X net1 default; ethtool -L net1 combined 2")
-        move_back(former, pod.netns)
+        move_back(saved, pod.netns)
     assert shown("pf0", IGB) == before
     move_back(pristine, None)
 
@@ -110,8 +110,8 @@ def test_other_drivers(nics, name, caplog):
         sh("ethtool --set-fec sim0 encoding baser")
     before = shown(name, settings)
     with netns.pod() as pod:
-        former = lend(name, pod)
+        saved = lend(name, pod)
         change(pod, settings, before)
-        move_back(former, pod.netns)
+        move_back(saved, pod.netns)
     assert shown(name, settings) == before
     assert caplog.messages == []

@@ -62,7 +62,7 @@ def test_driver_settings_are_applied_and_undone(nics):
         sizes = [link[f"{key}_max_size"] for key in ("gso", "gro", "gso_ipv4", "gro_ipv4")]
         return " ".join(text.split()), sizes
 
-    before, former = settings(), snapshot(Link(name="pf0", identity=f"pci:{nics['pf0'].address}"))
+    before, saved = settings(), snapshot(Link(name="pf0", identity=f"pci:{nics['pf0'].address}"))
     ethtool = Ethtool(
         features={"tso": False, "rx-checksum": False},
         private_flags={"legacy-rx": True},
@@ -72,11 +72,11 @@ def test_driver_settings_are_applied_and_undone(nics):
     sizes = {"gso_max_size": 30000, "gro_max_size": 196608, "gso_ipv4_max_size": 20000, "gro_ipv4_max_size": 131072}
     with netns.pod() as pod:
         with pytest.raises(DeviceError, match=r"ethtool\.rings\.rx is 9999, but link pf0 allows at most 4096"):
-            move_in(former, Parameters(ethtool=Ethtool(rings=Rings(rx=9999))), pod.netns)
-        move_in(former, Parameters(ethtool=ethtool, **sizes), pod.netns)
+            move_in(saved, Parameters(ethtool=Ethtool(rings=Rings(rx=9999))), pod.netns)
+        move_in(saved, Parameters(ethtool=ethtool, **sizes), pod.netns)
         with pod.entered():
             text, found = settings()
-        move_back(former, pod.netns)
+        move_back(saved, pod.netns)
     expected = ("tcp-segmentation-offload: off", "rx-checksumming: off", "legacy-rx: on", "RX: 512", "TX: 1024")
     assert [each for each in (*expected, "Combined: 3") if each not in text] == []
     assert found == list(sizes.values())
@@ -87,11 +87,11 @@ def test_a_nic_announces_its_addresses_once_it_has_carrier(nics):
     sh("ip address add 192.0.2.1/24 dev virt0")
     for address in ("192.0.2.10", "2001:db8::10"):
         sh(f"ip neighbour replace {address} lladdr 02:00:00:00:00:99 dev virt0 nud stale")
-    former = snapshot(Link(name="pf0", identity=f"pci:{nics['pf0'].address}"))
+    saved = snapshot(Link(name="pf0", identity=f"pci:{nics['pf0'].address}"))
     with netns.pod() as pod:
-        move_in(former, Parameters(addresses=ADDRESSES, mac="02:00:00:00:00:10"), pod.netns)
+        move_in(saved, Parameters(addresses=ADDRESSES, mac="02:00:00:00:00:10"), pod.netns)
         wait_until(lambda: sh("ip neighbour show dev virt0").count("10 lladdr 02:00:00:00:00:10") >= 2)
-        move_back(former, pod.netns)
+        move_back(saved, pod.netns)
 
 
 def load_program(type_, verdict):
@@ -108,11 +108,11 @@ def test_ebpf_programs_are_detached_only_on_request(net):
     held = bpf(28, struct.pack("=III", tc, index, 47))
     with Netlink() as netlink:
         netlink.set_link(index, xdp=nlattr.pack(1, struct.pack("=i", xdp)))
-        former = snapshot(Link(name="eth1", identity=f"mac:{netlink.link('eth1').mac}"))
+        saved = snapshot(Link(name="eth1", identity=f"mac:{netlink.link('eth1').mac}"))
     for detach in (False, True):
         with netns.pod() as pod:
-            move_in(former, Parameters(addresses=ADDRESSES, detach_ebpf=detach), pod.netns)
+            move_in(saved, Parameters(addresses=ADDRESSES, detach_ebpf=detach), pod.netns)
             assert pings(pod, "192.0.2.1" if detach else "-w 1 192.0.2.1") is detach
-            move_back(former, pod.netns)
+            move_back(saved, pod.netns)
     for handle in (tc, xdp, held):
         os.close(handle)

@@ -44,10 +44,10 @@ def configuration(name):
 
 
 def lend(nics, name, *, pod_dies):
-    former = snapshot(Link(name=name, identity=f"mac:{nics[name].mac}"))
+    saved = snapshot(Link(name=name, identity=f"mac:{nics[name].mac}"))
     parameters = Parameters(pod_if_name="net1", inherit=("addresses", "routes") if name == STATIC else ())
     with netns.pod() as pod:
-        move_in(former, parameters, pod.netns)
+        move_in(saved, parameters, pod.netns)
         if name == STATIC:
             assert pings(pod, "-I 192.0.2.5 203.0.113.1")
         if pod_dies:
@@ -56,7 +56,7 @@ def lend(nics, name, *, pod_dies):
             sh("udevadm settle")  # The lab's names are not udev's, which it would assign if our rename overtook it.
         for _ in range(10):  # As the agent retries.
             try:
-                return move_back(former, pod.netns, parameters=parameters)
+                return move_back(saved, pod.netns, parameters=parameters)
             except DeviceError as error:
                 last = error
                 time.sleep(1)

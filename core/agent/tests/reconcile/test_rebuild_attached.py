@@ -41,7 +41,7 @@ async def test_a_device_in_a_pod_stays_there_and_comes_back_when_the_pod_stops(n
     node.hooks.fakes["dummy"].answers["detach_device"] = detach
     await node.sandboxes.stop_sandbox(sandbox, 1)
     previous = {"name": "dummy0", "identity": "tag:dummy0"}
-    assert snapshots == [previous if reported else {**previous, "remnant": True}]
+    assert snapshots == [previous if reported else {**previous, "partial": True}]
     assert await node.unprepare(claim) == ""
     assert await is_empty(node)
 

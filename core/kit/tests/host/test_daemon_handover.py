@@ -28,9 +28,9 @@ def sh(script: str) -> str:
 
 def lend(pod: Pod) -> dict:
     sh(PROFILE.format(host=5) + "ip route add 10.0.0.0/8 via 192.0.2.1; ip address add 192.0.2.77/32 dev eth1")
-    former = snapshot(Link(name="eth1", identity="mac:02:00:00:00:00:01"))
-    move_in(former, Parameters(), pod.netns)
-    return former
+    saved = snapshot(Link(name="eth1", identity="mac:02:00:00:00:00:01"))
+    move_in(saved, Parameters(), pod.netns)
+    return saved
 
 
 def shown() -> tuple[list[str], str]:
@@ -38,9 +38,9 @@ def shown() -> tuple[list[str], str]:
 
 
 def test_its_profile_wins_and_what_was_added_by_hand_returns(host: Netlink, pod: Pod) -> None:
-    former = lend(pod)
+    saved = lend(pod)
     with ThreadPoolExecutor(1) as thread:
-        returned = thread.submit(move_back, former, pod.netns)
+        returned = thread.submit(move_back, saved, pod.netns)
         while not (host.link("eth1") or returned.done()):
             time.sleep(0.01)
         sh(PROFILE.format(host=6))

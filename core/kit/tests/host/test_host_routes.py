@@ -58,9 +58,9 @@ def recorded(n: int) -> JsonObject:
 
 
 def take(n: int, pod: Pod, *inherit: str) -> JsonObject:
-    former = recorded(n)
-    move_in(former, Parameters(pod_if_name=f"net{n}", inherit=inherit), pod.netns)
-    return former
+    saved = recorded(n)
+    move_in(saved, Parameters(pod_if_name=f"net{n}", inherit=inherit), pod.netns)
+    return saved
 
 
 def hops(family: int) -> list[str]:
@@ -107,21 +107,21 @@ def test_hops_keep_their_order_and_the_route_its_attributes(pod: Pod, family: in
 
 def test_a_withdrawal_that_is_not_followed_by_a_move_is_undone(host: Netlink) -> None:
     add_multipath(4, {1: 2, 2: 3})
-    before, former = routing(), recorded(1)
+    before, saved = routing(), recorded(1)
     for _ in range(2):
-        multipath.withdraw(host, former["ifindex"])
+        multipath.withdraw(host, saved["ifindex"])
         assert hops(4) == ["eth2"]
     for _ in range(2):
-        move_back(former, None)
+        move_back(saved, None)
         assert routing() == before
 
 
 def test_a_route_that_an_earlier_release_let_the_kernel_delete_returns_whole(pod: Pod) -> None:
     add_multipath(4, {1: 2, 2: 3})
-    before, former = routing(), recorded(1)
+    before, saved = routing(), recorded(1)
     ip(f"link set eth1 netns {pod.netns.path}")
     assert hops(4) == []
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert routing() == before
 
 
@@ -138,28 +138,28 @@ def test_a_route_outlives_the_link_that_has_its_source_address(pod: Pod, returni
 def test_another_route_with_the_same_metric_is_left_alone(pod: Pod) -> None:
     ip(f"route add {DESTINATION[4]} via 10.0.3.1")
     add_multipath(4, {1: 2, 2: 3}, verb="append")
-    before, former = routing(), take(1, pod)
+    before, saved = routing(), take(1, pod)
     assert hops(4) == ["eth3", "eth2"]
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     move_back(take(3, pod), pod.netns)
     assert routing() == before
 
 
 def test_a_hop_that_was_added_meanwhile_stays(pod: Pod) -> None:
     add_multipath(4, {1: 1, 2: 1})
-    former = take(1, pod)
+    saved = take(1, pod)
     add_multipath(4, {2: 1, 3: 1}, verb="replace")
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert hops(4) == ["eth1", "eth2", "eth3"]
 
 
 def test_a_route_that_a_daemon_added_again_is_not_shadowed(host: Netlink) -> None:
     add_multipath(4, {1: 2, 2: 3})
-    before, former = routing(), recorded(1)
-    multipath.withdraw(host, former["ifindex"])
+    before, saved = routing(), recorded(1)
+    multipath.withdraw(host, saved["ifindex"])
     ip("link set eth1 up")
     add_multipath(4, {1: 2, 2: 3}, verb="append")
-    move_back(former, None)
+    move_back(saved, None)
     assert routing() == before
 
 
@@ -176,19 +176,19 @@ def test_a_pod_inherits_two_hops_of_one_route(pod: Pod, family: int) -> None:
 def test_a_link_that_is_down_keeps_its_hop(pod: Pod) -> None:
     add_multipath(4, {1: 2, 2: 3})
     ip("link set eth1 down")
-    before, former = routing(), take(1, pod)
+    before, saved = routing(), take(1, pod)
     assert hops(4) == ["eth2"]
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert routing() == before
 
 
 def test_the_dead_hop_of_another_link_does_not_block_the_move(pod: Pod) -> None:
     add_multipath(4, {1: 1, 2: 2, 3: 3})
     ip("link set eth3 down")
-    former = take(1, pod)
+    saved = take(1, pod)
     assert hops(4) == ["eth2"]
     ip("link set eth3 up")
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert hops(4) == ["eth1", "eth2", "eth3"]
 
 
@@ -201,9 +201,9 @@ def test_a_resilient_group_is_recreated(pod: Pod) -> None:
 
 def test_a_route_whose_nexthop_id_was_reused_returns_without_the_object(pod: Pod) -> None:
     ip(f"nexthop add id 1 via 10.0.1.1 dev eth1\nroute add {DESTINATION[4]} nhid 1")
-    former = take(1, pod)
+    saved = take(1, pod)
     ip("nexthop add id 1 via 10.0.2.1 dev eth2")
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert hops(4) == ["eth1"]
     assert "dev eth2" in ip("nexthop show id 1")
 
@@ -248,13 +248,13 @@ def test_source_routing_works_in_the_pod_and_leaves_with_the_link(pod: Pod, shar
     before = routing()
     with pod.entered():
         rules = ip("rule show")
-    former = take(1, pod, "addresses", "routes")
+    saved = take(1, pod, "addresses", "routes")
     with pod.entered():
         assert "via 10.0.1.1 dev net1" in ip("route get 203.0.113.1 from 10.0.1.2")
         assert "via 10.0.1.1 dev net1" in ip("route get 203.0.113.1 oif net1")
         assert "via 2001:db8:1::1 dev net1" in ip("route get 2001:db8:f::1 from 2001:db8:1::2")
         assert "eth" not in ip("rule show")
-    move_back(former, pod.netns, parameters=Parameters(pod_if_name="net1", inherit=("addresses", "routes")))
+    move_back(saved, pod.netns, parameters=Parameters(pod_if_name="net1", inherit=("addresses", "routes")))
     assert routing() == before
     with pod.entered():
         assert ip("rule show") == rules
@@ -267,9 +267,9 @@ def test_proxy_neighbours_return_with_their_link(pod: Pod) -> None:
         neighbour add proxy 10.0.2.77 dev eth2
     """)
     before = sorted(ip("neighbour show proxy").splitlines())
-    former = take(1, pod)
+    saved = take(1, pod)
     assert ip("neighbour show proxy").split() == ["10.0.2.77", "dev", "eth2", "proxy"]
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert sorted(ip("neighbour show proxy").splitlines()) == before
 
 
@@ -279,9 +279,9 @@ def test_the_host_uses_the_same_link_of_a_shared_subnet_afterwards(pod: Pod, tak
     for n in (1, 2, 3):
         ip(f"address add 10.8.0.{n}/24 dev eth{n}\nroute append 172.27.0.0/24 via 10.0.{n}.1")
     before = routing()
-    formers = [take(n, pod) for n in taken]
-    for former in formers[::-1] if reverse else formers:
-        move_back(former, pod.netns)
+    snapshots = [take(n, pod) for n in taken]
+    for saved in snapshots[::-1] if reverse else snapshots:
+        move_back(saved, pod.netns)
     assert routing() == before
     assert "dev eth1 src 10.8.0.1" in ip("route get 10.8.0.99")
     assert "dev eth1" in ip("route get 172.27.0.1")
@@ -289,16 +289,16 @@ def test_the_host_uses_the_same_link_of_a_shared_subnet_afterwards(pod: Pod, tak
 
 def test_a_subnet_route_that_an_interrupted_reordering_deleted_is_added_again(pod: Pod) -> None:
     ip("address add 10.8.0.1/24 dev eth1\naddress add 10.8.0.2/24 dev eth2")
-    move_back(former := take(1, pod), pod.netns)
+    move_back(saved := take(1, pod), pod.netns)
     ip("route del 10.8.0.0/24 dev eth1")
-    move_back(former, None)
+    move_back(saved, None)
     assert "dev eth1" in ip("route get 10.8.0.99")
 
 
 @pytest.mark.parametrize("family", [4, 6])
 def test_a_route_that_was_added_after_the_snapshot_keeps_its_other_hops(pod, family):
     with HostView():
-        former = recorded(1)
+        saved = recorded(1)
         add_multipath(family, {1: 1, 2: 5})
-        move_in(former, Parameters(), pod.netns)
+        move_in(saved, Parameters(), pod.netns)
     assert hops(family) == ["eth2"]

@@ -39,24 +39,24 @@ def routes(netlink, name="eth1"):
 
 
 def lend(pod, **parameters):
-    former = json.loads(json.dumps(snapshot(NIC)))
-    move_in(former, Parameters(pod_if_name="net1", **parameters), pod.netns)
-    return former
+    saved = json.loads(json.dumps(snapshot(NIC)))
+    move_in(saved, Parameters(pod_if_name="net1", **parameters), pod.netns)
+    return saved
 
 
-def earlier(former, seconds):
-    return former | {"taken": former["taken"] | {"seconds": former["taken"]["seconds"] - seconds}}
+def earlier(saved, seconds):
+    return saved | {"taken": saved["taken"] | {"seconds": saved["taken"]["seconds"] - seconds}}
 
 
-def earlier_without_time(former, seconds):
+def earlier_without_time(saved, seconds):
     """As the versions stored it that did not record when."""
-    for entry in former["addresses"]:
+    for entry in saved["addresses"]:
         entry["cacheinfo"]["tstamp"] = (entry["cacheinfo"]["tstamp"] - seconds * 100) % 2**32
-    return {key: value for key, value in former.items() if key != "taken"}
+    return {key: value for key, value in saved.items() if key != "taken"}
 
 
-def before_a_reboot(former, _):
-    return former | {"taken": former["taken"] | {"boot_id": "another"}}
+def before_a_reboot(saved, _):
+    return saved | {"taken": saved["taken"] | {"boot_id": "another"}}
 
 
 @pytest.mark.parametrize(
@@ -134,10 +134,10 @@ def test_what_has_expired_does_not_return_nor_what_depends_on_it(host, nic, pod,
     )
     rule = {"family": 2, "action": 1, "table": 10001, "priority": 100, "src": "192.0.2.50", "src_len": 32}
     host.add_rule(rule)
-    former = age(lend(pod), 1000)
+    saved = age(lend(pod), 1000)
     host.delete_rule(rule)  # as systemd-networkd does when the link leaves
 
-    assert move_back(former, pod.netns)
+    assert move_back(saved, pod.netns)
     assert set(addresses(host)) == {"198.51.100.5"}
     assert set(routes(host)) == {"10.5.0.0", "10.6.0.0", "2001:db8:4::"}
     assert routes(host)["10.6.0.0"]["gateway"] == "198.51.100.1"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from dragoman_hookspecs import Link
-from dragoman_kit.host._snapshot import remnant, shown
+from dragoman_kit.host._snapshot import link_attributes, partial_snapshot
 from dragoman_kit.netlink import LinkInfo
 
 LINK = Link(name="eth0", identity="pci:0000:03:00.1")
@@ -24,9 +24,9 @@ NIC = LinkInfo(
     ],
 )
 def test_the_mac_that_comes_back_is_the_one_that_hardware_had_on_the_host(master: LinkInfo | None, mac: str) -> None:
-    former = shown(LINK, NIC, master)
-    assert (former["mac"], former["master"]) == (mac, master.name if master else None)
+    snapshot = link_attributes(LINK, NIC, master)
+    assert (snapshot["mac"], snapshot["master"]) == (mac, master.name if master else None)
 
 
 def test_hardware_that_is_found_in_a_pod_gets_its_permanent_mac_as_no_other_is_known() -> None:
-    assert remnant(LINK, NIC)["mac"] == PERMANENT
+    assert partial_snapshot(LINK, NIC)["mac"] == PERMANENT

@@ -58,9 +58,9 @@ def test_the_route_comes_back_with_its_gateway(
     host: Netlink, nic: LinkInfo, pod: Pod, family: int, group: bool
 ) -> None:
     add_default(host, nic.index, family, group=group)
-    former = json.loads(json.dumps(snapshot(NIC)))
-    move_in(former, Parameters(pod_if_name="net1"), pod.netns)
-    move_back(former, pod.netns)
+    saved = json.loads(json.dumps(snapshot(NIC)))
+    move_in(saved, Parameters(pod_if_name="net1"), pod.netns)
+    move_back(saved, pod.netns)
     (route,) = host.default_routes()
     hops = route.get("multipath") or [{"attrs": [["RTA_GATEWAY", route["gateway"]]]}]
     assert [hop["attrs"] for hop in hops] == [[["RTA_GATEWAY", GATEWAYS[family]]]]

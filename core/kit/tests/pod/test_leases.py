@@ -52,12 +52,12 @@ class Client:
 
     def begin(self, **parameters):
         self.parameters = Parameters(pod_if_name="net1", dhcp=True, **parameters)
-        self.former = snapshot(NIC)
+        self.saved = snapshot(NIC)
 
     def move_in(self):
-        attached = _links.move_in(self.former, self.parameters, self.pod.netns, leases=self.leases)
+        attached = _links.move_in(self.saved, self.parameters, self.pod.netns, leases=self.leases)
         allocation = allocate(Device(name="eth1", identity=NIC.identity), self.parameters)
-        self.record = Record(allocation=allocation, snapshot=self.former, attached=attached, netns=self.pod.netns)
+        self.record = Record(allocation=allocation, snapshot=self.saved, attached=attached, netns=self.pod.netns)
         return attached
 
     def is_attached(self):
@@ -69,7 +69,7 @@ class Client:
         until(self.is_attached)
 
     def detach(self):
-        move_back(self.former, self.pod.netns, parameters=self.parameters, leases=self.leases)
+        move_back(self.saved, self.pod.netns, parameters=self.parameters, leases=self.leases)
 
     def restart(self):
         self.leases.stop()

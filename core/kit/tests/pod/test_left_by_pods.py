@@ -24,8 +24,8 @@ DEPRECATED, FOREVER = 0x20, 0xFFFFFFFF
 
 def taken() -> JsonObject:
     """The snapshot as the ledger gives it back."""
-    former: JsonObject = json.loads(json.dumps(snapshot(NIC)))
-    return former
+    saved: JsonObject = json.loads(json.dumps(snapshot(NIC)))
+    return saved
 
 
 def shown(host: Netlink) -> LinkInfo:
@@ -48,14 +48,14 @@ def test_flags_group_queue_length_and_alternative_names_of_the_pod_stay_there(
     host.add_altname(nic.index, "enp3s0")
     before = shown(host)
     assert (before.group, before.queue_length, before.altnames) == (3, 77, ("enp3s0",))
-    former = move(pod)
+    saved = move(pod)
     with pod.entered(), Netlink() as inside:
         index = socket.if_nametoindex("net1")
         inside.set_link(index, flags=PROMISC | NOARP, change=PROMISC | NOARP | ALLMULTI | MULTICAST)
         inside.set_link(index, group=9, txqlen=5)
         inside.delete_altname(index, "enp3s0")
         inside.add_altname(index, "podname")
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert shown(host) == before
 
 
@@ -65,10 +65,10 @@ def test_an_alternative_name_that_is_in_the_way_on_the_host_does_not_keep_the_li
     host: Netlink, nic: LinkInfo, pod: Pod, name: str
 ) -> None:
     before = shown(host)
-    former = move(pod)
+    saved = move(pod)
     with pod.entered(), Netlink() as inside:
         inside.add_altname(socket.if_nametoindex("net1"), name)
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert shown(host) == before
 
 
@@ -77,9 +77,9 @@ def test_an_alternative_name_that_another_link_took_meanwhile_is_left_to_it(
     host: Netlink, nic: LinkInfo, pod: Pod
 ) -> None:
     host.add_altname(nic.index, "enp3s0")
-    former = move(pod)
+    saved = move(pod)
     host.add_altname(socket.if_nametoindex("switch"), "enp3s0")
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert shown(host).altnames == ()
     other = host.link("enp3s0")
     assert other is not None
@@ -90,19 +90,19 @@ def test_an_alternative_name_that_another_link_took_meanwhile_is_left_to_it(
 def test_a_link_goes_into_the_pod_under_its_own_alternative_name(host: Netlink, nic: LinkInfo, pod: Pod) -> None:
     host.add_altname(nic.index, "net1")
     before = shown(host)
-    former = move(pod)
+    saved = move(pod)
     with pod.entered():
         assert socket.if_nametoindex("net1")
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert shown(host) == before
 
 
 @pytest.mark.kernel
 def test_a_snapshot_of_an_earlier_version_brings_the_link_back(host: Netlink, nic: LinkInfo, pod: Pod) -> None:
-    former = move(pod)
+    saved = move(pod)
     for key in ("flags", "group", "queue_length", "altnames"):
-        del former[key]
-    assert move_back(former, pod.netns)
+        del saved[key]
+    assert move_back(saved, pod.netns)
     assert shown(host).name == "eth1"
 
 
@@ -118,8 +118,8 @@ def test_addresses_stay_deprecated_and_routes_keep_their_end(host: Netlink, nic:
         {"family": 10, "type": 1, "proto": 4, "oif": nic.index, "table": 254}
         | {"dst": "2001:db8:1::", "dst_len": 48, "expires": 3000}
     )
-    former = move(pod)
-    move_back(former, pod.netns)
+    saved = move(pod)
+    move_back(saved, pod.netns)
     told = [(entry["flags"] & DEPRECATED, entry["cacheinfo"]["ifa_valid"]) for entry in taken()["addresses"]]
     assert told == [(DEPRECATED, FOREVER)] * 2
     (route,) = (route for route in host.routes(shown(host).index) if route.get("dst") == "2001:db8:1::")

@@ -43,8 +43,8 @@ def pod_routes(pod: Pod, link: str) -> list[tuple[object, ...]]:
 
 def taken() -> JsonObject:
     """The snapshot as the ledger gives it back."""
-    former: JsonObject = json.loads(json.dumps(snapshot(NIC)))
-    return former
+    saved: JsonObject = json.loads(json.dumps(snapshot(NIC)))
+    return saved
 
 
 def dress(host: Netlink, nic: LinkInfo) -> None:
@@ -70,10 +70,10 @@ def dress(host: Netlink, nic: LinkInfo) -> None:
     host.add_neighbour(neighbour)
 
 
-def without_indexes(former: JsonObject) -> JsonObject:
+def without_indexes(saved: JsonObject) -> JsonObject:
     """What must be equal before and after; the kernel may number a link anew, and restarts an address's age."""
-    text = json.dumps(former | {"ifindex": 0}).replace(f'"oif": {former["ifindex"]}', '"oif": 0')
-    equal: JsonObject = json.loads(text.replace(f'index": {former["ifindex"]}', 'index": 0'))
+    text = json.dumps(saved | {"ifindex": 0}).replace(f'"oif": {saved["ifindex"]}', '"oif": 0')
+    equal: JsonObject = json.loads(text.replace(f'index": {saved["ifindex"]}', 'index": 0'))
     for entry in [*equal["addresses"], *equal["neighbours"]]:
         del entry["cacheinfo"]
     return equal
@@ -140,9 +140,9 @@ def test_a_port_of_a_bridge_is_its_port_again(host: Netlink, nic: LinkInfo, pod:
 def test_in_the_pod_the_link_has_its_name_mtu_mac_addresses_routes_and_sysctls(host: Netlink, pod: Pod) -> None:
     host.add_link("made", "veth", peer="other", address="02:00:00:00:00:07")
     host.set_link(socket.if_nametoindex("made"), ifalias="dragoman:t")
-    former = snapshot(Link(name="made", identity="tag:t"))
+    saved = snapshot(Link(name="made", identity="tag:t"))
     attached = move_in(
-        former,
+        saved,
         Parameters(
             pod_if_name="net1",
             mtu=1400,
@@ -357,11 +357,11 @@ def test_a_link_that_never_left_is_left_alone(host: Netlink, nic: LinkInfo, pod:
 def test_hardware_that_is_not_back_yet_is_asked_for_again_and_unplugged_hardware_is_gone(
     host: Netlink, tmp_path: Path
 ) -> None:
-    former = {"name": "eth9", "identity": "pci:0000:03:00.1", "kind": None, "mac": None}
-    move_back(former, None, host=HostPaths(sys=tmp_path))
+    saved = {"name": "eth9", "identity": "pci:0000:03:00.1", "kind": None, "mac": None}
+    move_back(saved, None, host=HostPaths(sys=tmp_path))
     (tmp_path / "bus/pci/devices/0000:03:00.1/driver").mkdir(parents=True)
     with pytest.raises(DeviceError, match="not back on the host yet"):
-        move_back(former, None, host=HostPaths(sys=tmp_path))
+        move_back(saved, None, host=HostPaths(sys=tmp_path))
 
 
 def test_a_missing_link_and_a_foreign_link_of_its_name_are_told_apart(host: Netlink, pod: Pod) -> None:
@@ -376,14 +376,14 @@ def test_a_missing_link_and_a_foreign_link_of_its_name_are_told_apart(host: Netl
 def test_a_link_that_was_renamed_is_known_by_its_identity(host: Netlink, nic: LinkInfo, pod: Pod) -> None:
     host.set_link(nic.index, up=False)
     host.set_link(nic.index, ifname="renamed")
-    former = snapshot(NIC)
-    assert former["name"] == "renamed"
-    assert move_in(former, Parameters(pod_if_name="net1"), pod.netns).interface == "net1"
+    saved = snapshot(NIC)
+    assert saved["name"] == "renamed"
+    assert move_in(saved, Parameters(pod_if_name="net1"), pod.netns).interface == "net1"
 
 
 def test_nothing_moves_into_a_namespace_that_is_gone(host: Netlink, nic: LinkInfo, pod: Pod) -> None:
-    former = taken()
+    saved = taken()
     pod.end()
     with pytest.raises(DeviceError, match="cannot open the network namespace of the pod for link eth1"):
-        move_in(former, Parameters(), pod.netns)
+        move_in(saved, Parameters(), pod.netns)
     assert "eth1" in names()

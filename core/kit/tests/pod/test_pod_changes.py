@@ -75,9 +75,9 @@ def sh(script: str) -> str:
 
 
 def lend(pod: Pod, link: Link = NIC) -> JsonObject:
-    former = json.loads(json.dumps(snapshot(link)))
-    move_in(former, Parameters(pod_if_name="net1"), pod.netns)
-    return former
+    saved = json.loads(json.dumps(snapshot(link)))
+    move_in(saved, Parameters(pod_if_name="net1"), pod.netns)
+    return saved
 
 
 def die(pod: Pod) -> None:
@@ -107,12 +107,12 @@ def passes_traffic(host: Netlink) -> bool:
 @pytest.mark.parametrize("held", [False, True], ids=["direct", "BPF link"])
 @pytest.mark.parametrize("hook", ATTACH_TYPES)
 def test_a_pods_program_no_longer_drops_packets(host, pod, loader, hook: str, held: bool, dies: bool) -> None:
-    former = lend(pod)
+    saved = lend(pod)
     with pod.entered():
         loader.attach("net1", hook, held=held)
     if dies:
         die(pod)
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert passes_traffic(host)
 
 
@@ -120,38 +120,38 @@ def test_a_pods_program_no_longer_drops_packets(host, pod, loader, hook: str, he
 def test_the_hosts_programs_stay(host: Netlink, nic, pod: Pod, loader: Loader, held: bool) -> None:
     for hook in ("ingress", "native"):
         loader.attach("eth1", hook, held=held)
-    before, former = _ebpf.programs(host.link_at(nic.index)), lend(pod)
+    before, saved = _ebpf.programs(host.link_at(nic.index)), lend(pod)
     assert len(before) == 2
     with pod.entered():
         loader.attach("net1", "ingress")
         loader.attach("net1", "ingress", held=True)
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert _ebpf.programs(host.link_at(nic.index)) == before
 
 
 def test_a_program_that_the_host_upgraded_meanwhile_stays(pod: Pod, loader: Loader) -> None:
     link = loader.attach("eth1", "native", held=True)
-    former = lend(pod)
+    saved = lend(pod)
     bpf(LINK_UPDATE, struct.pack("=II", link, loader.load("native")))
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert "prog/xdp" in sh("ip link show eth1")
 
 
 def test_a_program_that_the_pod_replaced_is_attached_again(host: Netlink, nic, pod: Pod, loader: Loader) -> None:
     loader.attach("eth1", "native")
-    before, former = _ebpf.programs(host.link_at(nic.index)), lend(pod)
+    before, saved = _ebpf.programs(host.link_at(nic.index)), lend(pod)
     with pod.entered():
         loader.attach("net1", "native")
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert _ebpf.programs(host.link_at(nic.index)) == before
 
 
 def test_a_created_link_is_clean_for_its_next_sandbox(host: Netlink, nic, pod: Pod, loader: Loader) -> None:
     host.set_link(nic.index, ifalias="dragoman:t")
-    former = lend(pod, Link(name="eth1", identity="tag:t"))
+    saved = lend(pod, Link(name="eth1", identity="tag:t"))
     with pod.entered():
         loader.attach("net1", "generic")
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert passes_traffic(host)
 
 
@@ -160,7 +160,7 @@ def test_attributes_addresses_and_filters_of_the_pod_stay_there(host: Netlink, p
         host.link("eth1")
         return sh("ip -details -4 address show eth1; ip -details link show eth1; ip -0 maddress show eth1; tc qdisc")
 
-    before, former = shown(), lend(pod)
+    before, saved = shown(), lend(pod)
     with pod.entered():
         sh("""
             ip link set net1 broadcast 02:00:00:00:00:ff mode dormant dynamic on gso_max_segs 9 alias mine
@@ -170,14 +170,14 @@ def test_attributes_addresses_and_filters_of_the_pod_stay_there(host: Netlink, p
             tc qdisc add dev net1 clsact
             tc filter add dev net1 ingress bpf bytecode '1,6 0 0 0'
         """)
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert shown() == before
 
 
 def test_a_pod_keeps_no_link_on_top_of_one_that_left(pod: Pod) -> None:
-    former = lend(pod)
+    saved = lend(pod)
     with pod.entered():
         sh("ip link add backdoor link net1 address 02:00:00:00:00:77 type macvlan")
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     with pod.entered():
         assert [name for _, name in socket.if_nameindex()] == ["lo"]

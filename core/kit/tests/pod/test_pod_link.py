@@ -26,9 +26,9 @@ def ip(arguments, pod=None):
 
 @contextlib.contextmanager
 def attached(pod, **fields):
-    former, parameters = json.loads(json.dumps(snapshot(NIC))), Parameters(pod_if_name="net1", **fields)
-    yield move_in(former, parameters, pod.netns)
-    move_back(former, pod.netns, parameters=parameters)
+    saved, parameters = json.loads(json.dumps(snapshot(NIC))), Parameters(pod_if_name="net1", **fields)
+    yield move_in(saved, parameters, pod.netns)
+    move_back(saved, pod.netns, parameters=parameters)
 
 
 def add_cluster_network(pod, metric=0):
@@ -192,9 +192,9 @@ def test_what_the_driver_refuses_is_named_and_undone(pod, ethtool, message):
 
 
 def test_a_snapshot_of_the_first_release_is_restored(host, pod):
-    former = {key: value for key, value in snapshot(NIC).items() if key not in ("ethtool", "offload_sizes", "device")}
-    move_in(former, Parameters(pod_if_name="net1", mtu=1400), pod.netns)
-    move_back(former, pod.netns)
+    saved = {key: value for key, value in snapshot(NIC).items() if key not in ("ethtool", "offload_sizes", "device")}
+    move_in(saved, Parameters(pod_if_name="net1", mtu=1400), pod.netns)
+    move_back(saved, pod.netns)
     assert host.link("eth1").mtu == 1500
 
 

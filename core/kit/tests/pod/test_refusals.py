@@ -42,10 +42,10 @@ def test_the_way_of_a_link_into_a_pod_and_back_makes_no_process(nic: LinkInfo, p
             made.append(event)
 
     sys.addaudithook(hook)
-    former = snapshot(Link(name=nic.name, identity=f"mac:{nic.mac}"))
+    saved = snapshot(Link(name=nic.name, identity=f"mac:{nic.mac}"))
     parameters = Parameters(addresses=("192.0.2.1/24",), interface_sysctl_ipv4={"forwarding": "1"})
-    move_in(former, parameters, pod.netns)
-    move_back(former, pod.netns)
+    move_in(saved, parameters, pod.netns)
+    move_back(saved, pod.netns)
     found, made = made, None
     assert found == []
     assert Path("/proc/sys/net/ipv4/conf/eth1").exists()

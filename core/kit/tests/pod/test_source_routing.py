@@ -94,15 +94,15 @@ class Site:
         ip(self.lan, f"link set port{number} master switch up")
         return snapshot(Link(name=f"nic{number}", identity=f"mac:{mac(number)}"))
 
-    def attach(self, number, former=None, *, leases=None, gateways=(), **fields):
+    def attach(self, number, saved=None, *, leases=None, gateways=(), **fields):
         addresses = (f"{own(number)[0]}/24", f"{own(number)[1]}/64")
         parameters = Parameters(**{"pod_if_name": f"net{number}", "addresses": addresses} | fields)
-        self.attached[number] = (former := former or self.cable(number)), parameters, leases
-        move_in(former, parameters, self.pod.netns, leases=leases, gateways=gateways)
+        self.attached[number] = (saved := saved or self.cable(number)), parameters, leases
+        move_in(saved, parameters, self.pod.netns, leases=leases, gateways=gateways)
 
     def detach(self, number):
-        former, parameters, leases = self.attached.pop(number)
-        move_back(former, self.pod.netns, parameters=parameters, leases=leases)
+        saved, parameters, leases = self.attached.pop(number)
+        move_back(saved, self.pod.netns, parameters=parameters, leases=leases)
 
     def state(self):
         with self.pod.entered():

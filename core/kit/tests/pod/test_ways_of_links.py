@@ -31,8 +31,8 @@ NIC = Link(name="eth1", identity="mac:02:00:00:00:00:01")
 
 def taken() -> JsonObject:
     """The snapshot as the ledger gives it back."""
-    former: JsonObject = json.loads(json.dumps(snapshot(NIC)))
-    return former
+    saved: JsonObject = json.loads(json.dumps(snapshot(NIC)))
+    return saved
 
 
 @pytest.mark.kernel
@@ -45,10 +45,10 @@ def test_a_route_over_several_links_comes_back_over_those_that_are_left(host: Ne
         {"family": 2, "type": 1, "proto": 4, "scope": 253, "table": 254, "dst": "198.51.100.0", "dst_len": 24}
         | {"multipath": hops}
     )
-    former = taken()
-    move_in(former, Parameters(pod_if_name="net1"), pod.netns)
+    saved = taken()
+    move_in(saved, Parameters(pod_if_name="net1"), pod.netns)
     host.delete_link(other)
-    move_back(former, pod.netns)
+    move_back(saved, pod.netns)
     assert "198.51.100.0" in [route.get("dst") for route in host.routes(socket.if_nametoindex("eth1"))]
 
 

@@ -9,6 +9,7 @@ import time
 from collections.abc import Callable
 from dataclasses import asdict, dataclass
 from pathlib import Path
+from typing import cast
 
 from dragoman_hookspecs import Context, Device, DeviceError, ForeignLink, JsonObject, Link, Prepared
 from dragoman_kit import hardware, pod
@@ -16,7 +17,7 @@ from dragoman_kit.hardware import pci, pci_drivers, vfio
 from dragoman_kit.hardware.pci_drivers import VFIO_PCI, Binding, is_vfio
 from dragoman_kit.host import host_use, identity, multipath
 from dragoman_kit.netlink import LinkInfo, Netlink, step
-from dragoman_kit.pod import move_back
+from dragoman_kit.pod import LinkSnapshot, move_back
 from dragoman_netdev import functions
 
 GROUP = "vfioGroup"
@@ -109,7 +110,7 @@ class Nic:
             raise DeviceError(f"cannot release {self._address}: a process still has it open through vfio")
         pci_drivers.bind(self._sys, self._address, plan.binding, write=self._write)
         if plan.link is not None:
-            self._restore_link(plan.link, plan.mac)
+            self._restore_link(cast("LinkSnapshot", plan.link), plan.mac)
 
     def problem(self, prepared: Prepared) -> str:
         """Return why containers can no longer use the vfio nodes that were prepared, or ""."""
@@ -182,7 +183,7 @@ class Nic:
                 time.sleep(0.05)
         return own[0]
 
-    def _restore_link(self, snapshot: JsonObject, permanent_mac: str | None) -> None:
+    def _restore_link(self, snapshot: LinkSnapshot, permanent_mac: str | None) -> None:
         link = self._wait_for_link()
         with step(f"read link {link.name}"), Netlink() as netlink:
             use = host_use(netlink, netlink.links()).get(link.name)
@@ -191,8 +192,9 @@ class Nic:
             self._context.logger.warning("NIC %s keeps its present configuration: %s", self._address, use.reason)
             return
         mac = None if snapshot["mac"] == permanent_mac else snapshot["mac"]
+        snapshot = snapshot | {"identity": identity.identify(link), "mac": mac}
         try:
-            move_back(snapshot | {"identity": identity.identify(link), "mac": mac}, None, host=self._context.host)
+            move_back(snapshot, None, host=self._context.host)
         except ForeignLink as error:
             # Names like eth3 go to whichever device appears first. Everything else has been restored.
             self._context.logger.warning("NIC %s: %s", self._address, error)

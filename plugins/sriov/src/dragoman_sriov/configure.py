@@ -8,6 +8,7 @@ from __future__ import annotations
 import errno
 import re
 from dataclasses import replace
+from typing import cast
 
 from dragoman_hookspecs import Companion, Context, DeviceError, ForeignLink, Link, LinkMissing, Prepared
 from dragoman_kit.hardware import SriovKernel, pci_drivers, rdma, vf_settings
@@ -16,7 +17,7 @@ from dragoman_kit.hardware.rdma_only import RdmaOnly
 from dragoman_kit.hardware.vf_settings import NO_GUID, NO_MAC, VfSettings
 from dragoman_kit.host import identity
 from dragoman_kit.netlink import LinkInfo, Netlink, step
-from dragoman_kit.pod import move_back
+from dragoman_kit.pod import LinkSnapshot, move_back
 from dragoman_sriov import addressing, parameters, plan, sysfs
 from dragoman_sriov.holdings import Holding
 from dragoman_sriov.state import State
@@ -208,7 +209,8 @@ class VfConfigurator:
 
     def _restore_snapshot(self, pf: Pf, link: LinkInfo, *, with_mac: bool) -> None:
         assert self.plan.link is not None
-        snapshot = self.plan.link | {"identity": identity.identify(link)}
+        snapshot = cast("LinkSnapshot", self.plan.link).copy()
+        snapshot["identity"] = identity.identify(link)
         # An IPoIB address contains the number of a queue pair, which changes with each bind.
         if not with_mac or pf.is_infiniband:
             snapshot["mac"] = None

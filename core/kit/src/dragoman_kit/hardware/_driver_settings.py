@@ -20,6 +20,7 @@ from dragoman_kit.hardware._ethtool_ioctl import Ioctl
 from dragoman_kit.netlink import LinkInfo, Netlink, nested
 from dragoman_kit.netlink._configure import noting
 from dragoman_kit.netlink._genl import GenericNetlink
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 
 _REFUSED = (errno.EOPNOTSUPP, errno.EINVAL, errno.ERANGE, errno.ENOENT)
 
@@ -63,24 +64,24 @@ def record(netlink: Netlink, link: LinkInfo) -> JsonObject:
     return state
 
 
-def restore_link_modes(inside: Netlink, link: LinkInfo, former: JsonObject) -> None:
+def restore_link_modes(inside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> None:
     """Restore link modes before the link leaves its pod: a forced speed shows only while the link has carrier.
 
     ``restore`` reports what fails here.
     """
-    if wanted := former.get("driver", {}).get("link modes"):
+    if wanted := snapshot.get("driver", {}).get("link modes"):
         with contextlib.suppress(OSError):
             _tuning.write_link_modes(Ioctl(inside, link.name), wanted)
 
 
-def restore(netlink: Netlink, link: LinkInfo, former: JsonObject, *, last_attempt: bool) -> list[str]:
+def restore(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot, *, last_attempt: bool) -> list[str]:
     """Restore the keys ``ethtool`` and ``driver`` of a snapshot, and return the failures.
 
     In the ``last_attempt``, a value under ``driver`` that the driver refuses is only logged. Drivers report values that
     they do not accept, such as a negotiated mode, and no retry would ever free the device.
     """
     failures: list[str] = []
-    ioctl, state = Ioctl(netlink, link.name), former.get("driver", {})
+    ioctl, state = Ioctl(netlink, link.name), snapshot.get("driver", {})
     # What would keep channels and features from being restored. It is tried again, and reported, below.
     for name, clear in (("ntuple rules", _steering.delete_other_rules), ("RSS", _steering.reset_rss_table)):
         if name in state:
@@ -89,7 +90,7 @@ def restore(netlink: Netlink, link: LinkInfo, former: JsonObject, *, last_attemp
     steps = dict(_steps(ioctl, link.index, state))
     with contextlib.suppress(OSError):
         steps.get(_CONTEXTS, lambda: None)()
-    for group, values in former.get("ethtool", {}).items():
+    for group, values in snapshot.get("ethtool", {}).items():
         with noting(failures, f"restore its ethtool {group}"):
             _ethtool.Driver(netlink, link.name).restore(group, values)
     for name, run in steps.items():

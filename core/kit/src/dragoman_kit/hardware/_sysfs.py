@@ -6,6 +6,7 @@ from pathlib import Path
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.netlink import LinkInfo
+from dragoman_kit.netlink._link_snapshot import as_snapshot
 
 
 def device_of(sys: Path, link: LinkInfo) -> str | None:
@@ -48,7 +49,8 @@ def name_of(identity: str, snapshot: JsonObject | None) -> str | None:
     sort, _, value = identity.partition(":")
     if sort == "pci":
         return value
-    folder = Path((snapshot or {}).get("device") or "")
+    device = as_snapshot(snapshot).get("device") if snapshot else None
+    folder = Path(device or "")
     if not any(part.startswith("pci") for part in folder.parts):
         return None
     return folder.parent.name if folder.name.startswith("virtio") else folder.name

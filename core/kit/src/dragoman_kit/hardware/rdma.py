@@ -20,6 +20,7 @@ from dragoman_kit import netns as namespaces
 from dragoman_kit.hardware import _sysfs, pci
 from dragoman_kit.netlink import LinkInfo, Rtnl, step, wire
 from dragoman_kit.netlink._genl import messages, open_socket
+from dragoman_kit.netlink._link_snapshot import as_snapshot
 
 __all__ = [
     "Instance",
@@ -202,7 +203,7 @@ class RdmaMover:
 
     def recreates_link(self, snapshot: JsonObject) -> bool:
         """Return whether moving its RDMA device deletes the link and creates it again, as it does for IPoIB."""
-        return snapshot["kind"] == "ipoib" and is_exclusive(self._sys)
+        return as_snapshot(snapshot)["kind"] == "ipoib" and is_exclusive(self._sys)
 
     def is_on_host(self, name: str) -> bool:
         """Return whether the host sees the device. In shared mode it sees all. Raises ``DeviceError``."""

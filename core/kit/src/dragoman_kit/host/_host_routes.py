@@ -6,10 +6,10 @@ import ipaddress
 import socket
 from collections.abc import Iterable, Sequence
 
-from dragoman_hookspecs import JsonObject
 from dragoman_kit.host import _nexthop_objects, _route_order, _view, identity, multipath
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _prefilters
 from dragoman_kit.netlink._configure import noting
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 
 # rtnetlink(7) and if_addr.h
 _PROTO_REDIRECT, _PROTO_KERNEL, _PROTO_RA = 1, 2, 9
@@ -21,35 +21,38 @@ _IFA_F_NOPREFIXROUTE = 0x200
 _SUBNET_METRIC = {socket.AF_INET: 0, socket.AF_INET6: 256}
 
 
-def record(netlink: Netlink, link: LinkInfo, master: LinkInfo | None, addresses: Sequence[Entry]) -> JsonObject:
-    """Return ``routes`` and ``rules`` of a snapshot, and ``nexthops``, ``dead_hops`` and ``order`` if needed."""
+def record(
+    snapshot: LinkSnapshot, netlink: Netlink, link: LinkInfo, master: LinkInfo | None, addresses: Sequence[Entry]
+) -> None:
+    """Fill in ``routes`` and ``rules`` of a new snapshot, and ``nexthops``, ``dead_hops`` and ``order`` if needed."""
     if not link.up and identity.tag_of(link) is not None:
-        return {"routes": [], "rules": []}
+        return
     table = (master and master.vrf_table) or _MAIN_TABLE
     listed = netlink.routes(link.index, where=_prefilters.is_not_local_route)
-    routes = [
-        multipath.with_weights(_configure.as_request(entry)) | ({"nexthop": entry["nh_id"]} if "nh_id" in entry else {})
-        for entry in listed
-        if not _is_automatic(entry, addresses, table)
-    ]
+    routes = [_as_recorded(entry) for entry in listed if not _is_automatic(entry, addresses, table)]
+    if link.up:
+        snapshot["routes"] = routes
+        if nexthops := _nexthop_objects.record(netlink, link.index):
+            snapshot["nexthops"] = nexthops
     # A link that is down keeps only its hops in IPv4 multipath routes.
-    optional = {
-        "dead_hops": [] if link.up else [entry for entry in routes if "multipath" in entry],
-        "nexthops": _nexthop_objects.record(netlink, link.index) if link.up else [],
-        "order": _route_order.record(netlink, link.index, listed),
-    }
-    routes = routes if link.up else []
-    return {"routes": routes, "rules": _rules(netlink, link, routes, addresses)} | {
-        key: entries for key, entries in optional.items() if entries
-    }
+    elif dead_hops := [entry for entry in routes if "multipath" in entry]:
+        snapshot["dead_hops"] = dead_hops
+    if order := _route_order.record(netlink, link.index, listed):
+        snapshot["order"] = order
+    snapshot["rules"] = _rules(netlink, link, snapshot["routes"], addresses)
 
 
-def withdraw(netlink: Netlink, link: LinkInfo, former: JsonObject) -> None:
+def _as_recorded(route: Entry) -> Entry:
+    request = multipath.with_weights(_configure.as_request(route))
+    return request | {"nexthop": route["nh_id"]} if "nh_id" in route else request
+
+
+def withdraw(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> None:
     """Take a link out of its multipath routes, if it may have any: the kernel walks all routes to list those of one.
 
     The snapshot has the kernel's answer from a moment ago, and the view has every hop that was added since.
     """
-    recorded = former.get("dead_hops") or any("multipath" in route for route in former["routes"])
+    recorded = snapshot.get("dead_hops") or any("multipath" in route for route in snapshot["routes"])
     if recorded or (link.up and _view.of(netlink).routes.may_have_hop(netlink, link.index)):
         multipath.withdraw(netlink, link.index)
 
@@ -97,25 +100,25 @@ def _is_from(rule: Entry, addresses: Iterable[Entry]) -> bool:
     return any(ipaddress.ip_address(entry.get("local") or entry["address"]) in network for entry in addresses)
 
 
-def restore(netlink: Netlink, index: int, former: JsonObject, failures: list[str]) -> None:
-    """Restore what ``record`` returned, on a link that has its addresses. Appends to ``failures``."""
+def restore(netlink: Netlink, index: int, snapshot: LinkSnapshot, failures: list[str]) -> None:
+    """Restore what ``record`` filled in, on a link that has its addresses. Appends to ``failures``."""
     # First what makes gateways reachable, which nexthop objects need as well.
-    direct = [entry for entry in former["routes"] if not entry.keys() & {"gateway", "via", "multipath", "nexthop"}]
+    direct = [entry for entry in snapshot["routes"] if not entry.keys() & {"gateway", "via", "multipath", "nexthop"}]
     for entry in direct:
         with noting(failures, f"add route {_configure.describe_route(entry)}"):
-            _add(netlink, index, former["ifindex"], entry)
+            _add(netlink, index, snapshot["ifindex"], entry)
     objects: set[int] = set()
     with noting(failures, "restore its nexthop objects"):
-        objects = _nexthop_objects.restore(netlink, index, former.get("nexthops", ()))
-    for entry in _configure.in_order(entry for entry in former["routes"] if entry not in direct):
+        objects = _nexthop_objects.restore(netlink, index, snapshot.get("nexthops", ()))
+    for entry in _configure.in_order(entry for entry in snapshot["routes"] if entry not in direct):
         with noting(failures, f"add route {_configure.describe_route(entry)}"):
             if entry.get("nexthop") in objects:
                 _nexthop_objects.add_route(netlink, entry)
             elif not _nexthop_objects.is_routed(netlink, entry):
-                _add(netlink, index, former["ifindex"], {key: entry[key] for key in entry if key != "nexthop"})
+                _add(netlink, index, snapshot["ifindex"], {key: entry[key] for key in entry if key != "nexthop"})
     with noting(failures, "put its routes ahead of those of other links"):
-        _route_order.restore(netlink, index, former.get("order", ()))
-    for entry in former["rules"]:
+        _route_order.restore(netlink, index, snapshot.get("order", ()))
+    for entry in snapshot["rules"]:
         with noting(failures, f"add the rule of priority {entry.get('priority')} to table {entry['table']}"):
             _configure.add_rule(netlink, entry)
 

@@ -13,9 +13,11 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Literal
 
-from dragoman_hookspecs import DeviceError, JsonObject, Parameters
+from dragoman_hookspecs import DeviceError, Parameters
 from dragoman_kit.netlink import Entry, _configure, gateway_of
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 
 _FOREVER = 0xFFFFFFFF
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
@@ -32,6 +34,7 @@ _USE_AUTOCONF = (
 )
 
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
+Inheritable = Literal["addresses", "routes", "neighbours"]
 
 
 def expires(entry: Entry) -> bool:
@@ -44,26 +47,26 @@ def ip_of(entry: Entry) -> str:
     return str(entry.get("local", entry["address"]))
 
 
-def leased_ip(former: JsonObject) -> str | None:
+def leased_ip(snapshot: LinkSnapshot) -> str | None:
     """Return the IPv4 address that the host had from DHCP, if any."""
-    return next((ip_of(e) for e in former["addresses"] if e["family"] == socket.AF_INET and expires(e)), None)
+    return next((ip_of(e) for e in snapshot["addresses"] if e["family"] == socket.AF_INET and expires(e)), None)
 
 
-def inherited(former: JsonObject, parameters: Parameters, what: str) -> list[Entry]:
+def inherited(snapshot: LinkSnapshot, parameters: Parameters, what: Inheritable) -> list[Entry]:
     """Return the ``addresses``, ``routes`` or ``neighbours`` of a snapshot that the pod gets."""
-    return [entry for entry in former[what] if not expires(entry)] if what in parameters.inherit else []
+    return [entry for entry in snapshot[what] if not expires(entry)] if what in parameters.inherit else []
 
 
-def check_inherit(former: JsonObject, parameters: Parameters) -> None:
+def check_inherit(snapshot: LinkSnapshot, parameters: Parameters) -> None:
     """Raise ``DeviceError`` if something to inherit expires, unless the parameters say what takes its place."""
     listed = {ipaddress.ip_interface(address).ip for address in parameters.addresses}
     expiring = [
         (entry["family"], f"address {ip_of(entry)}/{entry['prefixlen']}")
-        for entry in (former["addresses"] if "addresses" in parameters.inherit else ())
+        for entry in (snapshot["addresses"] if "addresses" in parameters.inherit else ())
         if expires(entry) and ipaddress.ip_address(ip_of(entry)) not in listed
     ] + [
         (entry["family"], f"route {_configure.describe_route(entry)}")
-        for entry in (former["routes"] if "routes" in parameters.inherit else ())
+        for entry in (snapshot["routes"] if "routes" in parameters.inherit else ())
         if expires(entry)
     ]
     problems = [
@@ -75,36 +78,37 @@ def check_inherit(former: JsonObject, parameters: Parameters) -> None:
         if not replaced and (names := [name for each, name in expiring if each == family])
     ]
     if problems:
-        raise DeviceError(f"cannot inherit from link {former['name']}: {'. Also, '.join(problems)}")
+        raise DeviceError(f"cannot inherit from link {snapshot['name']}: {'. Also, '.join(problems)}")
 
 
-def stamped(former: JsonObject) -> JsonObject:
+def stamped(snapshot: LinkSnapshot) -> LinkSnapshot:
     """Add the present time to a new snapshot, if any lifetime in it counts from there."""
-    if not any(map(_counts_down, (*former["addresses"], *former["routes"]))):
-        return former
-    return former | {"taken": {"boot_id": _BOOT_ID.read_text().strip(), "seconds": _since_boot()}}
+    if not any(map(_counts_down, (*snapshot["addresses"], *snapshot["routes"]))):
+        return snapshot
+    return snapshot | {"taken": {"boot_id": _BOOT_ID.read_text().strip(), "seconds": _since_boot()}}
 
 
-def aged(former: JsonObject) -> JsonObject:
+def aged(snapshot: LinkSnapshot) -> LinkSnapshot:
     """Return a snapshot with the lifetimes that are left now, and without what has expired or depends on that."""
-    if not any(map(_counts_down, (*former["addresses"], *former["routes"]))):
-        return former
-    age = _age(former)
-    addresses = [_aged_address(entry, age) for entry in former["addresses"]]
+    if not any(map(_counts_down, (*snapshot["addresses"], *snapshot["routes"]))):
+        return snapshot
+    age = _age(snapshot)
+    addresses = [_aged_address(entry, age) for entry in snapshot["addresses"]]
     lost = [entry for entry in addresses if expires(entry) and not entry["cacheinfo"]["ifa_valid"]]
     addresses = [entry for entry in addresses if entry not in lost]
     routes = [
-        entry | {"expires": _left(entry["expires"], age)} if expires(entry) else entry for entry in former["routes"]
+        entry | {"expires": _left(entry["expires"], age)} if expires(entry) else entry for entry in snapshot["routes"]
     ]
     ended = [entry for entry in routes if entry.get("expires") == 0 or _came_with(entry, lost, addresses)]
     routes = [entry for entry in routes if entry not in ended]
     gateways = _Gateways(gone=[*map(_subnet, lost), *_on_link((), ended)], reachable=_on_link(addresses, routes))
     lost_ips = set(map(ip_of, lost))
-    return former | {
+    return {
+        **snapshot,
         "addresses": addresses,
-        "routes": [kept for entry in routes if (kept := _still_routable(entry, former["ifindex"], gateways))],
-        "nexthops": [entry for entry in former.get("nexthops", ()) if gateways.reach(_gateway_of(entry), entry)],
-        "rules": [rule for rule in former["rules"] if not _is_for(rule, lost_ips)],
+        "routes": [kept for entry in routes if (kept := _still_routable(entry, snapshot["ifindex"], gateways))],
+        "nexthops": [entry for entry in snapshot.get("nexthops", ()) if gateways.reach(_gateway_of(entry), entry)],
+        "rules": [rule for rule in snapshot["rules"] if not _is_for(rule, lost_ips)],
     }
 
 
@@ -116,15 +120,15 @@ def _since_boot() -> float:
     return time.clock_gettime(time.CLOCK_BOOTTIME)
 
 
-def _age(former: JsonObject) -> int:
+def _age(snapshot: LinkSnapshot) -> int:
     """Return the seconds since a snapshot was taken. Where that is not known exactly, return more, never less."""
-    if taken := former.get("taken"):
+    if taken := snapshot.get("taken"):
         same_boot = taken["boot_id"] == _BOOT_ID.read_text().strip()
         return math.ceil(_since_boot() - taken["seconds"]) if same_boot else _FOREVER
     # Older snapshots have no time, but cannot be older than the kernel's last update of one of their addresses.
     now = (time.monotonic() + _STAMP_SKEW) * _STAMPS_PER_SECOND
     ages = [
-        (now - entry["cacheinfo"]["tstamp"]) % _STAMP_RANGE for entry in former["addresses"] if "cacheinfo" in entry
+        (now - entry["cacheinfo"]["tstamp"]) % _STAMP_RANGE for entry in snapshot["addresses"] if "cacheinfo" in entry
     ]
     return math.ceil(min(ages) / _STAMPS_PER_SECOND) if ages else _FOREVER
 

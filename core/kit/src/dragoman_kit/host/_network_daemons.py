@@ -15,9 +15,10 @@ import logging
 import socket
 import time
 
-from dragoman_hookspecs import DeviceError, JsonObject
+from dragoman_hookspecs import DeviceError
 from dragoman_kit.host import _lifetimes
 from dragoman_kit.netlink import Entry, Netlink
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 
 _IFA_F_NOPREFIXROUTE = 0x200
 _PROTO_BOOT = 3
@@ -31,51 +32,50 @@ _waiting_since: dict[str, float] = {}
 """By identity, the links whose activation is awaited over several attempts."""
 
 
-def has_configured(former: JsonObject) -> bool:
+def has_configured(snapshot: LinkSnapshot) -> bool:
     """Return whether a snapshot has an address that one of the daemons must add itself.
 
     networkd gives its DHCP addresses a metric. NetworkManager sets ``noprefixroute`` on all addresses. Unlike others
     who do, it also sets an IPv4 broadcast address, and creates the IPv6 link-local address itself.
     """
-    return bool(former["up"]) and any(
+    return bool(snapshot["up"]) and any(
         "rt_priority" in entry
         or "broadcast" in entry
         or (_lifetimes.expires(entry) if entry["family"] == socket.AF_INET else _is_local(entry))
-        for entry in _its_addresses(former["addresses"])
+        for entry in _its_addresses(snapshot["addresses"])
     )
 
 
-def hand_over(netlink: Netlink, index: int, former: JsonObject) -> JsonObject | None:
+def hand_over(netlink: Netlink, index: int, snapshot: LinkSnapshot) -> LinkSnapshot | None:
     """Wait for the daemon, and return the part of the snapshot that it does not restore; None if it is not there.
 
     Raises ``DeviceError`` for a retry, for up to a minute, while that part has to wait for the link's activation.
     """
-    wanted = _kinds(_its_addresses(former["addresses"]))
+    wanted = _kinds(_its_addresses(snapshot["addresses"]))
     deadline = time.monotonic() + _WAIT_SECONDS
     while not (active := wanted <= _kinds(netlink.addresses(index))) and time.monotonic() < deadline:
         time.sleep(_POLL_SECONDS)
     if not ((link := netlink.link_at(index)) and link.up):
         return None
-    rest = {
-        "addresses": [
-            entry for entry in former["addresses"] if not _its_addresses([entry]) and not _lifetimes.expires(entry)
-        ],
-        "routes": [
-            entry
-            for entry in former["routes"]
-            if entry["proto"] == _PROTO_BOOT or entry.keys() & {"multipath", "nexthop"}
-        ],
-    }
-    since = _waiting_since.pop(former["identity"], time.monotonic())
-    if not active and any(rest.values()) and time.monotonic() - since < _ACTIVATION_SECONDS:
-        _waiting_since[former["identity"]] = since
+    rest = _unknown_to_daemon(snapshot)
+    since = _waiting_since.pop(snapshot["identity"], time.monotonic())
+    if not active and (rest["addresses"] or rest["routes"]) and time.monotonic() - since < _ACTIVATION_SECONDS:
+        _waiting_since[snapshot["identity"]] = since
         raise DeviceError(
-            f"link {former['name']} is back on the host, whose network daemon has not activated it yet; "
+            f"link {snapshot['name']} is back on the host, whose network daemon has not activated it yet; "
             "the addresses and routes that are not in its configuration are added after that"
         )
     if not active:
-        _log.warning("link %s is back, but not configured yet; see nmcli device or networkctl", former["name"])
-    return former | rest | {"rules": []}
+        _log.warning("link %s is back, but not configured yet; see nmcli device or networkctl", snapshot["name"])
+    return rest
+
+
+def _unknown_to_daemon(snapshot: LinkSnapshot) -> LinkSnapshot:
+    addresses = [each for each in snapshot["addresses"] if not _its_addresses([each]) and not _lifetimes.expires(each)]
+    routes = [
+        each for each in snapshot["routes"] if each["proto"] == _PROTO_BOOT or each.keys() & {"multipath", "nexthop"}
+    ]
+    return snapshot | {"addresses": addresses, "routes": routes, "rules": []}
 
 
 def _its_addresses(addresses: list[Entry]) -> list[Entry]:

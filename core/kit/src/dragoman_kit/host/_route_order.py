@@ -10,9 +10,9 @@ import contextlib
 import socket
 from collections.abc import Iterable, Sequence
 
-from dragoman_hookspecs import JsonObject
 from dragoman_kit.host import _view
 from dragoman_kit.netlink import Entry, Netlink, _configure, _prefilters, _rtnl, wire
+from dragoman_kit.netlink._link_snapshot import RouteOrder
 
 _RTM_NEWROUTE, _RTM_GETROUTE = 24, 26
 _TYPE_UNICAST, _PROTO_KERNEL = 1, 2
@@ -20,12 +20,12 @@ _ONLINK = 0x4
 _KEY = ("table", "dst", "dst_len", "tos", "priority")
 
 
-def record(netlink: Netlink, index: int, routes: Iterable[Entry]) -> list[JsonObject]:
+def record(netlink: Netlink, index: int, routes: Iterable[Entry]) -> list[RouteOrder]:
     """Return those of a link's routes that are the first of several, each with the names of the others' links."""
     own = [route for route in routes if _is_plain(route)]
     if not own or _view.of(netlink).routes.links_to(netlink, own) <= {index}:
         return []
-    found = []
+    found: list[RouteOrder] = []
     for route, rivals in zip(own, _with_same_key(netlink, own), strict=True):
         if not rivals or rivals[0].get("oif") != index:
             continue
@@ -35,7 +35,7 @@ def record(netlink: Netlink, index: int, routes: Iterable[Entry]) -> list[JsonOb
     return found
 
 
-def restore(netlink: Netlink, index: int, recorded: Sequence[JsonObject]) -> None:
+def restore(netlink: Netlink, index: int, recorded: Sequence[RouteOrder]) -> None:
     """Move each route to the front if one that it preceded is there now. Idempotent. Raises ``OSError``."""
     for each, rivals in zip(recorded, _with_same_key(netlink, [each["route"] for each in recorded]), strict=True):
         first = netlink.link_at(rivals[0]["oif"]) if rivals and "oif" in rivals[0] else None

@@ -1,12 +1,13 @@
-"""Record a link's state on the host as a JSON object, so that it can be restored when the link returns."""
+"""Record a link's state on the host, so that it can be restored when the link returns."""
 
 from __future__ import annotations
 
-from dragoman_hookspecs import HostPaths, JsonObject, Link
+from dragoman_hookspecs import HostPaths, Link
 from dragoman_kit import hardware, netns
 from dragoman_kit.hardware import _driver_settings, _ethtool
 from dragoman_kit.host import _host_routes, _lifetimes, identity
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _ebpf, _prefilters, step, sysctl
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
 
 _SNAPSHOT_VERSION = 1
@@ -17,45 +18,33 @@ _IFA_F_TEMPORARY = 0x01
 _AF_INET6 = 10
 
 
-def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
-    """Read the state of a link in the calling thread's namespace.
-
-    The object has ``version``, ``name``, ``ifindex``, ``identity``, ``kind`` (None for hardware), ``alias``, ``up``,
-    ``mtu``, ``mac``, ``master`` (a name or None), ``flags``, ``group``, ``queue_length``, ``altnames``, ``sysctls`` by
-    family, and the lists ``addresses``, ``routes``, ``rules`` and ``neighbours``, whose items are entries of
-    ``netlink.wire``. What the kernel creates by itself is left out. Other keys are optional, because older
-    snapshots lack them: further link attributes, ``offload_sizes``, ``ethtool``, ``driver``, ``programs`` (eBPF),
-    ``nexthops``, ``dead_hops``, ``order`` (of routes), ``proxies`` (neighbours) and ``device`` (its folder in sysfs).
-    If anything in it expires, ``taken`` says when it was read.
-
-    Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` when the kernel could not be asked.
-    """
+def take_snapshot(link: Link, host: HostPaths) -> LinkSnapshot:
+    """Read the state of a link in the calling thread's namespace. Raises as ``pod.snapshot`` does."""
     with step(f"read link {link.name} on the host"), Netlink() as netlink:
         found = identity.require(netlink, link.identity, link.name)
         master, addresses = _master(netlink, found), netlink.addresses(found.index)
-        former = shown(link, found, master) | {
-            **_host_settings(netlink, found, host or HostPaths()),
-            **_host_routes.record(netlink, found, master, addresses),
-            "addresses": [entry for entry in addresses if _is_own_address(entry)],
-            "neighbours": netlink.neighbours(found.index, where=_prefilters.is_permanent_neighbour),
-        }
+        snapshot = link_attributes(link, found, master)
+        _record_settings(snapshot, netlink, found, host)
+        _host_routes.record(snapshot, netlink, found, master, addresses)
+        snapshot["addresses"] = [entry for entry in addresses if _is_own_address(entry)]
+        snapshot["neighbours"] = netlink.neighbours(found.index, where=_prefilters.is_permanent_neighbour)
         if found.up and (proxies := netlink.proxy_neighbours(found.index)):
-            former["proxies"] = proxies
-        return _lifetimes.stamped(former)
+            snapshot["proxies"] = proxies
+        return _lifetimes.stamped(snapshot)
 
 
-def find_unchanged(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
+def find_unchanged(netlink: Netlink, snapshot: LinkSnapshot) -> LinkInfo | None:
     """Return the snapshot's link if it has the same name, identity, kind and MAC. This saves listing all links."""
-    link = netlink.link(former["name"])
-    same = link and (link.name, link.kind, link.mac) == (former["name"], former["kind"], former["mac"])
-    return link if link and same and identity.matches(former["identity"], link) else None
+    link = netlink.link(snapshot["name"])
+    same = link and (link.name, link.kind, link.mac) == (snapshot["name"], snapshot["kind"], snapshot["mac"])
+    return link if link and same and identity.matches(snapshot["identity"], link) else None
 
 
-def shown(link: Link, found: LinkInfo, master: LinkInfo | None) -> JsonObject:
+def link_attributes(link: Link, found: LinkInfo, master: LinkInfo | None) -> LinkSnapshot:
     """Return the part of a snapshot that needs no further request to the kernel."""
     # A port of a bond or team has the master's MAC until it leaves.
     has_masters_mac = master is not None and master.kind in ("bond", "team")
-    return remnant(link, found) | {
+    return partial_snapshot(link, found) | {
         "name": found.name,
         "up": found.up,
         "mac": (has_masters_mac and found.permanent_mac) or found.mac,
@@ -72,7 +61,7 @@ def shown(link: Link, found: LinkInfo, master: LinkInfo | None) -> JsonObject:
     }
 
 
-def remnant(link: Link, found: LinkInfo) -> JsonObject:
+def partial_snapshot(link: Link, found: LinkInfo) -> LinkSnapshot:
     """Return the best possible snapshot of a link that is already in a pod.
 
     The link will be restored down and without addresses.
@@ -96,21 +85,20 @@ def remnant(link: Link, found: LinkInfo) -> JsonObject:
     }
 
 
-def _host_settings(netlink: Netlink, link: LinkInfo, host: HostPaths) -> JsonObject:
+def _record_settings(snapshot: LinkSnapshot, netlink: Netlink, link: LinkInfo, host: HostPaths) -> None:
     driver = _ethtool.Driver(netlink, link.name)
-    programs = [list(program) for program in _ebpf.programs(link)]
+    snapshot["programs"] = [list(program) for program in _ebpf.programs(link)]
     if identity.tag_of(link) is not None:
         # Nobody on the host has tuned a link that Dragoman created, but it can serve a second sandbox.
-        return {"programs": programs, "ethtool": driver.features()}
+        snapshot["ethtool"] = driver.features()
+        return
     device = hardware.device_of(host.sys, link)
-    return {
-        "sysctls": sysctl.differing(host.proc, link.name, (netns.own().cookie, netlink.sysctl_fingerprint(link.index))),
-        "programs": programs,
-        "ethtool": driver.state(),
-        # A virtual link has none of these settings, or shows those of its parent.
-        "driver": _driver_settings.record(netlink, link) if device or link.kind is None else {},
-        "device": device,
-    }
+    fingerprint = (netns.own().cookie, netlink.sysctl_fingerprint(link.index))
+    snapshot["sysctls"] = sysctl.differing(host.proc, link.name, fingerprint)
+    snapshot["ethtool"] = driver.state()
+    # A virtual link has none of these settings, or shows those of its parent.
+    snapshot["driver"] = _driver_settings.record(netlink, link) if device or link.kind is None else {}
+    snapshot["device"] = device
 
 
 def _is_own_address(entry: Entry) -> bool:

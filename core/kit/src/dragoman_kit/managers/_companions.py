@@ -24,11 +24,11 @@ from dragoman_kit.hardware import rdma
 from dragoman_kit.hardware.rdma import Instance, RdmaMover
 from dragoman_kit.host import identity, multipath
 from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.pod import move_back
 
 _DATAGRAM_MTU = 4092
 """The largest MTU of an IPoIB link that is not in connected mode."""
-_ROUTING = ("addresses", "routes", "dead_hops", "nexthops", "rules", "neighbours")
 
 
 class Mover(Protocol):
@@ -69,23 +69,23 @@ class Companions:
         implied = all(each.parent == hardware.name_of(target.identity, None) for each in own)
         return replace(target, companions=found), {} if implied else rdma.to_state(own)
 
-    def before_move_in(self, record: Record, former: JsonObject, netns: Netns) -> JsonObject:
+    def before_move_in(self, record: Record, snapshot: LinkSnapshot, netns: Netns) -> LinkSnapshot:
         """Move an RDMA device that recreates its link when it moves, and return the snapshot for the link."""
         if not self._rdma or not rdma.prepared_names(record):
-            return former
+            return snapshot
         if not (names := self._rdma.current(record)):
-            raise LinkMissing(_no_rdma_device(former["name"]))
-        if not self._rdma.recreates_link(former):
-            return former
+            raise LinkMissing(_no_rdma_device(snapshot["name"]))
+        if not self._rdma.recreates_link(dict(snapshot)):
+            return snapshot
         if staying := list(filter(self._rdma.is_on_host, names)):
-            self._check_recreatable(former)
-            with step(f"take link {former['name']} out of the host's routes"), Netlink() as netlink:
-                multipath.withdraw(netlink, identity.require(netlink, former["identity"], former["name"]).index)
+            self._check_recreatable(snapshot)
+            with step(f"take link {snapshot['name']} out of the host's routes"), Netlink() as netlink:
+                multipath.withdraw(netlink, identity.require(netlink, snapshot["identity"], snapshot["name"]).index)
             for name in staying:
                 self._rdma.move_in(name, netns)
             # The new link has default settings. It is on the host, or since Linux 6.17 in the pod.
-            move_back(_in_passing(_recreated(former)), netns, host=self._host)
-        return _recreated(former)
+            move_back(_in_passing(_recreated(snapshot)), netns, host=self._host)
+        return _recreated(snapshot)
 
     def move_in(self, record: Record, netns: Netns) -> JsonObject:
         """Move the companions after their link, and return what ``verify`` needs in the attached state."""
@@ -95,22 +95,24 @@ class Companions:
         return rdma.to_state(rdma.of_record(rdma.instances(self._host.sys), record)) if expected else {}
 
     def move_back(
-        self, record: Record, former: JsonObject, netns: Netns | None, move_link: Callable[[JsonObject], bool]
+        self, record: Record, snapshot: LinkSnapshot, netns: Netns | None, move_link: Callable[[LinkSnapshot], bool]
     ) -> bool:
         """Return the companions and the link to the host. ``move_link`` takes a snapshot, and decides the result."""
         recreating = (
-            self._rdma if self._rdma and self._rdma_names(record) and self._rdma.recreates_link(former) else None
+            self._rdma
+            if self._rdma and self._rdma_names(record) and self._rdma.recreates_link(dict(snapshot))
+            else None
         )
-        if recreating or (netns is None and former["kind"] == "ipoib"):  # A reboot recreates the link too.
-            former = _recreated(former)
+        if recreating or (netns is None and snapshot["kind"] == "ipoib"):  # A reboot recreates the link too.
+            snapshot = _recreated(snapshot)
         if recreating and netns:
             with contextlib.suppress(DeviceError):  # The call below meets the same errors, and must be reached.
-                move_link(_in_passing(former))
+                move_link(_in_passing(snapshot))
         for mover, name in reversed(self._current(record)):
             mover.move_back(name, netns)
         if recreating and not all(map(recreating.is_on_host, self._rdma_names(record))):
-            raise DeviceError(f"the RDMA device of link {former['name']} is not back on the host yet")
-        return move_link(former)
+            raise DeviceError(f"the RDMA device of link {snapshot['name']} is not back on the host yet")
+        return move_link(snapshot)
 
     def verify(self, records: Sequence[Record], results: Sequence[Verified]) -> list[Verified]:
         """Add to each result what has become of the RDMA devices of an attached link."""
@@ -151,22 +153,30 @@ class Companions:
             )
         ]
 
-    def _check_recreatable(self, former: JsonObject) -> None:
-        what = f"moving the RDMA device of link {former['name']} recreates the link"
-        if (device := former.get("device")) and hardware.link_count(self._host.sys, device) > 1:
+    def _check_recreatable(self, snapshot: LinkSnapshot) -> None:
+        what = f"moving the RDMA device of link {snapshot['name']} recreates the link"
+        if (device := snapshot.get("device")) and hardware.link_count(self._host.sys, device) > 1:
             raise DeviceError(f"{what} and would delete its partition links; remove them or use shared RDMA mode")
-        if former["mtu"] > _DATAGRAM_MTU:
+        if snapshot["mtu"] > _DATAGRAM_MTU:
             raise DeviceError(f"{what} in datagram mode, with a smaller MTU; set that mode or use shared RDMA mode")
 
 
-def _recreated(former: JsonObject) -> JsonObject:
+def _recreated(snapshot: LinkSnapshot) -> LinkSnapshot:
     """An IPoIB address contains the number of a queue pair, and the driver refuses that of an earlier link."""
-    return former | {"mac": None}
+    return snapshot | {"mac": None}
 
 
-def _in_passing(former: JsonObject) -> JsonObject:
+def _in_passing(snapshot: LinkSnapshot) -> LinkSnapshot:
     """A link that is about to leave the host or to be recreated must not take part in the host's routing."""
-    return former | {"up": False} | {key: [] for key in _ROUTING}
+    return snapshot | {
+        "up": False,
+        "addresses": [],
+        "routes": [],
+        "dead_hops": [],
+        "nexthops": [],
+        "rules": [],
+        "neighbours": [],
+    }
 
 
 def _no_rdma_device(link: str) -> str:

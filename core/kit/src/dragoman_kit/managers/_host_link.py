@@ -10,6 +10,7 @@ from dragoman_kit.hardware import rdma
 from dragoman_kit.host import identity, tags
 from dragoman_kit.managers._companions import Companions
 from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.netlink._link_snapshot import as_snapshot
 
 _MAC = "hostMac"
 """In the prepared state, if the link no longer has the MAC that was published."""
@@ -37,9 +38,12 @@ def changed_attributes(record: Record) -> dict[str, AttributeValue]:
     # The snapshot and the attached state are from the last attach or verification, so they are the newer ones.
     in_pod = rdma.from_state(record.attached.state) if record.attached else []
     rdma_devices = [each.name for each in in_pod] or rdma.prepared_names(record)
-    host = record.snapshot or {"name": prepared.target.name, "mac": prepared.state.get(_MAC)}
-    current = {"mac": host["mac"], "rdmaDevice": min(rdma_devices, default=None)}
-    current |= {key: host["name"] for key in ("ifName", "kernelIfName") if device.attributes.get(key) == device.link}
+    name, mac = prepared.target.name, prepared.state.get(_MAC)
+    if record.snapshot:
+        snapshot = as_snapshot(record.snapshot)
+        name, mac = snapshot["name"], snapshot["mac"]
+    current = {"mac": mac, "rdmaDevice": min(rdma_devices, default=None)}
+    current |= {key: name for key in ("ifName", "kernelIfName") if device.attributes.get(key) == device.link}
     return {key: value for key, value in current.items() if value and device.attributes.get(key, value) != value}
 
 

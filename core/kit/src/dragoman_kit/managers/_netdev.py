@@ -38,10 +38,12 @@ from dragoman_hookspecs import (
 )
 from dragoman_hookspecs.parameter_rules import check_parameters
 from dragoman_kit.host import host_links, identity, made, tags
+from dragoman_kit.host._snapshot import take_snapshot
 from dragoman_kit.managers import _host_link
 from dragoman_kit.managers._companions import Companions, Mover
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
-from dragoman_kit.pod import Leases, _autoconfigured, _links, move_back, move_in, snapshot
+from dragoman_kit.netlink._link_snapshot import as_snapshot
+from dragoman_kit.pod import Leases, _autoconfigured, _links, move_back, move_in
 
 S = TypeVar("S")
 
@@ -138,11 +140,11 @@ class NetdevManager(Generic[S]):
         record = request.record
         prepared = _prepared(record)
         assert isinstance(prepared.target, Link)
-        former = record.snapshot or snapshot(prepared.target, host=self.context.host)
         host, companions = self.context.host, Companions(self.context.host, self.__movers)
-        former = companions.before_move_in(record, former, request.netns)
+        snapshot = as_snapshot(record.snapshot or take_snapshot(prepared.target, host))
+        snapshot = companions.before_move_in(record, snapshot, request.netns)
         parameters, gateways = record.allocation.parameters, record.addresses.gateways if record.addresses else ()
-        attached = move_in(former, parameters, request.netns, host=host, leases=self.__leases, gateways=gateways)
+        attached = move_in(snapshot, parameters, request.netns, host=host, leases=self.__leases, gateways=gateways)
         return replace(attached, state=prepared.state | companions.move_in(record, request.netns))
 
     @hookimpl
@@ -159,7 +161,9 @@ class NetdevManager(Generic[S]):
             parameters=record.allocation.parameters,
             leases=self.__leases,
         )
-        found = Companions(host, self.__movers).move_back(record, record.snapshot, request.netns, move_link)
+        found = Companions(host, self.__movers).move_back(
+            record, as_snapshot(record.snapshot), request.netns, move_link
+        )
         return state if found else {**state, "gone": True}
 
     @hookimpl

@@ -6,10 +6,10 @@
 The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
 """
 
-from dragoman_kit.host._snapshot import snapshot
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.pod._created import delete_inside
 from dragoman_kit.pod._leases import Leases
-from dragoman_kit.pod._links import find_inside, move_in
+from dragoman_kit.pod._links import find_inside, move_in, snapshot
 from dragoman_kit.pod._neighbours import address_holders, announce
 from dragoman_kit.pod._open_link import open_link
 from dragoman_kit.pod._restore import move_back
@@ -18,6 +18,7 @@ from dragoman_kit.pod._routing import FALLBACK_METRIC
 __all__ = [
     "FALLBACK_METRIC",
     "Leases",
+    "LinkSnapshot",
     "address_holders",
     "announce",
     "delete_inside",

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, Link, Netns, Parameters
 from dragoman_kit import netns
 from dragoman_kit.host import made
-from dragoman_kit.host._snapshot import remnant
+from dragoman_kit.host._snapshot import partial_snapshot
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod import _links
 from dragoman_kit.pod._leases import Leases
@@ -44,7 +44,15 @@ class OpenPod:
         """Apply the parameters. After ``AttachPending``, the next call continues with the DHCP lease."""
         found = self.require(link)
         steps = PodLink(
-            self.netlink, found, remnant(link, found), parameters, self.target, self.handle, host.proc, None, gateways
+            self.netlink,
+            found,
+            partial_snapshot(link, found),
+            parameters,
+            self.target,
+            self.handle,
+            host.proc,
+            None,
+            gateways,
         )
         waiting = leases.pending(link.identity, self.target)
         return _links.describe(

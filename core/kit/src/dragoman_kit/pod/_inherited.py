@@ -4,17 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from dragoman_hookspecs import JsonObject, Parameters
+from dragoman_hookspecs import Parameters
 from dragoman_kit.netlink import Entry, _configure
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 
 _IFA_F_NOPREFIXROUTE = 0x200
 
 
-def address(entry: Entry, former: JsonObject, parameters: Parameters) -> Entry:
+def address(entry: Entry, snapshot: LinkSnapshot, parameters: Parameters) -> Entry:
     """Return a host address for the pod."""
     # A label starts with the name that the link had on the host.
     result = {"local": entry["address"]} | {key: value for key, value in entry.items() if key != "label"}
-    if "routes" not in parameters.inherit and any(_configure.is_subnet_route(each, entry) for each in former["routes"]):
+    if "routes" not in parameters.inherit and any(
+        _configure.is_subnet_route(each, entry) for each in snapshot["routes"]
+    ):
         # NetworkManager added the subnet route in the kernel's place. That route stays behind, so the kernel must.
         result["flags"] &= ~_IFA_F_NOPREFIXROUTE
     return result
@@ -28,17 +31,17 @@ def route(entry: Entry, former_index: int, local: Collection[str]) -> Entry:
     return result
 
 
-def rules(former: JsonObject, parameters: Parameters) -> list[Entry]:
+def rules(snapshot: LinkSnapshot, parameters: Parameters) -> list[Entry]:
     """Return the rules that lead to the tables of inherited routes. A VRF takes all routes and needs none."""
     if "routes" not in parameters.inherit or parameters.vrf:
         return []
-    tables = {entry["table"] for entry in former["routes"]}
+    tables = {entry["table"] for entry in snapshot["routes"]}
     names = {"lo": "lo"} | dict.fromkeys(
-        (former["name"], *former.get("altnames", ())), parameters.pod_if_name or former["name"]
+        (snapshot["name"], *snapshot.get("altnames", ())), parameters.pod_if_name or snapshot["name"]
     )
     return [
         entry | {key: names[entry[key]] for key in ("iifname", "oifname") if key in entry}
-        for entry in former["rules"]
+        for entry in snapshot["rules"]
         # The host's other links do not exist in the pod, or are different links of the same name.
         if entry["table"] in tables and all(entry.get(key, "lo") in names for key in ("iifname", "oifname"))
     ]

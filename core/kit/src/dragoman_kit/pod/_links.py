@@ -27,8 +27,9 @@ from dragoman_hookspecs import (
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
 from dragoman_kit import netns
 from dragoman_kit.host import _host_routes, _lifetimes, identity
-from dragoman_kit.host._snapshot import find_unchanged, remnant
+from dragoman_kit.host._snapshot import find_unchanged, partial_snapshot, take_snapshot
 from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
 from dragoman_kit.pod._leases import Leases
 from dragoman_kit.pod._pod_link import PodLink
 from dragoman_kit.pod._restore import move_back
@@ -36,8 +37,16 @@ from dragoman_kit.pod._restore import move_back
 _SCOPE_LINK = 253
 
 
+def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
+    """Read the state of a link in the calling thread's namespace, as a JSON object with the keys of ``LinkSnapshot``.
+
+    Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` when the kernel could not be asked.
+    """
+    return dict(take_snapshot(link, host or HostPaths()))
+
+
 def move_in(
-    former: JsonObject,
+    former: LinkSnapshot | JsonObject,
     parameters: Parameters,
     target: Netns,
     *,
@@ -56,28 +65,29 @@ def move_in(
     After ``AttachPending`` the link stays up in the pod and waits for its lease, because a switch port with spanning
     tree starts over whenever the link goes down. Call again with the same arguments, or give up with ``move_back``.
     """
-    name = parameters.pod_if_name or former["name"]
+    snapshot = as_snapshot(former)
+    name = parameters.pod_if_name or snapshot["name"]
     if fault := rules.interface_name(name):
-        raise DeviceError(f"link {former['name']} cannot go into the pod: {fault}")
-    _lifetimes.check_inherit(former, parameters)
+        raise DeviceError(f"link {snapshot['name']} cannot go into the pod: {fault}")
+    _lifetimes.check_inherit(snapshot, parameters)
     host = host or HostPaths()
-    with step(f"attach link {former['name']}"), contextlib.ExitStack() as stack:
-        with step(f"open the network namespace of the pod for link {former['name']}"):
+    with step(f"attach link {snapshot['name']}"), contextlib.ExitStack() as stack:
+        with step(f"open the network namespace of the pod for link {snapshot['name']}"):
             handle = stack.enter_context(netns.opened(target))
         inside = stack.enter_context(Netlink.inside(handle))
 
         def in_pod(probe_on: int | None) -> PodLink:
             link = _in_pod(inside, name)
-            return PodLink(inside, link, former, parameters, target, handle, host.proc, probe_on, gateways)
+            return PodLink(inside, link, snapshot, parameters, target, handle, host.proc, probe_on, gateways)
 
-        if parameters.dhcp and leases and (waiting := leases.pending(former["identity"], target)):
-            with _undone_on_error(former, parameters, target, host, leases):
+        if parameters.dhcp and leases and (waiting := leases.pending(snapshot["identity"], target)):
+            with _undone_on_error(snapshot, parameters, target, host, leases):
                 return describe(inside, in_pod(waiting.probe_on).finish(leases, waiting.table))
         outside = stack.enter_context(Netlink())
-        link = _check_on_host(outside, former, parameters)
-        with _undone_on_error(former, parameters, target, host, leases):
+        link = _check_on_host(outside, snapshot, parameters)
+        with _undone_on_error(snapshot, parameters, target, host, leases):
             with step(f"move link {link.name} into the pod as {name}"):
-                _host_routes.withdraw(outside, link, former)
+                _host_routes.withdraw(outside, link, snapshot)
                 if name in link.altnames:
                     outside.delete_altname(link.index, name)
                 outside.set_link(link.index, net_ns_fd=handle, ifname=name)
@@ -87,7 +97,7 @@ def move_in(
 
 @contextlib.contextmanager
 def _undone_on_error(
-    former: JsonObject, parameters: Parameters, target: Netns, host: HostPaths, leases: Leases | None
+    snapshot: LinkSnapshot, parameters: Parameters, target: Netns, host: HostPaths, leases: Leases | None
 ) -> Iterator[None]:
     try:
         yield
@@ -95,7 +105,7 @@ def _undone_on_error(
         raise
     except BaseException as error:
         try:
-            move_back(former, target, host=host, parameters=parameters, leases=leases)
+            move_back(snapshot, target, host=host, parameters=parameters, leases=leases)
         except (DeviceError, OSError) as undoing:
             error.add_note(f"and undoing it failed: {undoing}")
         raise
@@ -107,12 +117,13 @@ def current(record: Record, leases: Leases) -> Attached | None:
     While the link has no valid lease, the result has no address from DHCP. This does not ask the kernel, so what the
     workload did to its link is not reported.
     """
-    parameters, former, attached = record.allocation.parameters, record.snapshot, record.attached
+    parameters, attached = record.allocation.parameters, record.attached
+    snapshot = as_snapshot(record.snapshot) if record.snapshot else None
     target = record.prepared.target if record.prepared else None
-    link = former["identity"] if former else target.identity if isinstance(target, Link) else None
+    link = snapshot["identity"] if snapshot else target.identity if isinstance(target, Link) else None
     if not (parameters.dhcp and link and attached) or (lease := leases.lease(link)) is None:
         return None
-    inherited = _lifetimes.inherited(former, parameters, "addresses") if former else []
+    inherited = _lifetimes.inherited(snapshot, parameters, "addresses") if snapshot else []
     static = {address.partition("/")[0] for address in parameters.addresses} | set(map(_lifetimes.ip_of, inherited))
     ips = [ip for ip in attached.ips if ":" in ip or ip.partition("/")[0] in static]
     if time.monotonic() < lease.expires_at:
@@ -120,9 +131,9 @@ def current(record: Record, leases: Leases) -> Attached | None:
     return None if set(ips) == set(attached.ips) else replace(attached, ips=tuple(ips))
 
 
-def _check_on_host(outside: Netlink, former: JsonObject, parameters: Parameters) -> LinkInfo:
-    link = find_unchanged(outside, former) or identity.require(outside, former["identity"], former["name"])
-    if parameters.mac and identity.hangs_on_mac(former["identity"], link):
+def _check_on_host(outside: Netlink, snapshot: LinkSnapshot, parameters: Parameters) -> LinkInfo:
+    link = find_unchanged(outside, snapshot) or identity.require(outside, snapshot["identity"], snapshot["name"])
+    if parameters.mac and identity.hangs_on_mac(snapshot["identity"], link):
         raise DeviceError(f"the MAC of link {link.name} cannot be changed: it has no other identity; leave out mac")
     return link
 
@@ -140,7 +151,7 @@ def find_inside(link: Link, target: Netns) -> tuple[JsonObject, Attached] | None
             return None
         inside = stack.enter_context(Netlink.inside(handle))
         found = identity.find(inside.links(), link.identity)
-        return (remnant(link, found), describe(inside, found)) if found else None
+        return (dict(partial_snapshot(link, found)), describe(inside, found)) if found else None
 
 
 def _in_pod(inside: Netlink, name: str) -> LinkInfo:

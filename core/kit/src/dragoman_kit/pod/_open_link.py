@@ -5,11 +5,12 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Iterator
 
-from dragoman_hookspecs import Attachment, JsonObject, Link
+from dragoman_hookspecs import Attachment, Link
 from dragoman_kit import netns
 from dragoman_kit.host import identity
 from dragoman_kit.host._snapshot import find_unchanged
 from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
 
 
 @contextlib.contextmanager
@@ -20,18 +21,19 @@ def open_link(attachment: Attachment) -> Iterator[tuple[Netlink, LinkInfo | None
     yet to create it in the pod; the handle is then the host's. Raises ``ForeignLink`` if several links claim the
     identity.
     """
-    prepared, former = attachment.record.prepared, attachment.record.snapshot
-    target = prepared.target if prepared else None
+    record = attachment.record
+    snapshot = as_snapshot(record.snapshot) if record.snapshot else None
+    target = record.prepared.target if record.prepared else None
     with Netlink() as host, contextlib.ExitStack() as stack:
         if not isinstance(target, Link):
             yield host, None
         # The host comes first, because a pod can copy the identity to a link of its own.
-        elif former and (link := find_unchanged(host, former)):
+        elif snapshot and (link := find_unchanged(host, snapshot)):
             yield host, link
-        elif (pod := _pod_netlink(stack, attachment)) and (link := _find(pod, target, former)):
+        elif (pod := _pod_netlink(stack, attachment)) and (link := _find(pod, target, snapshot)):
             yield pod, link
         else:
-            yield host, _find(host, target, former)
+            yield host, _find(host, target, snapshot)
 
 
 def _pod_netlink(stack: contextlib.ExitStack, attachment: Attachment) -> Netlink | None:
@@ -42,9 +44,9 @@ def _pod_netlink(stack: contextlib.ExitStack, attachment: Attachment) -> Netlink
     return stack.enter_context(Netlink.inside(handle))
 
 
-def _find(netlink: Netlink, target: Link, former: JsonObject | None) -> LinkInfo | None:
+def _find(netlink: Netlink, target: Link, snapshot: LinkSnapshot | None) -> LinkInfo | None:
     # A VLAN or ipvlan link has its parent's MAC, and must not be mistaken for the parent.
     links = [
-        each for each in identity.candidates(netlink, target.identity) if not former or each.kind == former["kind"]
+        each for each in identity.candidates(netlink, target.identity) if not snapshot or each.kind == snapshot["kind"]
     ]
-    return identity.find(links, target.identity, former["mac"] if former else None)
+    return identity.find(links, target.identity, snapshot["mac"] if snapshot else None)

@@ -14,6 +14,7 @@ from dragoman_kit import netns
 from dragoman_kit.hardware import _ethtool
 from dragoman_kit.host import _lifetimes, tags
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
 from dragoman_kit.pod import (
     _cluster_routes,
@@ -41,7 +42,7 @@ class PodLink:
 
     netlink: Netlink
     link: LinkInfo
-    former: JsonObject
+    former: LinkSnapshot | JsonObject  # the released name of the argument
     parameters: Parameters
     target: Netns
     handle: int
@@ -49,13 +50,17 @@ class PodLink:
     probe_on: int | None
     gateways: Sequence[str] = ()
 
+    @property
+    def _snapshot(self) -> LinkSnapshot:
+        return as_snapshot(self.former)
+
     def configure(self, leases: Leases | None) -> LinkInfo:
         """Apply all parameters and return the link as it is then. Raises ``DeviceError`` with the failed step."""
         addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
         inherited = self._inherited_addresses()
         self._set_link()
         if self.parameters.rate_limit:
-            _shaping.apply(self.netlink, self.link, self.former["identity"], self.parameters.rate_limit)
+            _shaping.apply(self.netlink, self.link, self._snapshot["identity"], self.parameters.rate_limit)
         # Only these steps run inside: a thread started there would keep the namespace alive.
         with netns.entered(self.handle):
             self._set_driver()
@@ -166,11 +171,11 @@ class PodLink:
             with netns.entered(self.handle):
                 sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
 
-    def _inherited(self, what: str) -> Sequence[Entry]:
-        return _lifetimes.inherited(self.former, self.parameters, what)
+    def _inherited(self, what: _lifetimes.Inheritable) -> Sequence[Entry]:
+        return _lifetimes.inherited(self._snapshot, self.parameters, what)
 
     def _inherited_addresses(self) -> list[Entry]:
-        return [_inherited.address(entry, self.former, self.parameters) for entry in self._inherited("addresses")]
+        return [_inherited.address(entry, self._snapshot, self.parameters) for entry in self._inherited("addresses")]
 
     def _add_addresses(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
@@ -190,13 +195,13 @@ class PodLink:
         routes = self._written_routes()
         if inherited := self._inherited("routes"):
             local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
-            routes += [_inherited.route(entry, self.former["ifindex"], local) for entry in inherited]
+            routes += [_inherited.route(entry, self._snapshot["ifindex"], local) for entry in inherited]
         return _configure.in_order(entry | {"table": table} if self.parameters.vrf else entry for entry in routes)
 
     def _acquire_lease(self, leases: Leases | None, table: int, routes: Sequence[Entry]) -> None:
         if leases is None:
             raise DeviceError(f"the manager of link {self.link.name} does not support dhcp")
-        identity = self.former["identity"]
+        identity = self._snapshot["identity"]
         # A created link gets a new random MAC each time, or shares its parent's, so its claim identifies it.
         by_claim = identity.startswith("tag:") and not self.parameters.mac
         leased = LeasedLink(
@@ -208,7 +213,7 @@ class PodLink:
             routes=[entry for entry in routes if entry["family"] == socket.AF_INET],
             detect_conflicts=self.parameters.detect_conflicts,
             probe_on=self.probe_on,
-            host_ip=_lifetimes.leased_ip(self.former),
+            host_ip=_lifetimes.leased_ip(self._snapshot),
         )
         with step(f"get an address for link {self.link.name}"):
             leases.acquire(leased)
@@ -216,10 +221,10 @@ class PodLink:
     def _add_routing(self, routes: Sequence[Entry]) -> None:
         for entry in routes:
             with step(f"add route {_configure.describe_route(entry)} over link {self.link.name}"):
-                _routing.add_route(self.netlink, self.link.index, entry, self.former["ifindex"])
+                _routing.add_route(self.netlink, self.link.index, entry, self._snapshot["ifindex"])
         for rule in self.parameters.rules:
             _routing.add_rule(self.netlink, rule)
-        for entry in _inherited.rules(self.former, self.parameters):
+        for entry in _inherited.rules(self._snapshot, self.parameters):
             with step(f"add the inherited rule of priority {entry.get('priority', 0)} to table {entry['table']}"):
                 _configure.add_rule(self.netlink, entry)
         written = [

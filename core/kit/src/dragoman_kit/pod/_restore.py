@@ -8,7 +8,7 @@ import logging
 import time
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import Any
+from typing import Any, Final
 
 from dragoman_hookspecs import DeviceError, ForeignLink, HostPaths, JsonObject, Netns, Parameters
 from dragoman_kit import hardware, netns
@@ -17,6 +17,7 @@ from dragoman_kit.host import _host_routes, _lifetimes, _network_daemons, identi
 from dragoman_kit.host._snapshot import find_unchanged
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
 from dragoman_kit.netlink._configure import noting
+from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
 from dragoman_kit.netlink._linkinfo import SETTABLE_FLAGS
 from dragoman_kit.pod import _cluster_routes, _inherited, _routing, _shaping, source_routing
 from dragoman_kit.pod._leases import Leases
@@ -26,17 +27,16 @@ SPARE_NAME = "dragoman%d"
 
 _HARDWARE_SECONDS = 2.0
 _POLL_SECONDS = 0.05
-_ATTRIBUTES = (
-    *("mtu", "mac", "broadcast", "alias", "flags", "group", "queue_length"),
-    *("linkmode", "proto_down", "gso_max_segs"),
-)
+_ATTRIBUTES: Final = (
+    "mtu", "mac", "broadcast", "alias", "flags", "group", "queue_length", "linkmode", "proto_down", "gso_max_segs",
+)  # fmt: skip
 _STACKED_KINDS = frozenset({"vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec"})
 
 _log = logging.getLogger(__name__)
 
 
 def move_back(
-    former: JsonObject,
+    former: LinkSnapshot | JsonObject,
     target: Netns | None,
     *,
     host: HostPaths | None = None,
@@ -54,18 +54,19 @@ def move_back(
     Raises ``ForeignLink`` if another link has taken the name; ours is then restored under a spare name. Both can be
     retried.
     """
-    with step(f"bring link {former['name']} back to the host"), Netlink() as outside:
+    snapshot = as_snapshot(former)
+    with step(f"bring link {snapshot['name']} back to the host"), Netlink() as outside:
         if leases and parameters and parameters.dhcp:
-            leases.release(former["identity"], target)
+            leases.release(snapshot["identity"], target)
         if target is not None:
-            _fetch(outside, former, target, parameters)
-        link = _on_host(outside, former, host or HostPaths())
+            _fetch(outside, snapshot, target, parameters)
+        link = _on_host(outside, snapshot, host or HostPaths())
         if link is not None:
-            _restore(outside, link, former, host or HostPaths(), parameters)
+            _restore(outside, link, snapshot, host or HostPaths(), parameters)
     return link is not None
 
 
-def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Parameters | None) -> None:
+def _fetch(outside: Netlink, snapshot: LinkSnapshot, target: Netns, parameters: Parameters | None) -> None:
     with contextlib.ExitStack() as stack:
         try:
             handle = stack.enter_context(netns.opened(target))
@@ -76,14 +77,14 @@ def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Para
             return
         inside = stack.enter_context(Netlink.inside(handle))
         links = inside.links()
-        if link := _among(links, former):
-            with step(f"move link {link.name} back to the host as {former['name']}"):
+        if link := _among(links, snapshot):
+            with step(f"move link {link.name} back to the host as {snapshot['name']}"):
                 _delete_stacked(inside, link, links)
-                _driver_settings.restore_link_modes(inside, link, former)
-                _delete_copy(outside, former)
-                _send_home(outside, inside, link, home, former)
+                _driver_settings.restore_link_modes(inside, link, snapshot)
+                _delete_copy(outside, snapshot)
+                _send_home(outside, inside, link, home, snapshot)
         if parameters:
-            undo_shared(inside, former["identity"], parameters, _inherited.rules(former, parameters))
+            undo_shared(inside, snapshot["identity"], parameters, _inherited.rules(snapshot, parameters))
 
 
 def undo_shared(inside: Netlink, identity_: str, parameters: Parameters, inherited_rules: Iterable[Entry] = ()) -> None:
@@ -106,141 +107,143 @@ def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) 
                 inside.delete_link(other.index)
 
 
-def _delete_copy(outside: Netlink, former: JsonObject) -> None:
+def _delete_copy(outside: Netlink, snapshot: LinkSnapshot) -> None:
     """Delete the link's copy on the host, which its manager creates if an old ledger lacks the attachment."""
-    other = outside.link(former["name"]) if former["identity"].startswith("tag:") else None
-    if other and identity.matches(former["identity"], other):
+    other = outside.link(snapshot["name"]) if snapshot["identity"].startswith("tag:") else None
+    if other and identity.matches(snapshot["identity"], other):
         outside.delete_link(other.index)
 
 
-def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, former: JsonObject) -> None:
-    name = SPARE_NAME if outside.link(former["name"]) else former["name"]
+def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, snapshot: LinkSnapshot) -> None:
+    name = SPARE_NAME if outside.link(snapshot["name"]) else snapshot["name"]
     for altname in link.altnames:
         # A name in use would block the move. The kernel also drops it when a namespace is destroyed.
-        if altname == former["name"] or outside.link(altname):
+        if altname == snapshot["name"] or outside.link(altname):
             inside.delete_altname(link.index, altname)
     try:
         inside.set_link(link.index, net_ns_fd=home, ifname=name)
     except FileExistsError:
         # The name was taken meanwhile. The kernel may still have moved the link, without renaming it.
-        if _find(inside, former):
+        if _find(inside, snapshot):
             inside.set_link(link.index, net_ns_fd=home, ifname=SPARE_NAME)
 
 
-def _on_host(outside: Netlink, former: JsonObject, host: HostPaths) -> LinkInfo | None:
+def _on_host(outside: Netlink, snapshot: LinkSnapshot, host: HostPaths) -> LinkInfo | None:
     """Find the link on the host. Hardware reappears there some time after its namespace was deleted."""
-    if link := find_unchanged(outside, former):
+    if link := find_unchanged(outside, snapshot):
         return link
     deadline = time.monotonic() + _HARDWARE_SECONDS
     while True:
         # Checked first, so that a link that arrives between the two calls is not taken for gone.
-        away = _is_away(former, host)
-        if (link := _find(outside, former)) or away is False:
+        away = _is_away(snapshot, host)
+        if (link := _find(outside, snapshot)) or away is False:
             return link
         if time.monotonic() >= deadline:
             break
         time.sleep(_POLL_SECONDS)
     if away:
-        address = former["identity"].partition(":")[2]
-        raise DeviceError(f"link {former['name']} ({address}) is not back on the host yet; will retry")
+        address = snapshot["identity"].partition(":")[2]
+        raise DeviceError(f"link {snapshot['name']} ({address}) is not back on the host yet; will retry")
     return None
 
 
-def _is_away(former: JsonObject, host: HostPaths) -> bool | None:
+def _is_away(snapshot: LinkSnapshot, host: HostPaths) -> bool | None:
     """Return whether the link may still exist in another namespace; None if the snapshot gives no way to check."""
-    if device := former.get("device"):
+    if device := snapshot.get("device"):
         return hardware.has_link_elsewhere(host.sys, device)
-    if former["kind"] is not None:
+    if snapshot["kind"] is not None:
         return False
-    sort, _, address = former["identity"].partition(":")
+    sort, _, address = snapshot["identity"].partition(":")
     return bool((host.sys / "bus/pci/devices" / address / "driver").exists()) if sort == "pci" else None
 
 
-def _find(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
-    return _among(identity.candidates(netlink, former["identity"]), former)
+def _find(netlink: Netlink, snapshot: LinkSnapshot) -> LinkInfo | None:
+    return _among(identity.candidates(netlink, snapshot["identity"]), snapshot)
 
 
-def _among(links: Iterable[LinkInfo], former: JsonObject) -> LinkInfo | None:
+def _among(links: Iterable[LinkInfo], snapshot: LinkSnapshot) -> LinkInfo | None:
     # A VLAN or ipvlan link has its parent's MAC, and must not be mistaken for the parent while that is away.
-    return identity.find((link for link in links if link.kind == former["kind"]), former["identity"], former["mac"])
+    return identity.find(
+        (link for link in links if link.kind == snapshot["kind"]), snapshot["identity"], snapshot["mac"]
+    )
 
 
 def _restore(
-    outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPaths, parameters: Parameters | None
+    outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, host: HostPaths, parameters: Parameters | None
 ) -> None:
     failures: list[str] = []
-    named = link.name == former["name"] or _rename(outside, link, former)
-    name = former["name"] if named else _find_name(outside, former)
+    named = link.name == snapshot["name"] or _rename(outside, link, snapshot)
+    name = snapshot["name"] if named else _find_name(outside, snapshot)
     link = replace(link, name=name)
     # First, because an XDP program limits the MTU, the channels and the features.
-    if "programs" in former:
+    if "programs" in snapshot:
         with noting(failures, "detach the pod's eBPF programs"):
-            programs = (_ebpf.Program(*program) for program in former["programs"])
+            programs = (_ebpf.Program(*program) for program in snapshot["programs"])
             _ebpf.restore_programs(outside, link, programs, reattach=not (parameters and parameters.detach_ebpf))
-    _restore_attributes(outside, link, former, failures)
-    _restore_altnames(outside, link, former, failures)
-    with noting(failures, f"make it a port of {former['master']}"):
-        _enslave(outside, link, former["master"])
-    unfinished = _driver_settings.restore(outside, link, former, last_attempt=False)
-    for family, leaves in former["sysctls"].items():
+    _restore_attributes(outside, link, snapshot, failures)
+    _restore_altnames(outside, link, snapshot, failures)
+    with noting(failures, f"make it a port of {snapshot['master']}"):
+        _enslave(outside, link, snapshot["master"])
+    unfinished = _driver_settings.restore(outside, link, snapshot, last_attempt=False)
+    for family, leaves in snapshot["sysctls"].items():
         for leaf, value in leaves.items():
             with noting(failures, f"set net.{family}.conf.{name}.{leaf}"):
                 sysctl.write(host.proc, family, name, {leaf: value})
-    rest = _offer_to_daemon(outside, link, former)
+    rest = _offer_to_daemon(outside, link, snapshot)
     if rest is None:
-        _restore_up_state(outside, link, former, failures)
+        _restore_up_state(outside, link, snapshot, failures)
     # Some settings depend on later ones or need the link up, and igb rebuilds its RSS table when it comes up.
-    if unfinished or former.get("driver"):
-        failures += _driver_settings.restore(outside, link, former, last_attempt=True)
+    if unfinished or snapshot.get("driver"):
+        failures += _driver_settings.restore(outside, link, snapshot, last_attempt=True)
     if rest is None:
-        _restore_network(outside, link, former, failures)
+        _restore_network(outside, link, snapshot, failures)
     else:
         _add_the_rest(outside, link, rest)
     if failures:
-        raise DeviceError(f"link {former['name']} is back on the host, but Dragoman cannot {'; '.join(failures)}")
-    if not named and not former["identity"].startswith("tag:"):
+        raise DeviceError(f"link {snapshot['name']} is back on the host, but Dragoman cannot {'; '.join(failures)}")
+    if not named and not snapshot["identity"].startswith("tag:"):
         raise ForeignLink(
-            f"link {former['name']} is back on the host as {name}: a foreign link has taken its name; rename that one"
+            f"link {snapshot['name']} is back on the host as {name}: a foreign link has taken its name; rename that one"
         )
 
 
-def _restore_attributes(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
+def _restore_attributes(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, failures: list[str]) -> None:
     """Write only what differs: a VF's driver may be forbidden to set a MAC. Older snapshots lack some keys."""
     for key in _ATTRIBUTES:
-        value = former.get(key)
-        if value is not None and getattr(link, key) != (value.lower() if key == "mac" else value):
+        value = snapshot.get(key)
+        if value is not None and getattr(link, key) != (str(value).lower() if key == "mac" else value):
             with noting(failures, f"set {key} to {value}"):
                 try:
                     outside.set_link(link.index, **_change(key, value))
                 except OSError as error:
                     # Then no pod has changed it either: an ipvlan link follows its parent's MAC.
-                    if (key, error.errno) != ("mac", errno.EOPNOTSUPP) or not former["identity"].startswith("tag:"):
+                    if (key, error.errno) != ("mac", errno.EOPNOTSUPP) or not snapshot["identity"].startswith("tag:"):
                         raise
-    sizes = former.get("offload_sizes", {})
+    sizes: JsonObject = snapshot.get("offload_sizes", {})
     if any(size != getattr(link, key) for key, size in sizes.items()):
         with noting(failures, "restore its GSO and GRO sizes"):
             outside.set_link(link.index, **sizes)
 
 
-def _offer_to_daemon(outside: Netlink, link: LinkInfo, former: JsonObject) -> JsonObject | None:
-    if not _network_daemons.has_configured(former):
+def _offer_to_daemon(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> LinkSnapshot | None:
+    if not _network_daemons.has_configured(snapshot):
         return None
     if link.up:  # It has taken the link already, and does not bring it up again after our rename.
         outside.set_link(link.index, up=True)
-    return _network_daemons.hand_over(outside, link.index, former)
+    return _network_daemons.hand_over(outside, link.index, snapshot)
 
 
-def _restore_up_state(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
-    if dead_hops := former.get("dead_hops"):
+def _restore_up_state(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, failures: list[str]) -> None:
+    if dead_hops := snapshot.get("dead_hops"):
         # The kernel takes a hop only over a link that is up. It carried no traffic, so a failure is not worth a retry.
         with contextlib.suppress(OSError):
             outside.set_link(link.index, up=True)
-            _restore_network(outside, link, former | {"routes": dead_hops}, [])
-    with noting(failures, f"bring it {'up' if former['up'] else 'down'}"):
-        outside.set_link(link.index, up=former["up"])
+            _restore_network(outside, link, snapshot | {"routes": dead_hops}, [])
+    with noting(failures, f"bring it {'up' if snapshot['up'] else 'down'}"):
+        outside.set_link(link.index, up=snapshot["up"])
 
 
-def _add_the_rest(outside: Netlink, link: LinkInfo, rest: JsonObject) -> None:
+def _add_the_rest(outside: Netlink, link: LinkInfo, rest: LinkSnapshot) -> None:
     """Add what the daemon does not know. It may not fit the link's new addresses, and then never will."""
     failures: list[str] = []
     _restore_network(outside, link, rest, failures)
@@ -248,35 +251,35 @@ def _add_the_rest(outside: Netlink, link: LinkInfo, rest: JsonObject) -> None:
         _log.warning("link %s is back with its network daemon, but Dragoman cannot %s", link.name, "; ".join(failures))
 
 
-def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
-    former = _lifetimes.aged(former)
-    for entry in former["addresses"]:
+def _restore_network(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, failures: list[str]) -> None:
+    snapshot = _lifetimes.aged(snapshot)
+    for entry in snapshot["addresses"]:
         with noting(failures, f"add address {entry['address']}/{entry['prefixlen']}"):
             _configure.add_address(outside, link.index, entry, detect_duplicates=True)
-    _host_routes.restore(outside, link.index, former, failures)
-    for entry in (*former["neighbours"], *former.get("proxies", ())):
+    _host_routes.restore(outside, link.index, snapshot, failures)
+    for entry in (*snapshot["neighbours"], *snapshot.get("proxies", ())):
         with noting(failures, f"add neighbour {entry['dst']}"):
             _configure.add_neighbour(outside, link.index, entry)
 
 
-def _rename(outside: Netlink, link: LinkInfo, former: JsonObject) -> bool:
-    if (other := outside.link(former["name"])) and other.index != link.index:
+def _rename(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> bool:
+    if (other := outside.link(snapshot["name"])) and other.index != link.index:
         return False
     if link.up:
         # Before Linux 6.2 a link cannot be renamed while it is up.
         outside.set_link(link.index, up=False)
-    for entry in former["addresses"]:
+    for entry in snapshot["addresses"]:
         # An earlier attempt may have restored them already, and a rename would change their labels.
         with contextlib.suppress(OSError):
             outside.delete_address(entry | {"index": link.index})
     with contextlib.suppress(FileExistsError):
-        outside.set_link(link.index, ifname=former["name"])
+        outside.set_link(link.index, ifname=snapshot["name"])
         return True
     return False
 
 
-def _restore_altnames(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
-    wanted = former.get("altnames", link.altnames)
+def _restore_altnames(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, failures: list[str]) -> None:
+    wanted = snapshot.get("altnames", link.altnames)
     for name in set(link.altnames) - set(wanted):
         with noting(failures, f"remove alternative name {name}"):
             outside.delete_altname(link.index, name)
@@ -297,6 +300,6 @@ def _enslave(outside: Netlink, link: LinkInfo, name: str | None) -> None:
         outside.set_link(link.index, master=master.index)
 
 
-def _find_name(outside: Netlink, former: JsonObject) -> str:
-    link = _find(outside, former)
-    return link.name if link else former["name"]
+def _find_name(outside: Netlink, snapshot: LinkSnapshot) -> str:
+    link = _find(outside, snapshot)
+    return link.name if link else snapshot["name"]

@@ -111,14 +111,14 @@ def describe(number: int, pod: Pod, parameters: object) -> Attachment:
     device = specs.Device(name=target.name, identity=target.identity, link=target.name)
     common = specs.Parameters(pod_if_name="net1", addresses=(f"192.0.2.{number}/24",))
     allocation = replace(allocate(device, common, number - 1), device_class="storage")
-    prepared, former = Prepared(target=target), durable(snapshot(target))
+    prepared, stored = Prepared(target=target), durable(snapshot(target))
     return Attachment(
         id=uuid.uuid4().hex,
         pod=specs.Pod(namespace="default", name=f"pod-{number}", uid=str(uuid.uuid4()), labels={"app": "test"}),
         netns=pod.netns,
         interface="net1",
         manager="netdev",
-        record=Record(allocation=allocation, prepared=prepared, snapshot=former, netns=pod.netns),
+        record=Record(allocation=allocation, prepared=prepared, snapshot=stored, netns=pod.netns),
         parameters=parameters,
     )
 

@@ -125,7 +125,7 @@ class MemoryLinks:
         path, name = self.inside.get(link.identity, ("", ""))
         if path != netns.path or not await self.same_netns(netns):
             return None
-        return {"name": link.name, "identity": link.identity, "remnant": True}, Attached(interface=name)
+        return {"name": link.name, "identity": link.identity, "partial": True}, Attached(interface=name)
 
     async def restore(self, snapshot: JsonObject, netns: Netns | None) -> None:
         """Remember that core brought the link back."""

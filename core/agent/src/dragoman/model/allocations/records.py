@@ -207,6 +207,6 @@ def are_prepared(rows: Sequence[AllocationRow]) -> bool:
 def unleased_addresses(row: AllocationRow, attachment: AttachmentRow | None) -> set[str]:
     """Return a device's addresses that are not in its provider's answer, and those that its link has on the host."""
     seen = attachment.attached.ips if attachment and attachment.attached else ()
-    former = (attachment.snapshot or {}).get("addresses", ()) if attachment else ()
-    found = {*row.parameters.get("addresses", ()), *seen, *(each.get("local") or each["address"] for each in former)}
+    on_host = (attachment.snapshot or {}).get("addresses", ()) if attachment else ()
+    found = {*row.parameters.get("addresses", ()), *seen, *(each.get("local") or each["address"] for each in on_host)}
     return found.difference(row.addresses.addresses if row.addresses else ())
