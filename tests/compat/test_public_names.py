@@ -54,7 +54,7 @@ def test_every_new_public_name_is_in_the_api_reference():
         ("dragoman_kit.netlink:Netlink.links", True),
         ("dragoman_hookspecs.devices:Device", True),
         ("dragoman_hookspecs.hooks:attach_device", True),
-        ("dragoman_kit.host.made:prune", False),
+        ("dragoman_kit.host.created_links:prune", False),
         ("dragoman_dummy:plugin", False),
     ],
 )

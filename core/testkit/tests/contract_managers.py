@@ -24,7 +24,7 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_kit import netns
-from dragoman_kit.host import made
+from dragoman_kit.host import created_links
 from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.contract import ManagerContract
@@ -227,13 +227,13 @@ class Deaf(Good):
 class Tidy(Good):
     @hookimpl
     def stop(self):
-        made.prune(self._owner, ())
+        created_links.prune(self._owner, ())
 
 
 class Fickle(Good):
     @hookimpl
     def apply_settings(self, request):
-        made.prune(self._owner, ())
+        created_links.prune(self._owner, ())
 
 
 class FollowsStalePath(Good):

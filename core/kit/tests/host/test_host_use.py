@@ -6,7 +6,15 @@ import pytest
 
 from dragoman_hookspecs import DeviceError
 from dragoman_kit import netns
-from dragoman_kit.host import HostView, NodeEndpoints, default_link, host_addresses, host_use, made, set_node_endpoints
+from dragoman_kit.host import (
+    HostView,
+    NodeEndpoints,
+    created_links,
+    default_link,
+    host_addresses,
+    host_use,
+    set_node_endpoints,
+)
 from dragoman_testkit import netns as namespaces
 
 pytestmark = pytest.mark.kernel
@@ -189,7 +197,9 @@ def test_ports_and_lower_links_are_essential_but_the_links_on_top_and_peers_are_
 def test_an_upper_link_in_another_namespace_counts_unless_dragoman_created_it(host, mounted):
     ip("link add theirs link eth1 type macvlan")
     for name in ("ours", "ours-on-host"):
-        made.ensure(name, f"m/{name}", lambda nl, new: nl.add_link(new, "macvlan", link=host.link("eth2").index))
+        created_links.ensure(
+            name, f"m/{name}", lambda nl, new: nl.add_link(new, "macvlan", link=host.link("eth2").index)
+        )
     with netns.opened(mounted) as handle:
         for name in ("theirs", "ours"):
             host.set_link(host.link(name).index, net_ns_fd=handle)
@@ -210,5 +220,5 @@ def test_a_passthru_link_cannot_take_over_the_link_with_the_node_address(host):
     set_node_endpoints(NodeEndpoints(addresses=("10.0.1.2",)))
     options = {"link": host.link("eth1").index, "macvlan_mode": "passthru"}
     with pytest.raises(DeviceError, match=r"link eth1 has the node's address 10\.0\.1\.2"):
-        made.ensure("mv0", "m/x", lambda netlink, name: netlink.add_link(name, "macvlan", **options))
+        created_links.ensure("mv0", "m/x", lambda netlink, name: netlink.add_link(name, "macvlan", **options))
     assert [link.name for link in host.links() if link.kind == "macvlan"] == []

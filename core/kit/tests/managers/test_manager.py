@@ -24,7 +24,7 @@ from dragoman_hookspecs import (
     Parameters,
     Recovery,
 )
-from dragoman_kit.host import identity, made, tags
+from dragoman_kit.host import created_links, identity, tags
 from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, allocate, host_links
@@ -117,7 +117,7 @@ class TestMade(ManagerContract):
         self, bench: Bench, tmp_path: Path
     ) -> None:
         first, second = self.two(bench)
-        made.ensure("other0", f"{tags.owner('other.example.com', 'made')}/x", ifb)
+        created_links.ensure("other0", f"{tags.owner('other.example.com', 'made')}/x", ifb)
         self.start_manager(tmp_path).recover(second, complete=True)
         assert first.plan["name"] not in host_links()
         assert {second.plan["name"], "other0"} <= set(host_links())
@@ -237,12 +237,12 @@ def test_a_link_whose_making_was_interrupted_is_finished_or_deleted(
     host: Netlink, interrupted: Callable[[Netlink], None]
 ) -> None:
     interrupted(host)
-    made.ensure("made0", "made/x", ifb)
+    created_links.ensure("made0", "made/x", ifb)
     assert sorted(host_links()) == ["lo", "made0"]
     assert host_links()["made0"][5] == "dragoman:made/x"
-    made.remove("made/x")
+    created_links.remove("made/x")
     interrupted(host)
-    made.remove("made/x")
+    created_links.remove("made/x")
     assert sorted(host_links()) == ["lo"]
 
 
@@ -252,14 +252,14 @@ def test_a_name_that_is_taken_while_the_link_is_created_leaves_nothing_behind(ho
         ifb(netlink, "made0")
 
     with pytest.raises(ForeignLink, match="rename it"):
-        made.ensure("made0", "made/x", make)
+        created_links.ensure("made0", "made/x", make)
     assert sorted(host_links()) == ["lo", "made0"]
     assert host_links()["made0"][5] == ""
 
 
 def test_a_kind_that_the_kernel_lacks_is_refused_with_its_message(host: Netlink) -> None:
     with pytest.raises(DeviceError, match=r"cannot create link made0: .*Unknown device type"):
-        made.ensure("made0", "made/x", lambda netlink, name: netlink.add_link(name, "no-such-kind"))
+        created_links.ensure("made0", "made/x", lambda netlink, name: netlink.add_link(name, "no-such-kind"))
 
 
 def test_tags_tell_allocations_apart_and_fit_the_alias() -> None:

@@ -22,7 +22,7 @@ from dragoman_hookspecs import (
     RequestPolicy,
 )
 from dragoman_kit import entries
-from dragoman_kit.host import made, tags
+from dragoman_kit.host import created_links, tags
 from dragoman_kit.managers import InPodManager, Port
 from dragoman_kit.netlink import LinkInfo, Netlink
 
@@ -86,7 +86,7 @@ class Bonds(InPodManager[BondSettings]):
     def _probe(self) -> str:
         """A failure is tried again at each scan: the module may get installed."""
         try:
-            made.probe_kind("bond")
+            created_links.probe_kind("bond")
         except OSError as error:
             return f"the kernel cannot create bonds ({error.strerror}); load the module bonding on the node"
         self._kernel_has_bonds = True

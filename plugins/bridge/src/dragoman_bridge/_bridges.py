@@ -17,7 +17,7 @@ from dragoman_bridge._nat_exemptions import NatExemptions
 from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._ports import PortSpec
 from dragoman_hookspecs import DeviceError, rules
-from dragoman_kit.host import host_links, identity, made, tags
+from dragoman_kit.host import created_links, host_links, identity, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 
 
@@ -64,7 +64,7 @@ class Bridges:
 
     def is_ours(self, link: LinkInfo) -> bool:
         """Return whether this manager created a bridge or a gateway link."""
-        return made.is_of(self._owner, link)
+        return created_links.is_of(self._owner, link)
 
     def find(self, netlink: Netlink, wanted: Connection) -> LinkInfo | None:
         """Return the bridge, or None if it is still to be created. Raises an error if it cannot serve ``wanted``."""
@@ -162,7 +162,7 @@ class Bridges:
 
     def _create(self, netlink: Netlink, name: str, mtu: int) -> LinkInfo:
         tag = self._tag(name)
-        made.ensure(name, tag, lambda netlink, staging: netlink.add_link(staging, "bridge", mtu=mtu))
+        created_links.ensure(name, tag, lambda netlink, staging: netlink.add_link(staging, "bridge", mtu=mtu))
         return identity.require(netlink, identity.of_tag(tag), name)
 
     def _vlan_gateway(self, netlink: Netlink, wanted: Connection, bridge: LinkInfo) -> LinkInfo:
@@ -170,7 +170,7 @@ class Bridges:
         name, spec = _gateway_name(wanted), self._gateway_port(wanted.bridge, wanted.gateway_vlan)
         if (link := netlink.link(name)) is None:
             mac = _ports.stable_mac(f"{spec.tag}/{bridge.mac}")
-            made.ensure(name, spec.tag, functools.partial(_add_pair, spec.tag, mac, bridge.mtu))
+            created_links.ensure(name, spec.tag, functools.partial(_add_pair, spec.tag, mac, bridge.mtu))
             link = identity.require(netlink, identity.of_tag(spec.tag), name)
         if self.is_ours(link) and (port := netlink.link(spec.name)):
             self._bring_up(netlink, link)

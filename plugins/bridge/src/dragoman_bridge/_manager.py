@@ -44,7 +44,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit import entries, netns
 from dragoman_kit.causes import link_outage, not_offered
-from dragoman_kit.host import host_links, made, tags
+from dragoman_kit.host import created_links, host_links, tags
 from dragoman_kit.managers import LINKS, NetdevManager, vlan_ids
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 
@@ -71,7 +71,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         devices, causes = [], []
         with step("look for bridges"), Netlink() as netlink:
             links = host_links(netlink) if self.settings.bridges else []
-            named, in_use = made.by_name(links), set(self._in_use.values())
+            named, in_use = created_links.by_name(links), set(self._in_use.values())
             for entry in (each for each in self.settings.bridges if each.count):
                 link = named.get(entry.bridge)
                 device = _device(entry, has_uplink=bool(link and _uplinks.of(link, links)))
@@ -101,7 +101,7 @@ class Bridge(NetdevManager[BridgeSettings]):
             # The agent then also counts the outages between two scans. One of several uplinks may fail.
             needed = (name, *uplinks) if len(uplinks) == 1 else (name,)
             return replace(_device(entry, has_uplink=True), depends_on=needed).with_cause(problem)
-        if known.uplinks and made.by_name(links).keys().isdisjoint(known.uplinks):
+        if known.uplinks and created_links.by_name(links).keys().isdisjoint(known.uplinks):
             advice = f"restore it, or delete {self._of_the_node.path(name)} if the bridge needs none"
             lost = f"bridge {name} has lost its uplink {', '.join(known.uplinks)}; {advice}"
             return replace(_device(entry, has_uplink=False), unhealthy=lost)
@@ -112,7 +112,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         """Only a success is remembered, because a module may get loaded."""
         try:
             if not self._kernel_has_bridges:
-                made.probe_kind("bridge")
+                created_links.probe_kind("bridge")
                 self._kernel_has_bridges = True
         except OSError as error:
             return f"the kernel cannot create bridges ({error.strerror}); load its module bridge"

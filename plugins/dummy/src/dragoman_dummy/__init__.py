@@ -15,7 +15,7 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit.host import made
+from dragoman_kit.host import created_links
 from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink
 
@@ -53,7 +53,7 @@ class Dummy(NetdevManager[DummySettings]):
         """Create a link in a throwaway namespace. A failure is tried again at each scan: a module may get loaded."""
         kind = self.settings.link_kind
         try:
-            made.probe_kind(kind)
+            created_links.probe_kind(kind)
         except OSError as error:
             return f"the kernel cannot create {kind} links ({error.strerror}); load its module or set linkKind to ifb"
         self._kind_works = True

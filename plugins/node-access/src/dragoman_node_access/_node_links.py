@@ -10,7 +10,7 @@ from collections.abc import Callable
 from contextlib import suppress
 
 from dragoman_hookspecs import Context, Route
-from dragoman_kit.host import host_links, identity, made, tags
+from dragoman_kit.host import created_links, host_links, identity, tags
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, route_entry, sysctl
 from dragoman_node_access import _neighbours, _routes
 from dragoman_node_access._routes import NodeRoute
@@ -55,7 +55,7 @@ class NodeLinks:
         def create(host: Netlink, name: str) -> None:
             host.add_link(name, kind, link=parent.index, mtu=_MTU_WITHOUT_IPV6, **options)
 
-        made.ensure(_name(tag), tag, create)
+        created_links.ensure(_name(tag), tag, create)
         link = identity.require(netlink, identity.of_tag(tag), _name(tag))
         # IPv6 starts only now, or a node that forwards would join the routers' group and report that on the wire.
         netlink.set_link(link.index, flags=0, change=_MULTICAST)
@@ -76,7 +76,7 @@ class NodeLinks:
         routes = _routes.over(netlink, link.index) if link else []
         kept = {route.destination[0] for route in routes if is_needed(route)}
         if link is None or not kept:
-            made.remove(self._tag(parent))
+            created_links.remove(self._tag(parent))
             return
         for route in routes:
             if not is_needed(route):
@@ -90,7 +90,8 @@ class NodeLinks:
         return {
             link.lower
             for link in host_links(netlink)
-            if link.lower and (made.is_of(self._owner, link) or link.name == tags.staging_name(self._tag(link.lower)))
+            if link.lower
+            and (created_links.is_of(self._owner, link) or link.name == tags.staging_name(self._tag(link.lower)))
         }
 
     def _tag(self, parent: int) -> str:

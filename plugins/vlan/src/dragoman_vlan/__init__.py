@@ -16,7 +16,7 @@ from dragoman_hookspecs import (
     InvalidConfig,
     hookimpl,
 )
-from dragoman_kit.host import made, tags
+from dragoman_kit.host import created_links, tags
 from dragoman_kit.managers import NamedParent, StackedManager, StackedParameters, check_distinct, vlan_ids
 from dragoman_kit.netlink import LinkInfo, Netlink
 
@@ -60,7 +60,9 @@ class Vlan(StackedManager[Iface]):
         taken = {
             link.vlan_id: f"VLAN {link.vlan_id} on {parent.name} is in use by the host's link {link.name}"
             for link in links
-            if link.lower == parent.index and not made.is_of(self._owner, link) and not tags.is_staging_name(link.name)
+            if link.lower == parent.index
+            and not created_links.is_of(self._owner, link)
+            and not tags.is_staging_name(link.name)
         }
         for number in vlan_ids(iface.vlans):
             yield replace(self.device(iface, f"-vlan{number}", vlan=number), unhealthy=taken.get(number, ""))

@@ -11,7 +11,7 @@ from loguru import logger
 
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import DeviceError, Link
-from dragoman_kit.host import identity, made
+from dragoman_kit.host import created_links, identity
 from dragoman_kit.netlink import Netlink, step
 
 
@@ -29,7 +29,7 @@ async def delete_copies(context: EngineContext) -> None:
             tag, attachment = on_host.get(link.identity), ledger.attached(key)
             if tag and attachment and await context.links.find_inside(link, attachment.netns) and ledger.attached(key):
                 logger.bind(device=key.device).warning("deleting a second copy of link {}", link.name)
-                await asyncio.to_thread(made.remove, tag)
+                await asyncio.to_thread(created_links.remove, tag)
     except DeviceError as error:
         logger.error("cannot delete the second copies of links: {}", error)
 

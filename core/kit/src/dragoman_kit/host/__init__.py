@@ -1,7 +1,8 @@
 """The host's links: which ones the node uses, and which ones a manager's settings select.
 
 The module ``identity`` finds a link after a rename, and ``parents`` finds those that a manager builds on. ``tags``
-and ``made`` name, create and delete Dragoman's own links. ``multipath`` takes a link out of the host's routes.
+and ``created_links`` name, create and delete Dragoman's own links.
+``multipath`` takes a link out of the host's routes.
 """
 
 from dragoman_kit.host._selectors import Selected, Selector, is_representor, select

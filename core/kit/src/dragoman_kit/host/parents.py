@@ -14,7 +14,7 @@ from dragoman_hookspecs import AttributeValue, Fault, InvalidConfig
 from dragoman_hookspecs.rules import interface_name
 from dragoman_kit import hardware
 from dragoman_kit.hardware import pci
-from dragoman_kit.host import _uplinks, made, tags
+from dragoman_kit.host import _uplinks, created_links, tags
 from dragoman_kit.host._selectors import Selector, is_representor, select
 from dragoman_kit.netlink import LinkInfo, Netlink
 
@@ -109,7 +109,7 @@ class Resolver:
 
     def resolve(self, netlink: Netlink, links: Sequence[LinkInfo]) -> Resolution:
         """Choose among all ``links`` of the host. Raises ``OSError`` if the routes cannot be read."""
-        by_name, default_route = made.by_name(links), self.default_route.indexes(netlink, links)
+        by_name, default_route = created_links.by_name(links), self.default_route.indexes(netlink, links)
         named = {
             entry: by_name[name]
             for entry, name in enumerate(self._choices)
@@ -168,7 +168,9 @@ def stable_name(sys: Path, link: LinkInfo) -> str:
 
 def find(sys: Path, links: Sequence[LinkInfo], name: str) -> LinkInfo | None:
     """Return the link that has a ``Chosen.name`` now. Raises ``OSError``."""
-    return made.by_name(links).get(name) or next((link for link in links if stable_name(sys, link) == name), None)
+    return created_links.by_name(links).get(name) or next(
+        (link for link in links if stable_name(sys, link) == name), None
+    )
 
 
 def below(link: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:

@@ -37,7 +37,7 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_hookspecs.parameter_rules import check_parameters
-from dragoman_kit.host import host_links, identity, made, tags
+from dragoman_kit.host import created_links, host_links, identity, tags
 from dragoman_kit.host._snapshot import take_snapshot
 from dragoman_kit.managers import _host_link
 from dragoman_kit.managers._companions import Companions, Mover
@@ -102,7 +102,7 @@ class NetdevManager(Generic[S]):
         if not any(map(_is_created, inventory.devices)):
             return inventory
         with step(f"look for links that are in the way of {self.type} devices"), Netlink() as netlink:
-            taken = made.by_name(host_links(netlink))
+            taken = created_links.by_name(host_links(netlink))
         usable = tuple(device for device in inventory.devices if not self._is_blocked(taken, device))
         return replace(inventory, devices=usable)
 
@@ -171,7 +171,7 @@ class NetdevManager(Generic[S]):
         """Delete the link if it was created for this allocation."""
         tag = tags.tag(self._owner, request.record.allocation)
         if _is_created(request.record.allocation.device):
-            made.remove(tag)
+            created_links.remove(tag)
         self._set_up.discard(tag)
         self.__recorded.discard(tag)
 
@@ -187,12 +187,12 @@ class NetdevManager(Generic[S]):
             self._set_up |= named
             self.__recorded = named
             # Pass the live set, not a copy: a concurrent setup adds to it before it creates its link.
-            for name in made.prune(self._owner, self._set_up):
+            for name in created_links.prune(self._owner, self._set_up):
                 self.context.logger.warning("link %s of a claim that is no longer known was deleted", name)
         if not request.records:
             return []
         with step(f"look for the links of {self.type} devices"), Netlink() as netlink:
-            present = made.by_name(host_links(netlink))
+            present = created_links.by_name(host_links(netlink))
         return [self._recover(record, present) for record in request.records]
 
     @hookimpl
@@ -217,8 +217,10 @@ class NetdevManager(Generic[S]):
         plan = plan or self.plan_device(PlanDevice(allocation=allocation))
         name, tag = plan["name"], plan["tag"]
         self._set_up.add(tag)
-        was_made = made.ensure(name, tag, lambda netlink, staging: self.make_link(netlink, staging, allocation))
-        return Prepared(state=plan, target=Link(name=name, identity=identity.of_tag(tag))), was_made
+        was_created = created_links.ensure(
+            name, tag, lambda netlink, staging: self.make_link(netlink, staging, allocation)
+        )
+        return Prepared(state=plan, target=Link(name=name, identity=identity.of_tag(tag))), was_created
 
     def _recover(self, record: Record, present: Mapping[str, LinkInfo]) -> Recovered:
         # This thread cannot see a link that may be in a pod. The agent verifies those itself.
@@ -229,12 +231,12 @@ class NetdevManager(Generic[S]):
         try:
             if record.prepared and there:
                 companions = Companions(self.context.host, self.__movers)
-                prepared, was_made = _host_link.refresh(device, record.prepared, present, companions), False
+                prepared, was_created = _host_link.refresh(device, record.prepared, present, companions), False
             else:
-                prepared, was_made = self._prepare(record.allocation, record.plan)
+                prepared, was_created = self._prepare(record.allocation, record.plan)
         except DeviceError as error:
             return Recovered(outcome=Recovery.LOST, message=str(error))
-        if was_made or prepared != record.prepared:
+        if was_created or prepared != record.prepared:
             return Recovered(outcome=Recovery.RESTORED, prepared=prepared)
         return Recovered(outcome=Recovery.INTACT)
 
@@ -242,7 +244,7 @@ class NetdevManager(Generic[S]):
         if not _is_created(device) or device.allow_multiple_allocations:
             return False
         link = taken.get(self.host_name(device))
-        if link is None or made.is_of(self._owner, link):
+        if link is None or created_links.is_of(self._owner, link):
             return False
         self.context.logger.warning(
             "device %s is not offered: link %s exists and is not ours; rename it", device.name, self.host_name(device)

@@ -41,7 +41,7 @@ from dragoman_hookspecs import (
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
 from dragoman_kit import entries
 from dragoman_kit.causes import not_offered
-from dragoman_kit.host import host_links, identity, made, parents, tags
+from dragoman_kit.host import created_links, host_links, identity, parents, tags
 from dragoman_kit.managers._netdev import NetdevManager
 from dragoman_kit.managers._occupancy import Occupancy
 from dragoman_kit.managers._parent_state import ParentReader, ParentState, parent_name, usable_rdma_devices, wants_rdma
@@ -382,7 +382,7 @@ def _within_reservation(record: Record) -> Record:
 def _kernel_supports(kind: str) -> bool:
     """Ask for a link without a parent. That always fails, but only after the kernel has loaded the kind's module."""
     try:
-        made.probe_kind(kind)
+        created_links.probe_kind(kind)
     except OSError as error:
         return error.errno != errno.EOPNOTSUPP
     return True

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from dragoman_hookspecs import DeviceError
-from dragoman_kit.host import _uppers, host_links, identity, made, parents, tags
+from dragoman_kit.host import _uppers, created_links, host_links, identity, parents, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step, sysctl
 
 
@@ -55,7 +55,7 @@ class OnDemandVlans:
             link = find_vlan(host_links(netlink), parent, key.id)
             if link is None or link.name == tags.staging_name(self._tag(key)):
                 link = self._create(netlink, parent, key)
-            if made.is_of(self._owner, link):
+            if created_links.is_of(self._owner, link):
                 if not link.up:
                     self._bring_up(netlink, link)
             elif identity.tag_of(link) is not None or tags.is_staging_name(link.name):
@@ -75,7 +75,7 @@ class OnDemandVlans:
             if key not in self._users.values():
                 for tag in self._tags({key}) - self._tags(set(self._users.values())):
                     if (self._all_known or tag in self._created) and tag not in self._under_pods():
-                        made.remove(tag)
+                        created_links.remove(tag)
                         self._created.discard(tag)
             self._remove_unfinished(key)
 
@@ -89,13 +89,15 @@ class OnDemandVlans:
                     del self._users[dropped]
                 self._recorded = set(users)
                 self._all_known = True
-                made.prune(self._owner, self._tags(set(self._users.values())) | self._under_pods())
+                created_links.prune(self._owner, self._tags(set(self._users.values())) | self._under_pods())
 
     def _under_pods(self) -> set[str]:
         """Return the tags of the VLANs that carry one of our links in a pod."""
         with step("look for the links on VLANs in pods"), Netlink() as netlink:
             links = netlink.links(mentioning=(identity.alias_of(f"{self._owner}/"),))
-            vlans = {link.index: identity.tag_of(link) or "" for link in links if made.is_of(self._owner, link)}
+            vlans = {
+                link.index: identity.tag_of(link) or "" for link in links if created_links.is_of(self._owner, link)
+            }
             uppers = _uppers.elsewhere(netlink, ours=True) if vlans else ()
         return {vlans[each.lower] for each in uppers if each.lower in vlans}
 
@@ -114,7 +116,7 @@ class OnDemandVlans:
                 links = host_links(netlink)
                 by_name = {name: parents.find(self._sys, links, name) for name in {key.parent for key in keys}}
             vlans = (find_vlan(links, parent, key.id) for key in keys if (parent := by_name[key.parent]))
-            found |= {identity.tag_of(link) or "" for link in vlans if link and made.is_of(self._owner, link)}
+            found |= {identity.tag_of(link) or "" for link in vlans if link and created_links.is_of(self._owner, link)}
         return found
 
     def _create(self, netlink: Netlink, parent: LinkInfo, key: VlanKey) -> LinkInfo:
@@ -125,7 +127,7 @@ class OnDemandVlans:
                 raise DeviceError(f"VLAN {key.id} on {parent.name} is in use by a vlan link in a pod") from None
 
         name = tags.fitting_name(parent.name, f".{key.id}")
-        if made.ensure(name, self._tag(key), add):
+        if created_links.ensure(name, self._tag(key), add):
             self._created.add(self._tag(key))
         return identity.require(netlink, identity.of_tag(self._tag(key)), name)
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, Link, Netns, Parameters
 from dragoman_kit import netns
-from dragoman_kit.host import made
+from dragoman_kit.host import created_links
 from dragoman_kit.host._snapshot import partial_snapshot
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod import _links
@@ -27,14 +27,14 @@ class OpenPod:
 
     def create(self, link: Link, parameters: Parameters, make: Callable[[Netlink, str], None]) -> None:
         """Create and tag the link. What an interrupted attempt has left is deleted first, as it may be half set up."""
-        if made.find(self.netlink.links(), _tag(link)):
+        if created_links.find(self.netlink.links(), _tag(link)):
             self.delete(link, parameters)
         with netns.entered(self.handle):
-            made.ensure(parameters.pod_if_name or link.name, _tag(link), make)
+            created_links.ensure(parameters.pod_if_name or link.name, _tag(link), make)
 
     def require(self, link: Link) -> LinkInfo:
         """Return the link. Raises ``DeviceError``."""
-        if (found := made.find(self.netlink.links(), _tag(link))) is None:
+        if (found := created_links.find(self.netlink.links(), _tag(link))) is None:
             raise DeviceError(f"link {link.name} vanished from the pod while it was configured")
         return found
 
@@ -61,9 +61,11 @@ class OpenPod:
 
     def delete(self, link: Link, parameters: Parameters | None) -> None:
         """Delete the link, also one that is not tagged yet, and undo what its parameters changed besides."""
-        made.find(self.netlink.links(), _tag(link))  # raises if the pod has copied the tag to a link of its own
+        created_links.find(
+            self.netlink.links(), _tag(link)
+        )  # raises if the pod has copied the tag to a link of its own
         with netns.entered(self.handle):
-            made.remove(_tag(link))
+            created_links.remove(_tag(link))
         if parameters:
             undo_shared(self.netlink, link.identity, parameters)
 
