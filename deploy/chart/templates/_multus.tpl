@@ -45,22 +45,6 @@ matchConstraints:
 ["k8s.v1.cni.cncf.io/networks", "multus.dragoman.dev/networks"].exists(key, !object.metadata.?annotations[?key].orValue("").matches(r"^\s*(\[\s*\]|null)?\s*$"))
 {{- end }}
 
-{{/*
-Takes (list KEY VALUE SHORT), and returns CEL: whether an entry of the annotation has such a value. VALUE is a pattern
-for the JSON form, and SHORT one for a whole entry of the short form. CEL cannot parse JSON, so the pattern skips whole
-strings and the objects that cni-args may nest.
-*/}}
-{{- define "dragoman.multusHasEntry" -}}
-{{- $flat := `"(?:[^"\\]|\\.)*"|[^"{}]` }}
-{{- $skipped := $flat }}
-{{- range until 4 }}
-{{- $skipped = printf `%s|\{(?:%s)*\}` $flat $skipped }}
-{{- end }}
-{{- $json := printf `^(?:%s)*\{(?:%s)*"(?i:%s)"\s*:\s*"(?:%s)"` $skipped $skipped (first .) (index . 1) }}
-{{- $short := printf `^(?:[^\[{"]*,)?\s*%s\s*(?:,[^\[{"]*)?$` (last .) -}}
-object.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("").matches(r'{{ $json }}|{{ $short }}')
-{{- end }}
-
 {{/* The match conditions of a pod to convert. They cannot fail, so other pods do not depend on the policies. */}}
 {{- define "dragoman.multusConditions" -}}
 # A copy of a converted pod may have only our key.
@@ -72,17 +56,16 @@ object.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("").matches
   expression: >-
     !object.spec.?hostNetwork.orValue(false) && !object.metadata.?annotations[?"kubernetes.io/config.mirror"].hasValue()
 {{- with .Values.multus.leftToMultus }}
-{{- $names := join "|" . | replace "." "[.]" }}
 - name: is-not-left-to-multus
   expression: >-
-    !{{ include "dragoman.multusHasEntry" (list "name" $names (printf `(?:[a-z0-9-]*\s*/\s*)?(?:%s)\s*(?:@[^,\[{"]*)?` $names)) }}
+    !{{ include "dragoman.multusNamesNetwork" . }}
 {{- end }}
 {{- if include "dragoman.multusCoexists" . }}
 # Longhorn deletes a pod whose annotation or nodeName is not as it wrote it.
 - name: is-not-longhorns
   expression: >-
     !object.metadata.?labels.orValue({}).exists(key, key.startsWith("longhorn.io/")) &&
-    !{{ include "dragoman.multusHasEntry" (list "interface" "lhnet[12]" `[^,@\[{"]*@\s*lhnet[12]`) }}
+    !{{ include "dragoman.multusNamesInterface" "lhnet[12]" }}
 {{- end }}
 {{- end }}
 
