@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from dragoman.aio.tasks import Background, run_until
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 
 class FlakyWork:

@@ -2,7 +2,7 @@ import asyncio
 import contextlib
 
 from dragoman.aio.work_queue import WorkQueue
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 
 class Work:

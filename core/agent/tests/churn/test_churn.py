@@ -52,9 +52,9 @@ from dragoman_hookspecs import (
 )
 from dragoman_metadata.writer import plugin as metadata
 from dragoman_testkit.descriptors import held
-from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.fakes.cluster import MemoryClaims, MemoryEvents, MemoryPodResources, MemoryStatus
-from dragoman_testkit.fakes.links import MemoryLinks
+from tests.fakes.clock import VirtualClock
+from tests.fakes.cluster import MemoryClaims, MemoryEvents, MemoryPodResources, MemoryStatus
+from tests.fakes.links import MemoryLinks
 
 DRIVER, POOL = "net.dragoman.dev", "node-1"
 DEVICES = 16

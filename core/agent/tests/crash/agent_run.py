@@ -30,7 +30,7 @@ from dragoman_hookspecs import Context, DetachDevice, Device, DeviceManager, Inv
 from dragoman_kit.managers import NetdevManager
 from dragoman_macvlan import plugin as macvlan
 from dragoman_metadata.writer import plugin as metadata
-from dragoman_testkit.fakes.cluster import MemoryEvents, MemoryPodResources, MemoryStatus
+from tests.fakes.cluster import MemoryEvents, MemoryPodResources, MemoryStatus
 
 from .boundaries import Boundaries, CountedHooks
 from .card import card

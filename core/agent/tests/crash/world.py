@@ -19,8 +19,8 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import Route
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink, add_address, add_route, address_entry, route_entry
-from dragoman_testkit.fakes.cluster import MemoryClaims
 from dragoman_testkit.netns import Pod, private_host
+from tests.fakes.cluster import MemoryClaims
 
 from .card import Hardware
 

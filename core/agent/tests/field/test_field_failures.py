@@ -12,8 +12,8 @@ from loguru import logger
 
 from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import DeviceError, Inventory
-from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.fakes.node import FakeNode, devices
+from tests.fakes.clock import VirtualClock
+from tests.fakes.node import FakeNode, devices
 
 BUDGET = 1.5
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 from .processes import Agents
 from .twoagents import World

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from dragoman.handover.gate import Gate, Mode, NotActive, StillRunning
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 
 class Work:

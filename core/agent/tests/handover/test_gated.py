@@ -13,7 +13,7 @@ from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalService
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 CLAIMS = [ClaimRef(uid="u1", namespace="default", name="c1")]
 CONTAINER = Container(id="k1", sandbox_id="s1", name="main")

@@ -7,9 +7,9 @@ from dragoman.handover.state import State
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman_kit.timestamps import format_time
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
+from tests.fakes.clock import VirtualClock
 
 NAMESPACE = "dragoman"
 

@@ -13,7 +13,7 @@ from dragoman.handover.gate import Gate, Mode
 from dragoman.handover.state import State
 from dragoman.ledger.lock import NodeLock
 from dragoman.model.errors import Refused, Unavailable
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 HANGING = "attach_device for device eth1 of claim default/a (uid-a)"
 """A call of a plugin that passed its limit."""

@@ -22,9 +22,9 @@ from dragoman.model.devices.publication import Publishing
 from dragoman.reporting.rows import device_views
 from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Device, Inventory
-from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.fakes.hooks import FakeHooks, FakeManager
-from dragoman_testkit.fakes.slices import MemorySlices
+from tests.fakes.clock import VirtualClock
+from tests.fakes.hooks import FakeHooks, FakeManager
+from tests.fakes.slices import MemorySlices
 
 DRIVER = "net.example.org"
 

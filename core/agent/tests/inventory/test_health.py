@@ -15,8 +15,8 @@ from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Device, DeviceError, DragomanError, Health, HealthReport, Inventory, Taint
-from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.fakes.hooks import FakeHooks, FakeManager
+from tests.fakes.clock import VirtualClock
+from tests.fakes.hooks import FakeHooks, FakeManager
 
 HEALTHY, UNHEALTHY, UNKNOWN = Health.HEALTHY, Health.UNHEALTHY, Health.UNKNOWN
 TAINT = Taint(key="net.example.org/unhealthy", value="true", effect="NoSchedule")

@@ -15,8 +15,8 @@ from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Device, DeviceError, Inventory
-from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.fakes.hooks import FakeHooks, FakeManager
+from tests.fakes.clock import VirtualClock
+from tests.fakes.hooks import FakeHooks, FakeManager
 
 TIMES = ScanTimes(interval=60, settle=0.5, first=10)
 

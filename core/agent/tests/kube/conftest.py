@@ -10,8 +10,8 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions
 from dragoman.kube.slices.controller import SlicePublisher
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.fakes.clock import VirtualClock
 
 DRIVER, NODE = "net.dragoman.dev", "n1"
 

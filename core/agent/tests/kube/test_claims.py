@@ -11,8 +11,8 @@ from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.claim import AllocationResult, ClaimRef, Consumer, OpaqueConfig
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.fakes.clock import VirtualClock
 
 Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
 SHARE = "3f0c6a1e-52d4-4c55-9c1f-0c8b7f9c2f10"

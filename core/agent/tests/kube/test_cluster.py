@@ -16,8 +16,8 @@ from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.fakes.clock import VirtualClock
 
 CLASSES = "/apis/resource.k8s.io/v1/deviceclasses"
 

@@ -9,8 +9,8 @@ from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.events import EventWriter
 from dragoman.model.claims.status import Event, Subject
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.fakes.clock import VirtualClock
 
 Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
 POD = Subject(kind="Pod", namespace="ns", name="p", uid="u1")

@@ -23,8 +23,8 @@ from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.parameters import merge
 from dragoman.model.claims.status import ClaimStatus
 from dragoman_hookspecs import InvalidConfig, JsonObject
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.fakes.clock import VirtualClock
 
 from .statusclaims import DRIVER, OTHER, device, result
 

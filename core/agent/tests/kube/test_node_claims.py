@@ -14,8 +14,8 @@ from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.claim import StatusEntry
 from dragoman.model.errors import Refused, Unavailable
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.fakes.clock import VirtualClock
 
 Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
 NODE = "n1"

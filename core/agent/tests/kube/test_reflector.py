@@ -11,8 +11,8 @@ import pytest
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.reflector import MAX_DELAY_UNREACHABLE, Position, Reflector
 from dragoman.kube.client.rest import KubeClient
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.streams import listening
+from tests.fakes.clock import VirtualClock
 
 PAGE = "<html><body><h1>503 Service Unavailable</h1>No server is available to handle this request.</body></html>"
 BUSY = '{"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": "Timeout", "code": 504}'

@@ -12,8 +12,8 @@ from dragoman.kube.slices.controller import SlicePublisher
 from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.slices.slice import PoolSpec, SliceSpec
 from dragoman_hookspecs import Capacity, CounterConsumption, CounterSet, Device, JsonObject, Taint
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer, Cause
+from tests.fakes.clock import VirtualClock
 
 DRIVER, NODE = "net.dragoman.dev", "n1"
 WRITES = {"create", "update", "delete"}

@@ -14,8 +14,8 @@ from dragoman.kube.slices.controller import SlicePublisher
 from dragoman.model.errors import Unavailable
 from dragoman.model.slices.slice import PoolSpec, SliceSpec
 from dragoman_hookspecs import Device, Taint
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.fakes.clock import VirtualClock
 
 DRIVER, NODE = "net.dragoman.dev", "n1"
 

@@ -11,8 +11,8 @@ from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.reconcile.status_queue import StatusQueue
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.fakes.clock import VirtualClock
 
 from .statusclaims import DRIVER, device, make_claim, mine, result
 

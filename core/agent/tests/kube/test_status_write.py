@@ -13,8 +13,8 @@ from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import NotKept, Refused, Unavailable
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer, Cause
+from tests.fakes.clock import VirtualClock
 
 from .statusclaims import DRIVER, OTHER, SHARE, device, entries, make_claim, mine, result, sent, since
 

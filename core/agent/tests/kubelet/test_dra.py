@@ -9,7 +9,7 @@ import pytest
 from dragoman.kubelet._proto import dra_v1_pb2, dra_v1beta1_pb2
 from dragoman.kubelet.rpc import call
 from dragoman.model.claims.claim import PrepareAnswer, PreparedDevice
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 VERSIONS = pytest.mark.parametrize("messages", [dra_v1_pb2, dra_v1beta1_pb2], ids=["v1", "v1beta1"])
 VF = PreparedDevice(

@@ -14,9 +14,9 @@ from dragoman.kubelet.podresources import PodResourcesClient
 from dragoman.kubelet.rpc import service
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
 from dragoman_hookspecs import Health, HealthReport
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, FakeKubelet, PodSpec, PrepareFailed, UnprepareFailed
 from dragoman_testkit.sandbox.kubelet.health import HealthCache
+from tests.fakes.clock import VirtualClock
 
 
 def pod(name: str, *refs: ClaimRef, containers: tuple[ContainerSpec, ...] = ()) -> PodSpec:

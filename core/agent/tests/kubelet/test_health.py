@@ -12,7 +12,7 @@ from dragoman.builtin.health.streams import short_message, timeout_seconds
 from dragoman.kubelet._proto import health_v1_pb2, health_v1alpha1_pb2
 from dragoman.kubelet.rpc import call
 from dragoman_hookspecs import Health, HealthReport
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 VERSIONS = pytest.mark.parametrize("messages", [health_v1_pb2, health_v1alpha1_pb2], ids=["v1", "v1alpha1"])
 UP = HealthReport(device="dummy0", health=Health.HEALTHY)

@@ -12,7 +12,7 @@ from dragoman.kubelet._proto import registration_pb2 as messages
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.rpc import call, service
 from dragoman.kubelet.sockets import SocketFailed, temporary_socket
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 
 def listener_at(path: Path) -> Listener:

@@ -9,7 +9,7 @@ import pytest
 
 from dragoman.kubelet._proto import registration_pb2 as messages
 from dragoman.kubelet.registration import RegistrationState, Retry
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 QUICK = Retry(interval=0.001, timeout=0.05, attempts=3)
 

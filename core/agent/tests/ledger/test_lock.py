@@ -14,7 +14,7 @@ import pytest
 
 from dragoman.ledger.errors import LedgerError
 from dragoman.ledger.lock import NodeLock
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 
 def test_only_one_holds_it_and_release_hands_it_on(tmp_path: Path) -> None:

@@ -11,8 +11,8 @@ from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.model.problems import Problem
 from dragoman.reporting.diagnosis import pool_problems
 from dragoman.reporting.problems import Persistence, ProblemEvents, node_subject, summary
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.fakes.clock import VirtualClock
 
 
 def problem(reason="EmptyPool", message="why", **more):

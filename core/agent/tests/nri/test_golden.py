@@ -16,8 +16,8 @@ from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, Chunk, MuxReader, frames
 from dragoman.nri.plugin import NriPlugin
 from dragoman.nri.session import PLUGIN_SERVICE, sandbox_of
 from dragoman.nri.ttrpc import Answer, Call, Client, Message, MessageReader, Server
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.streams import listening
+from tests.fakes.clock import VirtualClock
 
 THEIRS, OURS = ">", "<"
 REQUESTS: dict[str, Any] = {

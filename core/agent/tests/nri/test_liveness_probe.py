@@ -12,8 +12,8 @@ from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID
 from dragoman.nri.plugin import RUNTIME_SERVICE, NriPlugin
 from dragoman.nri.ttrpc import Call, CallError, Code
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.streams import listening
+from tests.fakes.clock import VirtualClock
 
 KNOWN = {"RegisterPlugin", "UpdateContainers"}
 """The calls that a runtime has."""

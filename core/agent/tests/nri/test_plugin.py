@@ -17,9 +17,9 @@ from dragoman.nri.mux import frames
 from dragoman.nri.plugin import NriPlugin
 from dragoman.nri.state import NriState
 from dragoman.nri.ttrpc import CallError
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.runtime import NriOptions, NriServer
 from dragoman_testkit.sandbox.streams import listening
+from tests.fakes.clock import VirtualClock
 
 POD = pb.PodSandbox(id="s1", name="web", uid="u1", namespace="shop", pid=7)
 OLD = NriOptions(dedicated_calls=False, knows_failure_policy=False)

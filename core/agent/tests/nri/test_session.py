@@ -15,7 +15,7 @@ from dragoman.nri.queues import Queues
 from dragoman.nri.session import PLUGIN_SERVICE, Session, sandbox_of
 from dragoman.nri.state import StateTracker
 from dragoman.nri.ttrpc import Call, CallError, Code
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 POD = pb.PodSandbox(
     id="s1",

@@ -18,9 +18,9 @@ from dragoman_hookspecs import (
     Inventory,
     hookimpl,
 )
-from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.links import MemoryLinks
-from dragoman_testkit.fakes.node import FakeNode, devices, opaque
+from tests.fakes.hooks import FakeManager
+from tests.fakes.links import MemoryLinks
+from tests.fakes.node import FakeNode, devices, opaque
 
 from .rebuildworld import telling
 

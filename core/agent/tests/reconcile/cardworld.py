@@ -18,7 +18,7 @@ from dragoman_hookspecs import (
     Recovery,
     Verified,
 )
-from dragoman_testkit.fakes.hooks import FakeManager
+from tests.fakes.hooks import FakeManager
 
 TARGETS = {
     "vf0": Link(name="vf0", identity="tag:vf0"),

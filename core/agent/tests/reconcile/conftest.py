@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from loguru import logger
 
-from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.hooks import FakeManager
+from tests.fakes.node import FakeNode
 
 
 @pytest.fixture

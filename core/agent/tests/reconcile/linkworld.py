@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from dragoman.hooks import Hooks
 from dragoman.plugins import Sections, load_descriptors
 from dragoman_hookspecs import Context, InvalidConfig, LinkPlugin, hookimpl
-from dragoman_testkit.fakes.node import opaque
+from tests.fakes.node import opaque
 
 from .sandboxworld import run
 

@@ -11,7 +11,7 @@ from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.status_queue import UNATTACHED_DELAY
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 
 @asynccontextmanager

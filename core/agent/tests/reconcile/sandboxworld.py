@@ -5,7 +5,7 @@ from typing import Any
 
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Container, Sandbox
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 BUDGET = 1.5
 

@@ -1,4 +1,4 @@
-"""Prepare and unprepare, over a real ledger and real files; managers, links and cluster are the shipped fakes."""
+"""Prepare and unprepare, over a real ledger and real files; managers, links and cluster are the fakes."""
 
 import asyncio
 from collections.abc import Callable
@@ -7,8 +7,8 @@ from dataclasses import replace
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import AllocationResult, ClaimRef
 from dragoman_hookspecs import DeviceError, InvalidConfig, Inventory, WrittenMetadata
-from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, devices, opaque, pod_consumer
+from tests.fakes.hooks import FakeManager
+from tests.fakes.node import DRIVER, POOL, FakeNode, devices, opaque, pod_consumer
 
 SHARE_A, SHARE_B = "aaaaaaaa-0000-0000-0000-000000000000", "bbbbbbbb-0000-0000-0000-000000000000"
 

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from dragoman_hookspecs import Allocation, Attached, JsonObject, Netns, Prepared, Record
-from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.hooks import FakeManager
+from tests.fakes.node import FakeNode
 
 from .sandboxworld import BUDGET, prepared, run
 

@@ -7,7 +7,7 @@ import pytest
 
 from dragoman.model.errors import ClaimInUse
 from dragoman_hookspecs import ContainerEdits, DeviceError, InPlace, Prepared, Recovered, Recovery
-from dragoman_testkit.fakes.node import opaque
+from tests.fakes.node import opaque
 
 from .rebuildworld import is_empty, lost
 from .sandboxworld import BUDGET, gate, prepared, run

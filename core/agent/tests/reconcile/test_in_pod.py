@@ -19,8 +19,8 @@ from dragoman_hookspecs import (
     Recovery,
     Verified,
 )
-from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.node import devices, opaque
+from tests.fakes.hooks import FakeManager
+from tests.fakes.node import devices, opaque
 
 from .linkworld import World
 from .rebuildworld import is_empty, lost, telling

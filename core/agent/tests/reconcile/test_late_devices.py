@@ -8,7 +8,7 @@ from dragoman.aio.clock import finished
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.engine import Engine
 from dragoman_hookspecs import DeviceError
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 BUDGET = 1.5
 

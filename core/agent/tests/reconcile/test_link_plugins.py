@@ -6,7 +6,7 @@ import pytest
 
 from dragoman.builtin.claim_problems.tracker import ClaimProblems
 from dragoman_hookspecs import AttachPending, DeviceError, Pod, Prepared
-from dragoman_testkit.fakes.node import opaque
+from tests.fakes.node import opaque
 
 from .linkworld import Colour, World
 from .sandboxworld import BUDGET, gate, run

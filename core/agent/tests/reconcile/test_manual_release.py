@@ -12,7 +12,7 @@ from dragoman.model.errors import ClaimInUse
 from dragoman.reconcile.claims import AmbiguousClaim, Released, Taken
 from dragoman.reconcile.status_queue import WRITE_DELAY
 from dragoman_hookspecs import DeviceError
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 from .sandboxworld import BUDGET, prepared, run
 

@@ -7,7 +7,7 @@ import pytest
 from dragoman.model.claims.claim import PodDevice
 from dragoman.reconcile.sweep import Sweeper
 from dragoman_hookspecs import DeviceError
-from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode
+from tests.fakes.node import DRIVER, POOL, FakeNode
 
 GRACE = 300.0
 

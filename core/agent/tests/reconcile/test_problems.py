@@ -7,7 +7,7 @@ import pytest
 from dragoman.builtin.claim_problems.tracker import ClaimProblems
 from dragoman.model.claims.claim import AllocationResult
 from dragoman_hookspecs import DeviceError
-from dragoman_testkit.fakes.node import opaque
+from tests.fakes.node import opaque
 
 from .sandboxworld import prepared, run
 

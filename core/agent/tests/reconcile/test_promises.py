@@ -12,7 +12,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, ru
 
 from dragoman.model.claims.sandboxes import Container
 from dragoman_hookspecs import AttachPending, DeviceError, InPlace, Link
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 from .cardworld import TARGETS, Card, specs
 from .sandboxworld import BUDGET

@@ -13,8 +13,8 @@ from dragoman_hookspecs import (
     Prepared,
     hookimpl,
 )
-from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.node import FakeNode, devices, opaque
+from tests.fakes.hooks import FakeManager
+from tests.fakes.node import FakeNode, devices, opaque
 
 CHOSEN, WRITTEN = "02:00:00:00:00:01", "02:00:00:00:00:02"
 

@@ -10,7 +10,7 @@ from dragoman.model.allocations.states import AllocationState
 from dragoman.reconcile.sweep import Sweeper
 from dragoman.reconcile.worker import LAST_RETRY
 from dragoman_hookspecs import DeviceError
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 from .sandboxworld import BUDGET, prepared, run
 

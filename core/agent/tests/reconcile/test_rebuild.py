@@ -10,8 +10,8 @@ import pytest
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import AllocationResult, StatusEntry
 from dragoman_hookspecs import Inventory
-from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, devices, opaque, pod_consumer
+from tests.fakes.hooks import FakeManager
+from tests.fakes.node import DRIVER, POOL, FakeNode, devices, opaque, pod_consumer
 
 from .rebuildworld import begin, is_empty, lost, prepared, rows
 

@@ -9,7 +9,7 @@ import pytest
 
 from dragoman.model.claims.sandboxes import Container
 from dragoman_hookspecs import DeviceError, JsonObject, Record, Recovered, Recovery
-from dragoman_testkit.fakes.node import FakeNode, pod_consumer
+from tests.fakes.node import FakeNode, pod_consumer
 
 from .rebuildworld import attached, begin, is_empty, lost, prepared, rows, telling
 

@@ -9,7 +9,7 @@ from contextlib import closing
 import pytest
 
 from dragoman.model.claims.claim import Claim
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 from .rebuildworld import attached, begin, is_empty, prepared, rows, telling
 

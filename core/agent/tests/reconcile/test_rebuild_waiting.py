@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from dragoman.reconcile.rebuild import RUNTIME_TIMEOUT
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 from .rebuildworld import attached, begin, is_empty, prepared, rows
 

@@ -9,7 +9,7 @@ import pytest
 
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman_hookspecs import DeviceError, Record, Recovered, Recovery
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 
 async def test_a_prepared_claim_is_served_as_if_nothing_had_happened(node: FakeNode) -> None:

@@ -7,8 +7,8 @@ from dataclasses import replace
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import Device, DeviceError, Inventory, LinkMissing
-from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.node import FakeNode, opaque, pod_consumer
+from tests.fakes.hooks import FakeManager
+from tests.fakes.node import FakeNode, opaque, pod_consumer
 
 from .sandboxworld import BUDGET, gate, prepared, run
 

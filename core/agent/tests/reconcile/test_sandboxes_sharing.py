@@ -7,7 +7,7 @@ import pytest
 
 from dragoman.model.claims.claim import PodDevice
 from dragoman_hookspecs import DeviceError
-from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, pod_consumer
+from tests.fakes.node import DRIVER, POOL, FakeNode, pod_consumer
 
 from .sandboxworld import BUDGET, gate, prepared, run
 

@@ -3,7 +3,7 @@
 import asyncio
 
 from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 from .sandboxworld import BUDGET, prepared, run
 

@@ -9,7 +9,7 @@ from loguru import logger
 
 from dragoman.model.allocations.states import AttachmentState
 from dragoman_hookspecs import DeviceError
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.node import FakeNode
 
 from .sandboxworld import BUDGET, gate, prepared, run
 

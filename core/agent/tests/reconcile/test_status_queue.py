@@ -11,7 +11,7 @@ from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import NotKept, Unavailable
 from dragoman.reconcile.status_queue import WRITE_DELAY, StatusQueue
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 
 class Sink:

@@ -8,8 +8,8 @@ import pytest
 
 from dragoman.reconcile.sweep import Sweeper
 from dragoman_hookspecs import DeviceError, Netns
-from dragoman_testkit.fakes.links import MemoryLinks
-from dragoman_testkit.fakes.node import FakeNode
+from tests.fakes.links import MemoryLinks
+from tests.fakes.node import FakeNode
 
 from .sandboxworld import BUDGET, prepared, run
 

@@ -13,7 +13,7 @@ from dragoman.model.devices.publication import Publishing
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.reporting.rows import allocation_views, device_views, plugin_views
 from dragoman_hookspecs import Capacity, Device, DeviceError, Inventory, JsonObject
-from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, devices
+from tests.fakes.node import DRIVER, POOL, FakeNode, devices
 
 from .sandboxworld import prepared, run
 

@@ -14,8 +14,8 @@ from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID
 from dragoman.nri.plugin import RUNTIME_SERVICE
 from dragoman.nri.ttrpc import Call, CallError, Code
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.runtime import NriOptions, NriServer, env_adjustment
+from tests.fakes.clock import VirtualClock
 
 POD = pb.PodSandbox(id="s1", name="web", uid="u1", namespace="shop")
 APP = pb.Container(id="c1", pod_sandbox_id="s1", name="app", pid=7)

@@ -13,7 +13,6 @@ import pytest
 
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.nri.plugin import NriPlugin
-from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.runtime import (
     CreateContainerError,
     FakeContainer,
@@ -26,6 +25,7 @@ from dragoman_testkit.sandbox.runtime import (
     unshare_network,
 )
 from dragoman_testkit.sandbox.runtime._rtnetlink import Rtnetlink
+from tests.fakes.clock import VirtualClock
 
 pytestmark = pytest.mark.kernel
 

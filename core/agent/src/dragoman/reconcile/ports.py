@@ -1,4 +1,4 @@
-"""What the reconcile loop needs from outside. The real implementations and the testkit's fakes satisfy these."""
+"""What the reconcile loop needs from outside. The real implementations and the tests' fakes satisfy these."""
 
 from __future__ import annotations
 

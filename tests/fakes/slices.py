@@ -1,4 +1,4 @@
-"""An API server's slices of one node, in memory. Needs the agent (extra ``sandbox``)."""
+"""An API server's slices of one node, in memory."""
 
 from __future__ import annotations
 

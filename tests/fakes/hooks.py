@@ -1,4 +1,4 @@
-"""Scripted device managers behind the facade of the hooks, run inline. Needs the agent (extra ``sandbox``).
+"""Scripted device managers behind the facade of the hooks, run inline.
 
 The managers keep a small world of their own (what is set up, what is attached where), so that a test can see what was
 left behind, and every call is recorded in order. Failures and delays are scripted for each hook::
@@ -41,7 +41,7 @@ from dragoman_hookspecs import (
     WrittenMetadata,
 )
 from dragoman_hookspecs.descriptors import Schema
-from dragoman_testkit.fakes.links import MemoryLinks
+from tests.fakes.links import MemoryLinks
 
 _T = TypeVar("_T")
 

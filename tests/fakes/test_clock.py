@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import asyncio
 
-from dragoman_testkit.fakes.clock import VirtualClock
+from tests.fakes.clock import VirtualClock
 
 
 async def test_time_stands_still_until_it_is_advanced() -> None:

@@ -1,4 +1,4 @@
-"""In-memory fakes of the cluster: claims, status, events and pod resources. Needs the agent."""
+"""In-memory fakes of the cluster: claims, status, events and pod resources."""
 
 from __future__ import annotations
 

@@ -18,7 +18,7 @@ from dragoman_hookspecs import (
     Record,
     Recovery,
 )
-from dragoman_testkit.fakes.hooks import Call, FakeHooks, FakeManager
+from tests.fakes.hooks import Call, FakeHooks, FakeManager
 
 DEVICE = Device(name="dummy0", identity="tag:dummy0", link="dummy0")
 NETNS = Netns(path="/run/netns/a", cookie="1:2")

@@ -1,4 +1,4 @@
-"""A whole engine over the shipped fakes, a real ledger and real files: one node in one object. Needs the agent.
+"""A whole engine over the fakes, a real ledger and real files: one node in one object.
 
 node = FakeNode(tmp_path)
 claim = node.claim("a", "dummy0")
@@ -26,10 +26,10 @@ from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Device, Inventory
-from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.fakes.cluster import MemoryClaims, MemoryEvents, MemoryPodResources, MemoryStatus
-from dragoman_testkit.fakes.hooks import FakeHooks, FakeManager
-from dragoman_testkit.fakes.links import MemoryLinks
+from tests.fakes.clock import VirtualClock
+from tests.fakes.cluster import MemoryClaims, MemoryEvents, MemoryPodResources, MemoryStatus
+from tests.fakes.hooks import FakeHooks, FakeManager
+from tests.fakes.links import MemoryLinks
 
 DRIVER, POOL = "net.dragoman.dev", "node-1"
 

@@ -1,4 +1,4 @@
-"""Links and namespaces in memory, for tests of the engine's order of things. Needs the agent (extra ``sandbox``).
+"""Links and namespaces in memory, for tests of the engine's order of things.
 
 The kernel itself is tested elsewhere; here a link is a name and an identity, and a namespace a set of interface names.
 """

@@ -1,0 +1,1 @@
+"""Small working fakes of what the agent depends on, for tests of its internals."""
