@@ -83,24 +83,18 @@ def check_inherit(snapshot: LinkSnapshot, parameters: Parameters) -> None:
 
 def stamped(snapshot: LinkSnapshot) -> LinkSnapshot:
     """Add the present time to a new snapshot, if any lifetime in it counts from there."""
-    if not any(map(_counts_down, (*snapshot["addresses"], *snapshot["routes"]))):
+    if not _has_lifetimes(snapshot):
         return snapshot
     return snapshot | {"taken": {"boot_id": _BOOT_ID.read_text().strip(), "seconds": _since_boot()}}
 
 
 def aged(snapshot: LinkSnapshot) -> LinkSnapshot:
     """Return a snapshot with the lifetimes that are left now, and without what has expired or depends on that."""
-    if not any(map(_counts_down, (*snapshot["addresses"], *snapshot["routes"]))):
+    if not _has_lifetimes(snapshot):
         return snapshot
     age = _age(snapshot)
-    addresses = [_aged_address(entry, age) for entry in snapshot["addresses"]]
-    lost = [entry for entry in addresses if expires(entry) and not entry["cacheinfo"]["ifa_valid"]]
-    addresses = [entry for entry in addresses if entry not in lost]
-    routes = [
-        entry | {"expires": _left(entry["expires"], age)} if expires(entry) else entry for entry in snapshot["routes"]
-    ]
-    ended = [entry for entry in routes if entry.get("expires") == 0 or _came_with(entry, lost, addresses)]
-    routes = [entry for entry in routes if entry not in ended]
+    addresses, lost = _age_addresses(snapshot["addresses"], age)
+    routes, ended = _age_routes(snapshot["routes"], age, lost, addresses)
     gateways = _Gateways(gone=[*map(_subnet, lost), *_on_link((), ended)], reachable=_on_link(addresses, routes))
     lost_ips = set(map(ip_of, lost))
     return {
@@ -110,6 +104,36 @@ def aged(snapshot: LinkSnapshot) -> LinkSnapshot:
         "nexthops": [entry for entry in snapshot.get("nexthops", ()) if gateways.reach(_gateway_of(entry), entry)],
         "rules": [rule for rule in snapshot["rules"] if not _is_for(rule, lost_ips)],
     }
+
+
+def _age_addresses(addresses: Sequence[Entry], age: int) -> tuple[list[Entry], list[Entry]]:
+    """Return the addresses that are still valid after ``age`` seconds, and those that have expired."""
+    valid, expired = [], []
+    for recorded in addresses:
+        address = _aged_address(recorded, age)
+        if expires(address) and not address["cacheinfo"]["ifa_valid"]:
+            expired.append(address)
+        else:
+            valid.append(address)
+    return valid, expired
+
+
+def _age_routes(
+    routes: Sequence[Entry], age: int, lost_addresses: Sequence[Entry], valid_addresses: Sequence[Entry]
+) -> tuple[list[Entry], list[Entry]]:
+    """Return the routes that are still valid, and those that have expired or came with a lost address."""
+    valid, ended = [], []
+    for recorded in routes:
+        route = recorded | {"expires": _left(recorded["expires"], age)} if expires(recorded) else recorded
+        if route.get("expires") == 0 or _came_with(route, lost_addresses, valid_addresses):
+            ended.append(route)
+        else:
+            valid.append(route)
+    return valid, ended
+
+
+def _has_lifetimes(snapshot: LinkSnapshot) -> bool:
+    return any(map(_counts_down, (*snapshot["addresses"], *snapshot["routes"])))
 
 
 def _counts_down(entry: Entry) -> bool:
