@@ -37,17 +37,33 @@ def diagnose(nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: _findi
 
 def gaps(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[str]:
     """Yield what the results leave open."""
+    yield from _unpaired_nodes(nodes, paths)
+    yield from _untested_gateways(paths)
+    yield from _old_probes(nodes)
+    yield from _unfinished_measurements(paths)
+
+
+def _unpaired_nodes(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[str]:
     paired = {each.source for each in paths if each.destination}
     if alone := in_order(set(nodes) - paired):
         why = "no other probe ran" if len(nodes) == 1 else "no other probe has a unique address with a route to it"
         yield f"paths from {listed(alone)} to other nodes, because {why}"
+
+
+def _untested_gateways(paths: Sequence[Path]) -> Iterator[str]:
     unknown = [each for each in paths if not each.destination and each.result.neighbour is None]
     for address, same in grouped(unknown, lambda each: each.target.address).items():
         why = "a policy stops the pod's packets to it, or the link has no ARP"
         yield f"the gateway {address} from {listed(nodes_of(same))}, because {why}"
+
+
+def _old_probes(nodes: Mapping[str, Node]) -> Iterator[str]:
     if old := [name for name, node in nodes.items() if not node.can_count]:
         why = f"the image on {listed(old)} is of release 0.1.2; name a later one with --image"
         yield f"packet loss, which was not measured because {why}"
+
+
+def _unfinished_measurements(paths: Sequence[Path]) -> Iterator[str]:
     unfinished = {
         "the protocols": [each for each in paths if each.destination and State.UNKNOWN in each.states],
         "packet loss": [each for each in paths if each.lacks_count],

@@ -53,26 +53,52 @@ class Conflict:
 def conflicts(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[Conflict]:
     """Yield the addresses for which a second host answers."""
     direct = [each for each in paths if not each.target.via]
-    # Only a probe answers on its port, so a MAC through which that works is the probe's, or that of a proxy.
-    answered = (each.result for each in direct if {UDP, TCP}.intersection(each.result.passed))
-    forwarding = {each.macs[0] for each in answered if len(each.macs) == 1}
     by_address = grouped(direct, lambda each: each.target.address)
-    of_probes = {each.link.mac for each in nodes.values() if each.link}
+    expected = _expected_macs(nodes, direct)
     for node in nodes.values():
-        assert node.link
-        for address in (each.partition("/")[0] for each in node.link.addresses):
-            macs = {mac for each in by_address.get(address, ()) for mac in each.result.macs}
-            macs.update((node.holders or {}).get(address, ()))
-            if node.link.mac and (foreign := macs - forwarding - of_probes):
-                yield Conflict(address, node.name, tuple(sorted(foreign)))
+        yield from _probe_conflicts(node, by_address, expected)
     for address, same in by_address.items():
-        # Where each node's bridge is the gateway, it has many MACs by design.
-        asking = [each for each in same if not each.destination and not nodes[each.source].is_gateway]
-        macs = {mac for each in asking for mac in each.result.macs}
-        for path in asking:
-            macs.update((nodes[path.source].holders or {}).get(address, ()))
+        macs = _gateway_macs(address, same, nodes)
         if len(macs) > 1 and not all(each.startswith(_VIRTUAL_ROUTERS) for each in macs):
             yield Conflict(address, None, tuple(sorted(macs)))
+
+
+def _expected_macs(nodes: Mapping[str, Node], direct: Sequence[Path]) -> set[str]:
+    """Return the MACs that may answer for a probe's address."""
+    macs = {node.link.mac for node in nodes.values() if node.link}
+    for path in direct:
+        # Only a probe answers on its port, so a MAC through which that works is the probe's, or that of a proxy.
+        reached_probe = UDP in path.result.passed or TCP in path.result.passed
+        if reached_probe and len(path.result.macs) == 1:
+            macs.update(path.result.macs)
+    return macs
+
+
+def _probe_conflicts(node: Node, by_address: Mapping[str, Sequence[Path]], expected: set[str]) -> Iterator[Conflict]:
+    assert node.link
+    if not node.link.mac:
+        return
+    for with_prefix in node.link.addresses:
+        address = with_prefix.partition("/")[0]
+        macs = set(_seen_by_agent(node, address))
+        for path in by_address.get(address, ()):
+            macs.update(path.result.macs)
+        if foreign := macs - expected:
+            yield Conflict(address, node.name, tuple(sorted(foreign)))
+
+
+def _gateway_macs(address: str, paths: Sequence[Path], nodes: Mapping[str, Node]) -> set[str]:
+    """Return the MACs that answered on the paths to an address, if that is a gateway's."""
+    macs: set[str] = set()
+    for path in paths:
+        # Where each node's bridge is the gateway, it has many MACs by design.
+        if not path.destination and not nodes[path.source].is_gateway:
+            macs.update(path.result.macs, _seen_by_agent(nodes[path.source], address))
+    return macs
+
+
+def _seen_by_agent(node: Node, address: str) -> tuple[str, ...]:
+    return node.holders.get(address, ()) if node.holders else ()
 
 
 def observe(symptom: State, paths: Sequence[Path]) -> list[Observation]:

@@ -10,7 +10,7 @@ from typing import Final
 
 from dragoman_connectivity import _plan
 from dragoman_connectivity._evidence import Observation
-from dragoman_connectivity._model import grouped
+from dragoman_connectivity._model import Path, grouped
 
 _LEVELS: Final = 3
 """Two faults make up to four degrees of severity."""
@@ -75,24 +75,49 @@ class Place:
 def suspects(observations: Sequence[Observation], *, is_directed: bool) -> list[Place]:
     """Return the places that may explain a bad observation, the plainest first."""
     bad = [each.path for each in observations if each.is_bad]
-    between = [each for each in bad if each.destination]
-    nodes = sorted({each.source for each in bad} | {each.ends[1] for each in between})
-    places = [Place(Site.EVERYWHERE), *(Place(Site.PORT, frozenset([each])) for each in nodes)]
-    places += (Place(Site.GROUP, each) for each in dict.fromkeys(_sides(observations)))
+    places = [Place(Site.EVERYWHERE), *_ports(bad), *_groups(observations)]
     places += [replace(each, spares_gateways=True) for each in places]
-    for one, other in dict.fromkeys(tuple(sorted(each.ends)) for each in between):
-        places.append(Place(Site.PAIR, frozenset([one]), frozenset([other])))
+    places += _pairs(bad)
     if is_directed:
-        places += [
-            replace(each, direction=way) for each in places if each.near for way in (Direction.FROM, Direction.TO)
-        ]
-    places += [replace(each, family=family) for each in places for family in ("IPv4", "IPv6")]
-    if to_gateways := [each for each in bad if not each.destination]:
-        for same in (to_gateways, *grouped(to_gateways, lambda each: each.target.address).values()):
-            addresses = frozenset(each.target.address for each in same)
-            places.append(Place(Site.GATEWAY, addresses))
-            places.append(Place(Site.WAY_TO_GATEWAY, addresses, frozenset(each.source for each in same)))
+        places += _in_one_direction(places)
+    places += _in_one_family(places)
+    places += _gateways(bad)
     return sorted(places, key=lambda each: each.cost)
+
+
+def _ports(bad: Sequence[Path]) -> list[Place]:
+    nodes = {path.source for path in bad} | {path.destination for path in bad if path.destination}
+    return [Place(Site.PORT, frozenset([node])) for node in sorted(nodes)]
+
+
+def _groups(observations: Sequence[Observation]) -> list[Place]:
+    return [Place(Site.GROUP, side) for side in dict.fromkeys(_sides(observations))]
+
+
+def _pairs(bad: Sequence[Path]) -> list[Place]:
+    pairs = dict.fromkeys(tuple(sorted(path.ends)) for path in bad if path.destination)
+    return [Place(Site.PAIR, frozenset([one]), frozenset([other])) for one, other in pairs]
+
+
+def _in_one_direction(places: Sequence[Place]) -> list[Place]:
+    with_sides = [place for place in places if place.near]
+    return [replace(place, direction=way) for place in with_sides for way in (Direction.FROM, Direction.TO)]
+
+
+def _in_one_family(places: Sequence[Place]) -> list[Place]:
+    return [replace(place, family=family) for place in places for family in ("IPv4", "IPv6")]
+
+
+def _gateways(bad: Sequence[Path]) -> Iterator[Place]:
+    """Yield the gateways and the ways to them: first all together, then each alone."""
+    to_gateways = [path for path in bad if not path.destination]
+    if not to_gateways:
+        return
+    by_gateway = grouped(to_gateways, lambda path: path.target.address)
+    for paths in (to_gateways, *by_gateway.values()):
+        addresses = frozenset(path.target.address for path in paths)
+        yield Place(Site.GATEWAY, addresses)
+        yield Place(Site.WAY_TO_GATEWAY, addresses, frozenset(path.source for path in paths))
 
 
 def _sides(observations: Sequence[Observation]) -> Iterator[frozenset[str]]:
