@@ -63,31 +63,47 @@ def read_pod(body: JsonObject) -> PodInfo | None:
     metadata, spec, status = body["metadata"], body.get("spec") or {}, body.get("status") or {}
     if status.get("phase") in ("Succeeded", "Failed"):
         return None
-    references = [*(spec.get("resourceClaims") or ()), *(status.get("resourceClaimStatuses") or ())]
-    references.append(status.get("extendedResourceClaimStatus") or {})
-    claims = tuple(name for each in references if (name := each.get("resourceClaimName")))
-    namespace, annotations = metadata.get("namespace") or "default", metadata.get("annotations") or {}
-    of_multus = _NETWORKS in annotations and all(each.get("name") != _CONVERTED for each in references)
-    links = tuple(_multus_links(annotations.get(_STATUS, "[]"), namespace)) if of_multus else ()
+    namespace = metadata.get("namespace") or "default"
+    references = _claim_references(spec, status)
+    claims = tuple(each["resourceClaimName"] for each in references if each.get("resourceClaimName"))
+    links = _links_from_multus(metadata, namespace, references)
     if not (claims or links):
         return None
-    sidecars = [each for each in spec.get("initContainers") or () if each.get("restartPolicy") == "Always"]
-    ports = [port for each in (*(spec.get("containers") or ()), *sidecars) for port in each.get("ports") or ()]
     return PodInfo(
         namespace=namespace,
         name=metadata["name"],
         uid=metadata.get("uid", ""),
         labels=metadata.get("labels") or {},
         node=spec.get("nodeName", ""),
-        ports=tuple(
-            ContainerPort(each["name"], each.get("protocol") or "TCP", each["containerPort"])
-            for each in ports
-            if each.get("name")
-        ),
+        ports=tuple(_named_ports(spec)),
         claims=claims,
         multus_links=links,
         bypass=_bypass.of_pod(body),
     )
+
+
+def _claim_references(spec: JsonObject, status: JsonObject) -> list[JsonObject]:
+    declared = spec.get("resourceClaims") or ()
+    from_templates = status.get("resourceClaimStatuses") or ()
+    for_extended_resources = status.get("extendedResourceClaimStatus") or {}
+    return [*declared, *from_templates, for_extended_resources]
+
+
+def _links_from_multus(metadata: JsonObject, namespace: str, references: list[JsonObject]) -> tuple[MultusLink, ...]:
+    annotations = metadata.get("annotations") or {}
+    is_converted = any(each.get("name") == _CONVERTED for each in references)
+    if is_converted or _NETWORKS not in annotations:
+        return ()
+    return tuple(_parse_network_status(annotations.get(_STATUS, "[]"), namespace))
+
+
+def _named_ports(spec: JsonObject) -> Iterator[ContainerPort]:
+    containers, init_containers = spec.get("containers") or (), spec.get("initContainers") or ()
+    sidecars = [each for each in init_containers if each.get("restartPolicy") == "Always"]
+    for container in (*containers, *sidecars):
+        for port in container.get("ports") or ():
+            if port.get("name"):
+                yield ContainerPort(port["name"], port.get("protocol") or "TCP", port["containerPort"])
 
 
 def trimmed(body: JsonObject) -> JsonObject:
@@ -111,7 +127,7 @@ def _only(part: JsonObject, *keys: str) -> JsonObject:
     return {key: part[key] for key in keys if key in part}
 
 
-def _multus_links(text: str, namespace: str) -> Iterator[MultusLink]:
+def _parse_network_status(text: str, namespace: str) -> Iterator[MultusLink]:
     """The pod's owner can write anything here."""
     try:
         entries = json.loads(text)

@@ -92,25 +92,48 @@ def _open(policies: Sequence[Policy], link: Endpoint) -> Fact:
 
 def _rules(policies: Sequence[Policy], link: Endpoint) -> Iterator[Cause | Fact]:
     chosen = selecting(policies, link.pod, link.networks)
-    is_filtered = link.device is not None and link.device.filtered and not link.device.not_loaded
-    state = "" if is_filtered else " (not enforced)" if link.device else " (only multi-networkpolicy can enforce them)"
-    yield Fact(interface=link.interface, text=f"policies: {', '.join(each.name for each in chosen)}{state}")
+    yield Fact(interface=link.interface, text=f"policies: {_names(chosen)}{_enforcement_note(link)}")
     when = ", once the rules are loaded" if _findings.not_loaded(link) else ""
     for direction, word in _WORDS.items():
         isolating = [each for each in chosen if direction in each.rules]
-        rules = [(policy, rule) for policy in isolating for rule in policy.rules[direction]]
-        allowed = [f"{reasons.allowed(policy, rule, direction, link)} ({policy.name})" for policy, rule in rules]
-        names = ", ".join(each.name for each in isolating)
-        if not isolating or any(not (rule.peers or rule.ports) for _, rule in rules):
+        if not isolating:
             text = "all are allowed"
-        elif allowed:
-            text = f"{'; '.join(allowed)}; all others are dropped"
+        elif any(each.rules[direction] for each in isolating):
+            text = _allowed_connections(isolating, direction, link)
         else:
-            text = f"all are dropped ({names})"
-            if is_filtered:
-                subject = f"policies {names} drop" if len(isolating) > 1 else f"policy {names} drops"
-                yield Cause(
-                    text=f"{subject} all {word} connections on {link.interface}",
-                    advice=f"if that is not intended, add an {direction} rule",
-                )
+            text = f"all are dropped ({_names(isolating)})"
+            if _is_filtered(link):
+                yield _all_dropped(isolating, direction, link)
         yield Fact(interface=link.interface, text=f"{word} connections{when}: {text}")
+
+
+def _is_filtered(link: Endpoint) -> bool:
+    return link.device is not None and link.device.filtered and not link.device.not_loaded
+
+
+def _enforcement_note(link: Endpoint) -> str:
+    if link.device is None:
+        return " (only multi-networkpolicy can enforce them)"
+    return "" if _is_filtered(link) else " (not enforced)"
+
+
+def _allowed_connections(policies: Sequence[Policy], direction: Direction, link: Endpoint) -> str:
+    allowed = []
+    for policy in policies:
+        for rule in policy.rules[direction]:
+            if not (rule.peers or rule.ports):
+                return "all are allowed"
+            allowed.append(f"{reasons.allowed(policy, rule, direction, link)} ({policy.name})")
+    return f"{'; '.join(allowed)}; all others are dropped"
+
+
+def _all_dropped(policies: Sequence[Policy], direction: Direction, link: Endpoint) -> Cause:
+    subject = f"policies {_names(policies)} drop" if len(policies) > 1 else f"policy {_names(policies)} drops"
+    return Cause(
+        text=f"{subject} all {_WORDS[direction]} connections on {link.interface}",
+        advice=f"if that is not intended, add an {direction} rule",
+    )
+
+
+def _names(policies: Sequence[Policy]) -> str:
+    return ", ".join(each.name for each in policies)

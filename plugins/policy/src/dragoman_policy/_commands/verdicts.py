@@ -146,31 +146,40 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
     near, far = flow.ends(direction)
     if (endpoint := near.endpoint) is None:
         return Side(doubts=list(_unknown_holder(objects, near.address)))
-    policies = [
-        each for each in selecting(objects.policies, endpoint.pod, endpoint.networks) if direction in each.rules
-    ]
+    policies = _isolating(objects, endpoint, direction)
     doubts = [*_redacted(endpoint), *_not_loaded(endpoint)]
     if not policies:
         return Side(doubts=doubts)
     grants = grants_of(policies, endpoint.pod)[direction]
     matched = flow.admitted_by(grants, direction, objects.topology.answer)
+    misses: list[Miss] = []
+    notes: list[str] = []
     if not matched:
-        redacted = (each.name for each in policies if any(REDACTED in fault.message for fault in each.faults))
-        doubts += (f"a label in the policy {name} is redacted in the support bundle" for name in redacted)
+        for policy in policies:
+            misses += _misses(objects, policy, direction, flow, far)
+        doubts += _redacted_policies(policies)
         doubts += _unenforced(endpoint)
         doubts += _ignored_exclusion(objects, flow, direction, grants)
         doubts += _unknown_peer(objects, policies, direction, far)
-    caveats = list(_other_sources(flow, matched)) if direction is Direction.INGRESS else []
-    doubts += (each.text for each in caveats if each.is_likely)
+    elif direction is Direction.INGRESS:
+        for caveat in _other_sources(flow, matched):
+            if caveat.is_likely:
+                doubts.append(caveat.text)
+            else:
+                notes.append(caveat.text)
     if endpoint.device and not doubts:
         doubts += _unpublished(objects, flow, direction, grants, policies, is_allowed=bool(matched))
     return Side(
         isolated_by=[each.name for each in policies],
         allowed_by=list(dict.fromkeys(Match(each.policy, each.rule) for each in matched)),
-        misses=[] if matched else [miss for each in policies for miss in _misses(objects, each, direction, flow, far)],
+        misses=misses,
         doubts=list(dict.fromkeys(doubts)),
-        notes=[each.text for each in caveats if not each.is_likely],
+        notes=notes,
     )
+
+
+def _isolating(objects: Objects, endpoint: Endpoint, direction: Direction) -> list[Policy]:
+    return [each for each in selecting(objects.policies, endpoint.pod, endpoint.networks) if direction in each.rules]
 
 
 def _unknown_holder(objects: Objects, address: str) -> Iterator[str]:
@@ -183,7 +192,7 @@ def _unknown_holder(objects: Objects, address: str) -> Iterator[str]:
 def _other_sources(flow: Flow, matched: Sequence[Grant]) -> Iterator[unreported.Caveat]:
     """The sender's kernel chooses the source address, and may prefer one that the rules do not know."""
     sender, receiver = flow.source.endpoint, flow.destination.endpoint
-    if sender is None or receiver is None or not matched or any(not (each.peers or each.blocks) for each in matched):
+    if sender is None or receiver is None or any(not (each.peers or each.blocks) for each in matched):
         return
     if flow.destination.version == 6:
         yield from unreported.of_sender(sender)
@@ -245,6 +254,12 @@ def _unknown_peer(objects: Objects, policies: Sequence[Policy], direction: Direc
 def _redacted(endpoint: Endpoint) -> Iterator[str]:
     if REDACTED in (*endpoint.pod.labels.values(), *endpoint.namespace_labels.values()):
         yield f"a label of pod {endpoint.pod.key} or its namespace is redacted in the support bundle"
+
+
+def _redacted_policies(policies: Sequence[Policy]) -> Iterator[str]:
+    for policy in policies:
+        if any(REDACTED in fault.message for fault in policy.faults):
+            yield f"a label in the policy {policy.name} is redacted in the support bundle"
 
 
 def _unpublished(

@@ -10,7 +10,7 @@ from typing import Final
 from dragoman_hookspecs import Attachment, Link
 from dragoman_kit import netns
 from dragoman_kit.host import identity
-from dragoman_kit.netlink import LinkInfo, Netlink, nlattr, wire
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, nlattr, wire
 from dragoman_policy._source_check.rules import Own
 
 _RTM_GETLINK, _LINK_ATTRIBUTES = 18, 32
@@ -40,24 +40,18 @@ def look(attachment: Attachment) -> Seen | None:
         links = netlink.links()
         if (link := _find(attachment, links)) is None:
             return None
-        bond = next((each for each in links if each.kind == "bond" and each.index in (link.index, link.master)), None)
-        members = [each for each in links if bond and each.master == bond.index]
+        bond, members = _bond_of(link, links)
         group = [bond, *members] if bond else [link]
-        macs = {each.mac for each in group if each.mac} | {mac for each in members for mac in _former(netlink, each)}
-        indexes = {each.index for each in group}
-        entries = [each for each in netlink.addresses(0) if each["index"] in indexes]
-    held = {str(each.get("local", each["address"])): each for each in entries if not each["flags"] & _DAD_FAILED}
-    usable = (
-        ip
-        for ip, each in held.items()
-        if (each["index"], each["scope"]) == (link.index, _SCOPE_GLOBAL) and not each["flags"] & _TENTATIVE
-    )
+        macs = {each.mac for each in group if each.mac}
+        for member in members:
+            macs.update(_mac_before_bond(netlink, member))
+        addresses = _addresses(netlink, group)
     return Seen(
         link=link,
         members=members if link is bond else (),
         indexes={each.name: each.index for each in links},
-        own=Own(frozenset(macs), frozenset(held)),
-        usable=frozenset(usable),
+        own=Own(frozenset(macs), frozenset(addresses)),
+        usable=frozenset(ip for ip, entry in addresses.items() if _is_usable(entry, link)),
     )
 
 
@@ -83,7 +77,29 @@ def _find(attachment: Attachment, links: Sequence[LinkInfo]) -> LinkInfo | None:
     return identity.find((each for each in links if each.kind != "bond" or target.created_in_pod), target.identity)
 
 
-def _former(netlink: Netlink, member: LinkInfo) -> Iterator[str]:
+def _bond_of(link: LinkInfo, links: Sequence[LinkInfo]) -> tuple[LinkInfo | None, list[LinkInfo]]:
+    """Return the bond that the link is or belongs to, and its members."""
+    for bond in links:
+        if bond.kind == "bond" and bond.index in (link.index, link.master):
+            return bond, [each for each in links if each.master == bond.index]
+    return None, []
+
+
+def _addresses(netlink: Netlink, links: Sequence[LinkInfo]) -> dict[str, Entry]:
+    """Return the links' addresses by IP, without those that duplicate address detection found on another host."""
+    indexes = {each.index for each in links}
+    found = {}
+    for entry in netlink.addresses(0):
+        if entry["index"] in indexes and not entry["flags"] & _DAD_FAILED:
+            found[str(entry.get("local", entry["address"]))] = entry
+    return found
+
+
+def _is_usable(address: Entry, link: LinkInfo) -> bool:
+    return address["index"] == link.index and address["scope"] == _SCOPE_GLOBAL and not address["flags"] & _TENTATIVE
+
+
+def _mac_before_bond(netlink: Netlink, member: LinkInfo) -> Iterator[str]:
     """Yield the MAC that a link had before it joined its bond. LACP still sends from that."""
     (message,) = netlink.request(wire.LINK, _RTM_GETLINK, {"index": member.index})
     value = message[_LINK_ATTRIBUTES:]
