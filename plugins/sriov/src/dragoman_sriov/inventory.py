@@ -59,28 +59,37 @@ class Scan:
         # Most claims that a pool of Ethernet VFs serves would fail on an InfiniBand VF.
         offers_all = iface is not None or (self._settings.offers_unlisted and not pf.has_infiniband_class)
         groups = self._groups.get(pf.address, ())
-        if not offers_all and not groups:
-            return
-        attributes: dict[str, AttributeValue] = {"pfName": pf.name or "", "pfPciBusID": pf.address}
-        attributes |= {"linkLayer": "InfiniBand"} if pf.is_infiniband else {}
-        total = iface.bandwidth if iface else None
-        if total is not None and pf.is_infiniband:
+        if iface is not None and iface.bandwidth is not None:
+            yield from self._shared_devices(pf, vfs, groups, iface.bandwidth)
+        elif offers_all or groups:
+            yield from self._dedicated_devices(pf, vfs, groups, offers_all=offers_all)
+
+    def _dedicated_devices(
+        self, pf: Pf, vfs: Sequence[Vf], groups: Sequence[Group], *, offers_all: bool
+    ) -> Iterator[Device]:
+        attributes = _pf_attributes(pf)
+        problem = pf.problem or self._port_problem(pf)
+        for vf in self._before_claims(vfs, shared=False):
+            group = self._group_of(vf, groups)
+            if group or offers_all:
+                yield _in_group(self._dedicated(pf, vf, attributes, problem), group)
+
+    def _shared_devices(self, pf: Pf, vfs: Sequence[Vf], groups: Sequence[Group], total: str) -> Iterator[Device]:
+        """Yield the one device of a PF with ``bandwidth``, if it has a VF to offer."""
+        if pf.is_infiniband:
             self.warnings.append(f"PF {pf.label}: InfiniBand cannot limit a VF's rate; remove bandwidth from its entry")
-            return
-        vfs = list(self._before_claims(vfs, shared=total is not None))
-        if total is None:
-            problem = pf.problem or self._port_problem(pf)
-            for vf in vfs:
-                group = next(
-                    (each for each in groups if each.has(vf.index, vf.function, rdma=self._has_rdma(vf))), None
-                )
-                if group or offers_all:
-                    yield _in_group(self._dedicated(pf, vf, attributes, problem), group)
             return
         if named := [group.name for group in groups if group.pfs]:
             self.warnings.append(f"PF {pf.label}: it has bandwidth, so group {named[0]} gets none of its VFs")
-        if usable := [vf for vf in vfs if not vf.unavailable and vf.link not in self._used]:
-            yield self._shared(pf, usable, total, attributes)
+        candidates = self._before_claims(vfs, shared=True)
+        if usable := [vf for vf in candidates if not vf.unavailable and vf.link not in self._used]:
+            yield self._shared(pf, usable, total, _pf_attributes(pf))
+
+    def _group_of(self, vf: Vf, groups: Sequence[Group]) -> Group | None:
+        for group in groups:
+            if group.has(vf.index, vf.function, rdma=self._has_rdma(vf)):
+                return group
+        return None
 
     @cached_property
     def _used(self) -> Collection[str]:
@@ -159,6 +168,13 @@ def _loss(held: Holding, vf: Vf | None) -> str:
 
 def _device_name(address: str) -> str:
     return re.sub("[:.]", "-", address)
+
+
+def _pf_attributes(pf: Pf) -> dict[str, AttributeValue]:
+    attributes: dict[str, AttributeValue] = {"pfName": pf.name or "", "pfPciBusID": pf.address}
+    if pf.is_infiniband:
+        attributes["linkLayer"] = "InfiniBand"
+    return attributes
 
 
 def _pci_attributes(function: pci.PciDevice) -> dict[str, AttributeValue]:
