@@ -65,6 +65,7 @@ def test_a_collection_is_read_once_and_a_forbidden_one_is_unknown():
             return super().list(asked) if asked in self.lists else []
 
     server = Strict("v1", "36", resourceclaims=[claim()])
+    server.objects["/apis/example.com/v1"] = {"resources": [{"name": "wires"}]}
     options = {"connect": lambda *_: nullcontext(server), "explainers": [wires, wires]}
     assert report("claim/default/mine", "-n", "default", **options)["facts"] == [{"text": "unknown"}] * 2
     server.lists[path] = [wire("a", namespace="default")]

@@ -12,13 +12,22 @@ from dragoman.kube.blocking_client import connected
 from dragoman.kube.client.access import Access
 from dragoman_policy._commands.plugin import command
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver.resources import Resource
 from plugins.policy.tests.cluster import device_class, pod, policy
 from plugins.policy.tests.integration.test_controller import FROM_TEAM, KINDS, answers, label, running, start
+
+DEFINITIONS = Resource(
+    group="k8s.cni.cncf.io",
+    version="v1",
+    kind="NetworkAttachmentDefinition",
+    plural="network-attachment-definitions",
+    namespaced=True,
+)
 
 
 @pytest.fixture
 async def server():
-    async with ApiServer(extra=KINDS) as made:
+    async with ApiServer(extra=[*KINDS, DEFINITIONS]) as made:
         made.create(device_class())
         for name, labels in (("shop", {}), ("front", {"team": "a"})):
             made.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels}})
