@@ -60,28 +60,30 @@ def run_in(image: str, architecture: str, *command: str) -> str:
         _buildah("rm", container)
 
 
-def released_archive() -> Path:
-    """Return the archive of the image of release 0.1.1, whose tag is ``RELEASED``."""
-    return _release() / f"{RELEASED}.tar"
+def released_archive(commit: str = _RELEASE_COMMIT) -> Path:
+    """Return the archive of a release's image, by default 0.1.1's. Its tag is the commit's first seven digits."""
+    return _release(commit) / f"{commit[:7]}.tar"
 
 
-def released_chart() -> Path:
-    """Return the folder of the chart of release 0.1.1."""
-    return _release() / "deploy" / "chart"
+def released_chart(commit: str = _RELEASE_COMMIT) -> Path:
+    """Return the folder of a release's chart, by default 0.1.1's."""
+    return _release(commit) / "deploy" / "chart"
 
 
-def _release() -> Path:
+def _release(commit: str) -> Path:
+    tag = commit[:7]
+
     def fill(folder: Path, _: Path) -> None:
         with tempfile.TemporaryDirectory() as scratch:
             source = Path(scratch)
             # Fails in a shallow clone, which lacks the commit.
-            run(["git", "-C", WORKSPACE, "archive", f"--output={source / '.tar'}", _RELEASE_COMMIT])
+            run(["git", "-C", WORKSPACE, "archive", f"--output={source / '.tar'}", commit])
             run(["tar", "--extract", f"--file={source / '.tar'}", f"--directory={source}"])
-            name, archive = f"{REPOSITORY}:{RELEASED}", folder / f"{RELEASED}.tar"
+            name, archive = f"{REPOSITORY}:{tag}", folder / f"{tag}.tar"
             _build_workspace(source, name, archive, _locked_wheels(source), _debian(NATIVE))
             shutil.copytree(source / "deploy", folder / "deploy")
 
-    return cache.kept(f"released-image-{RELEASED}-{_BASE_TAG}", fill)
+    return cache.kept(f"released-image-{tag}-{_BASE_TAG}", fill)
 
 
 def _sources() -> list[Path]:

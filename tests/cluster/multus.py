@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 import pytest
@@ -40,9 +40,14 @@ def installed(cluster: Cluster, values: Mapping[str, Any]) -> Iterator[None]:
     had = {name for name in (CRD, POLICY_CRD) if cluster.api.get("CustomResourceDefinition", name)}
     cluster.install(_QUICK | dict(values), "--wait")
     yield
+    uninstall(cluster, had)
+
+
+def uninstall(cluster: Cluster, had: Collection[str] = ()) -> None:
+    """Remove the release and all that it left, except for the CRDs that the cluster ``had`` before."""
     cluster.helm("uninstall", helm.NAME)
     cluster.kubectl("delete", "deviceclasses", "--selector=multus.dragoman.dev/driver")
-    for name in {CRD, POLICY_CRD} - had:
+    for name in {CRD, POLICY_CRD}.difference(had):
         cluster.api.delete("CustomResourceDefinition", name)
     api = cluster.api.within(helm.NAME)
 
