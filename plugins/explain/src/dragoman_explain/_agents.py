@@ -4,17 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import Final
 
 from dragoman_allocator.cel.errors import CompileError
 from dragoman_allocator.cel.lexer import tokens
 from dragoman_explain.node_failures import NodeFailure
 from dragoman_explain.report import Report
-from dragoman_explain.store import GROUP
-from dragoman_hookspecs import Cause, DragomanError, ExplainSubject, JsonObject, ObjectKind
-
-_DAEMON_SETS: Final = ObjectKind("apps/v1", "DaemonSet", "daemonsets", namespaced=True)
-_CLASSES: Final = ObjectKind(f"{GROUP}/v1", "DeviceClass", "deviceclasses")
+from dragoman_hookspecs import Cause, DragomanError, ExplainSubject, JsonObject
+from dragoman_kit.commands.kinds import DAEMON_SETS, DEVICE_CLASSES
 
 
 def with_agents(report: Report, request: ExplainSubject) -> Report:
@@ -45,7 +41,7 @@ def _only_guarded(report: Report, driver: str) -> bool:
 
 def _stopped_agents(report: Report, request: ExplainSubject) -> Iterator[Cause]:
     try:
-        daemon_sets = request.objects.list(_DAEMON_SETS) if _needs_agents(report, request) else ()
+        daemon_sets = request.objects.list(DAEMON_SETS) if _needs_agents(report, request) else ()
     except DragomanError:
         return  # the answer is useful without this
     for body in daemon_sets or ():
@@ -63,7 +59,7 @@ def _needs_agents(report: Report, request: ExplainSubject) -> bool:
     for held in report.held:
         if any(each.driver == request.driver for each in held.allocation.devices.results or ()):
             return True
-    classes = request.objects.list(_CLASSES) if request.unmatched else ()
+    classes = request.objects.list(DEVICE_CLASSES) if request.unmatched else ()
     unmatched = [each for each in classes or () if each["metadata"]["name"] in request.unmatched]
     return any(_selects_driver(each, request.driver) for each in unmatched)
 

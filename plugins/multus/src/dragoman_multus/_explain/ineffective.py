@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, ObjectKind
+from dragoman_kit.commands.kinds import PODS
 from dragoman_kit.networks import NetworkState, NetworkStatus
 from dragoman_multus import _admission
 from dragoman_multus._annotation import differ, parse_annotation
@@ -18,7 +19,6 @@ from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._workloads import is_misspelt, part
 
 _STATUS: Final = "k8s.v1.cni.cncf.io/network-status"
-_PODS: Final = ObjectKind("v1", "Pod", "pods", namespaced=True)
 _POLICIES: Final = ObjectKind("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicy", "mutatingadmissionpolicies")
 _WORKLOADS: Final = {
     **dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"), "apps/v1"),
@@ -168,7 +168,7 @@ def _not_converted(request: ExplainSubject) -> Cause:
         for each in one["spec"].get("matchConditions") or ()
     ):
         late = f"multus.leftToMultus names its network, or {late}"
-    pods = request.objects.list(_PODS, namespace) or ()
+    pods = request.objects.list(PODS, namespace) or ()
     if covering or any(_admission.CONVERTED_LABEL in part(each, "metadata", "labels") for each in pods):
         return Cause(text=f"{start} {late}, or its namespace was not served then", advice=_ONLY_NEW)
     return Cause(text=f"{start} {uncovered}, or {late}", advice=f"recreate the pod; if that does not help, {ask}")

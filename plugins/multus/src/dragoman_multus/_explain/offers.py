@@ -5,11 +5,10 @@ from __future__ import annotations
 import contextlib
 import difflib
 from collections.abc import Iterator, Sequence
-from typing import Final
 
-from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig, ObjectKind
+from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig
 from dragoman_kit.causes import NodeCauses
-from dragoman_kit.commands.kinds import NODE_REPORTS
+from dragoman_kit.commands.kinds import NODE_REPORTS, RESOURCE_SLICES
 from dragoman_kit.commands.terminal import node_names
 from dragoman_kit.wording import some
 from dragoman_multus._explain.objects import find_definition
@@ -17,11 +16,8 @@ from dragoman_multus._explain.origins import classes
 from dragoman_multus._names import NODE_SELECTOR_ANNOTATION, RESOURCE_ANNOTATION, resource_attributes, tag_class_name
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._not_offered import definition, why_not_offered
-from dragoman_multus._objects import DRA_VERSION
 from dragoman_multus._translate import translate
 from dragoman_multus._workloads import objects, part
-
-_SLICES: Final = ObjectKind(DRA_VERSION, "ResourceSlice", "resourceslices")
 
 
 def explain_offers(request: ExplainSubject) -> Iterator[Cause]:
@@ -109,7 +105,7 @@ def _without_resource(request: ExplainSubject, network: Network, names: Sequence
 
 def _resources(request: ExplainSubject) -> Iterator[str]:
     """Yield the resources of the driver's devices, with their prefix if they have one."""
-    for each in request.objects.list(_SLICES) or ():
+    for each in request.objects.list(RESOURCE_SLICES) or ():
         for _, attributes in objects(each["spec"]) if part(each, "spec").get("driver") == request.driver else ():
             if name := part(attributes, "resourceName").get("string"):
                 yield "/".join(filter(None, (part(attributes, "resourcePrefix").get("string"), name)))

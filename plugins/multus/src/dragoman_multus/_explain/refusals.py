@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, ObjectKind
-from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
+from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject
+from dragoman_kit.commands.kinds import EVENTS, NETWORK_DEFINITIONS
 from dragoman_kit.networks import NetworkState, NetworkStatus
 from dragoman_kit.wording import similar_names
 from dragoman_multus import _admission
@@ -21,7 +21,6 @@ from dragoman_multus._refusal import Refusal, RefusalCause
 from dragoman_multus._translate import translate
 from dragoman_multus._workloads import part
 
-_EVENTS: Final = ObjectKind("v1", "Event", "events", namespaced=True)
 _TRY_IT: Final = "to try that, explain the output of dragoman multus convert"
 
 
@@ -116,7 +115,7 @@ def _of_event(request: ExplainSubject, names: Sequence[NetworkName]) -> Iterator
     metadata = request.subject["metadata"]
     events = [
         each
-        for each in request.objects.list(_EVENTS, metadata["namespace"]) or ()
+        for each in request.objects.list(EVENTS, metadata["namespace"]) or ()
         if each.get("reason") == UNAVAILABLE and part(each, "involvedObject").get("uid") == metadata.get("uid")
     ]
     if not events:

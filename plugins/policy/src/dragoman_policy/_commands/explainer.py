@@ -6,19 +6,16 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final
 
-from dragoman_hookspecs import Cause, ExplainSubject, Fact, ObjectKind
-from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
+from dragoman_hookspecs import Cause, ExplainSubject, Fact
+from dragoman_kit.commands.kinds import DEVICE_CLASSES, NETWORK_DEFINITIONS, NETWORK_POLICIES
 from dragoman_policy import _findings
 from dragoman_policy._classes import read_class
 from dragoman_policy._commands import reasons
 from dragoman_policy._commands.objects import Objects
 from dragoman_policy._grants import selecting
-from dragoman_policy._names import API_VERSION, KIND
 from dragoman_policy._policy import Direction, Policy, read_policy
 from dragoman_policy._topology import Endpoint
 
-_POLICIES: Final = ObjectKind(API_VERSION, KIND, "multi-networkpolicies", namespaced=True)
-_CLASSES: Final = ObjectKind("resource.k8s.io/v1", "DeviceClass", "deviceclasses")
 _WORDS: Final = {Direction.INGRESS: "incoming", Direction.EGRESS: "outgoing"}
 _OTHERS_SHOWN: Final = 3
 
@@ -36,7 +33,7 @@ def explain_policies(request: ExplainSubject) -> Iterator[Cause | Fact]:
 def _explain(request: ExplainSubject, endpoints: Sequence[Endpoint]) -> Iterator[Cause | Fact]:
     # The members of a bond have no traffic of their own.
     links = [each for each in endpoints if not (each.device and each.device.bond)]
-    if (bodies := request.objects.list(_POLICIES, endpoints[0].pod.namespace)) is None:
+    if (bodies := request.objects.list(NETWORK_POLICIES, endpoints[0].pod.namespace)) is None:
         text = "policies: unknown; you may not list multi-networkpolicies, or the files have none"
         yield from (Fact(interface=each.interface, text=text) for each in links)
         return
@@ -72,7 +69,7 @@ def _mistakes(request: ExplainSubject, policy: Policy, endpoints: Sequence[Endpo
 
 
 def _may_exist(request: ExplainSubject, network: str) -> bool:
-    classes = request.objects.list(_CLASSES)
+    classes = request.objects.list(DEVICE_CLASSES)
     if any(network in read_class(each, request.driver) for each in classes or ()):
         return True
     namespace, slash, name = network.partition("/")
