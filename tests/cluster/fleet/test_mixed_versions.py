@@ -121,8 +121,14 @@ def wait_for_reports(cluster, case, tag):
         devices = (device for each in cluster.api.list("ResourceSlice") for device in each["spec"].get("devices") or ())
         return sum("taints" in each for each in devices) == len(cluster.nodes)
 
+    def leads():
+        api = cluster.api.within(helm.NAME)
+        holders = [each["spec"].get("holderIdentity") or "" for each in api.list("Lease")]
+        return any(each.startswith(pod["metadata"]["name"]) for each in holders for pod in api.list("Pod"))
+
     case.until(reported, f"the agents of {tag} report the faults")
     case.until(tainted, "the bridges are tainted")
+    case.until(leads, "the controller holds its Lease")
 
 
 def start(case, pod, node):
