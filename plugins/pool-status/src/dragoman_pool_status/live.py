@@ -10,7 +10,7 @@ import msgspec
 
 from dragoman_allocator import conversion
 from dragoman_allocator.features import Features
-from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim, ResourceSlice
+from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim, ResourceSlice, Struct
 from dragoman_allocator.objects.versions import newest_release, server_version
 from dragoman_allocator.pool_status import LeanClaim, LeanSlice
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, ObjectKind
@@ -19,7 +19,10 @@ from dragoman_kit.commands.reader import ClusterReader, Forbidden
 from dragoman_pool_status.objects import Objects
 from dragoman_pool_status.reading import read as read_one
 
-_CONVERTED: Final = {kinds.RESOURCE_SLICES: ResourceSlice, kinds.RESOURCE_CLAIMS: ResourceClaim}
+_CONVERTED: Final[dict[ObjectKind, type[Struct]]] = {
+    kinds.RESOURCE_SLICES: ResourceSlice,
+    kinds.RESOURCE_CLAIMS: ResourceClaim,
+}
 
 _T = TypeVar("_T")
 
