@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import ipaddress
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject, merge_parameters, values
@@ -61,22 +61,42 @@ def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
 def _vetted(device: ReportedDevice) -> tuple[tuple[Address, ...], tuple[Address, ...]]:
     """Return the addresses that may be published, and the static ones that may not."""
     present = [each for each in _hosts(device.ips) if _is_routable(each)]
-    of_class, answer = device.class_parameters, device.status.addresses
-    assigned, is_assigned_later = (answer.addresses, answer.needs_link) if answer else ((), False)
-    defaults, merged = merge_parameters(of_class), device.parameters
-    static = set(_hosts(merged.get("addresses")))
-    # The node has refused the claim unless its addresses keep the class's rule.
-    limits = [each["allowed"]["addresses"] for each in of_class if "addresses" in (each.get("allowed") or ())]
-    # The class of a Multus definition allows any address because Multus does, not because an administrator chose to.
-    has_rule = any(each.keys() & {"within", "values"} for each in limits) if defaults.get("reportAs") else limits
-    trusted = {*_hosts(assigned), *(static if has_rule else _hosts(defaults.get("addresses")))}
-    inherits = "addresses" in (str(each).lower() for each in merged.get("inherit") or ())
-    dhcp = values.BOOLEAN.normalise(merged.get("dhcp")) is True
+    static = set(_hosts(device.parameters.get("addresses")))
+    trusted = _allowed_by_class(device.class_parameters, static)
+    if device.status.addresses:
+        trusted.update(_hosts(device.status.addresses.addresses))
+    dynamic_versions = _dynamic_ip_versions(device)
+    published, refused = [], []
     for address in present:
-        if address not in static and (inherits or is_assigned_later or (dhcp and address.version == 4)):
-            trusted.add(address)
-    refused = static - trusted
-    return tuple(each for each in present if each in trusted), tuple(each for each in present if each in refused)
+        if address in trusted:
+            published.append(address)
+        elif address in static:
+            refused.append(address)
+        elif address.version in dynamic_versions:
+            published.append(address)
+    return tuple(published), tuple(refused)
+
+
+def _allowed_by_class(of_class: Sequence[JsonObject], static: set[Address]) -> set[Address]:
+    """Return the static addresses that an administrator has chosen or allowed."""
+    defaults = merge_parameters(of_class)
+    rules = [each["allowed"]["addresses"] for each in of_class if "addresses" in (each.get("allowed") or ())]
+    has_rule = bool(rules)
+    if defaults.get("reportAs"):
+        # A Multus definition's class allows any address because Multus does, not because an administrator chose to.
+        has_rule = any(each.keys() & {"within", "values"} for each in rules)
+    # The node has refused the claim unless its addresses keep the class's rule.
+    return set(static) if has_rule else set(_hosts(defaults.get("addresses")))
+
+
+def _dynamic_ip_versions(device: ReportedDevice) -> tuple[int, ...]:
+    """Return the IP versions in which the link gets addresses in its pod: from the host, its provider or DHCP."""
+    inherited = [str(each).lower() for each in device.parameters.get("inherit") or ()]
+    uses_dhcp = values.BOOLEAN.normalise(device.parameters.get("dhcp")) is True
+    is_assigned_later = device.status.addresses and device.status.addresses.needs_link
+    if "addresses" in inherited or is_assigned_later:
+        return (4, 6)
+    return (4,) if uses_dhcp else ()
 
 
 def _hosts(addresses: Iterable[str] | None) -> list[Address]:
