@@ -72,7 +72,9 @@ class Report:
     def table(self) -> str:
         """Return a table of pools, followed by one of holders."""
         columns = ("driver", "pool", "node", "devices", "allocated", "available", "unavailable", "partitions", "shares")
-        lines = table((*columns, "fault"), map(_row, self.pools), omit_empty=True)
+        lines = list(table((*columns, "fault"), map(_row, self.pools), omit_empty=True))
+        if any(map(_has_shared_room, self.pools)):
+            lines += ["", "AVAILABLE counts only unused devices. Shared devices still have room: see SHARES."]
         if self.holders is None:
             return "\n".join(lines)
         rows = [
@@ -184,12 +186,20 @@ def _partitions(pool: PoolStatus) -> str:
     return ", ".join(f"{each.type} {each.allocatable}/{each.total}" for each in pool.partition_summary or ())
 
 
+def _has_shared_room(pool: PoolStatus) -> bool:
+    """Return whether a shared device counts as allocated, although no capacity of the pool has run out."""
+    shared = pool.shareable_summary
+    if shared is None or not shared.partially_available_devices:
+        return False
+    return all(each.available != "0" for each in shared.capacity or ())
+
+
 def _shares(pool: PoolStatus) -> str:
     if pool.shareable_summary is None:
         return ""
     full, partial = pool.shareable_summary.fully_available_devices, pool.shareable_summary.partially_available_devices
     amounts = [
-        f"{each.name} {ratio_text(each.available, each.total)}" for each in pool.shareable_summary.capacity or ()
+        f"{each.name} {ratio_text(each.available, each.total)} free" for each in pool.shareable_summary.capacity or ()
     ]
     return ", ".join([f"unused {full}/{full + partial}", *amounts])
 

@@ -58,8 +58,16 @@ class TestTable:
 
         assert run("-f", path).splitlines() == [
             "DRIVER           POOL  NODE  DEVICES  ALLOCATED  AVAILABLE  UNAVAILABLE  SHARES",
-            "gpu.example.com  p     n1    2        1          1          0            unused 0/1, bw 6Gi/10Gi",
+            "gpu.example.com  p     n1    2        1          1          0            unused 0/1, bw 6Gi/10Gi free",
+            "",
+            "AVAILABLE counts only unused devices. Shared devices still have room: see SHARES.",
         ]
+
+    def test_promises_no_room_on_a_full_device(self, tmp_path: Path) -> None:
+        held = claim("a", "d1", consumedCapacity={"bw": "10Gi"})
+        path = manifest(tmp_path, slice_() | {"spec": {**slice_()["spec"], "devices": [SHARED]}}, held)
+
+        assert run("-f", path).endswith("/10Gi free\n")
 
     def test_shows_partitions_as_alternatives(self, tmp_path: Path) -> None:
         profile = f"{DRIVER}/profile"
