@@ -209,3 +209,26 @@ async def test_a_policy_sees_the_client_also_after_the_firewall_is_reloaded(make
     nft("flush ruleset" + NODE_RULES)
     await eventually(lambda: "dragoman" in nft("list tables"), "the rules are back")
     check_policy()
+
+
+async def test_explain_names_the_chain_that_drops_a_pods_traffic_also_without_the_nodes_report(make_trial):
+    def warnings():
+        return trial.claim_of("web")["status"]["devices"][0]["data"].get("warnings")
+
+    trial = await make_trial(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0", "create": True}]}})
+    filter_bridges(on=True)
+    trial.apply(objects.device_class("ports", objects.manager_is("bridge")))
+    await trial.start()
+    trial.start_pod("web", {"addresses": [f"{CLIENT[0]}/24"]}, objects.request("net", "ports"))
+    await trial.running("web")
+    await trial.attached("web")
+    nft("add table ip filter; add chain ip filter FORWARD { type filter hook forward priority 0; policy drop; }")
+    await trial.until(warnings, "the claim has the warning")
+
+    trial.api.faults.forbid("nodereports", verb="list")
+    explained = await trial.run("explain", "pod", "web")
+    assert (explained.code, "ip filter FORWARD" in explained.out.splitlines()[0]) == (0, True), explained
+    assert "you may not list nodereports" in explained.out
+
+    nft("delete table ip filter")
+    await trial.until(lambda: not warnings(), "the warning is gone")

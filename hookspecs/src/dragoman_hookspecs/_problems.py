@@ -19,6 +19,8 @@ class Problem:
     ``device``: the device that is not offered, if the message names one.
     ``evidence``: what was found, as a clause without the device or entry, such as ``link br0 is not a bridge``. Others
     put it into sentences about what the user wrote.
+    ``pod_uids``, ``addresses``: the pods, or their IP addresses without a prefix length, that a node's problem
+    concerns. ``dragoman explain`` shows it for those pods.
 
     Raises ``ValueError``.
     """
@@ -30,15 +32,17 @@ class Problem:
     entries: tuple[str, ...] = ()
     device: str = ""
     evidence: str = ""
+    pod_uids: tuple[str, ...] = ()
+    addresses: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
         if not all(isinstance(each, str) for each in (self.reason, self.message, self.advice)) or not self.message:
             raise ValueError("the reason, message and advice of a problem must be text, and the message not empty")
-        if not all(isinstance(each, tuple) for each in (self.links, self.entries)):
-            raise ValueError("the links and entries of a problem must be tuples")
-        facts = (*self.links, *self.entries, self.device, self.evidence)
+        if not all(isinstance(each, tuple) for each in (self.links, self.entries, self.pod_uids, self.addresses)):
+            raise ValueError("the links, entries, pod UIDs and addresses of a problem must be tuples")
+        facts = (*self.links, *self.entries, *self.pod_uids, *self.addresses, self.device, self.evidence)
         if not all(isinstance(each, str) for each in facts):
-            raise ValueError("the links, entries, device and evidence of a problem must be text")
+            raise ValueError("the facts of a problem must be text")
         "".join((self.message, self.advice, *facts)).encode()  # a lone surrogate could not be sent to the API server
         if not re.fullmatch(r"[A-Z][A-Za-z0-9]{0,62}", self.reason):
             raise ValueError(f"the reason of a problem must be one CamelCase word such as LinkDown: {self.reason!r}")

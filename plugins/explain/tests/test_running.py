@@ -188,3 +188,38 @@ def test_a_class_that_has_changed_since_is_named(explain):
 
 def test_a_virtual_machine_needs_no_address(explain):
     assert "but" not in explain(world(link(), labels={"kubevirt.io": "virt-launcher"}))[0]
+
+
+def node_report(*problems, name="node-a"):
+    head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeReport", "metadata": {"name": name}}
+    status = {"renewTime": "2026-01-01T00:00:00Z", "validSeconds": 30, "problems": list(problems)}
+    return head | {"spec": {"nodeName": name, "driver": DRIVER}, "status": status}
+
+
+RUNS, FULL = "pod default/web: running on node node-a", {"reason": "TableFull", "message": "its table is full"}
+
+
+@pytest.mark.parametrize(
+    ("facts", "name", "is_cause"),
+    [
+        ({"podUIDs": ["uid-db", "uid-web"]}, "node-a", True),
+        ({"addresses": ["192.0.2.7"]}, "node-a", True),
+        ({"addresses": ["192.0.2.7"]}, "node-b", False),
+        ({"podUIDs": ["uid-db"]}, "node-a", False),
+        ({"claimUID": "another"}, "node-a", False),
+    ],
+)
+def test_a_problem_of_the_node_is_shown_to_the_pods_that_it_concerns(explain, facts, name, is_cause):
+    first, *rest = explain([*world(link("192.0.2.7/24")), node_report(FULL | {"facts": facts}, name=name)])
+    assert first == (f"{RUNS}, but its table is full" if is_cause else RUNS)
+    assert "TableFull" not in str(rest)
+
+
+def test_an_older_agents_warning_is_a_cause_only_while_its_node_reports_that_reason(explain):
+    objects = world(link("192.0.2.7/24"))
+    event = {"apiVersion": "v1", "kind": "Event", "metadata": {"name": "e"}, "type": "Warning"} | FULL
+    event["involvedObject"] = {"kind": "Pod", "name": "web", "uid": "uid-web"}
+    assert explain([*objects, event, node_report(FULL)])[0].endswith("warned it: its table is full")
+    assert explain([*objects, event, node_report()]) == explain(objects)
+    first, *_, last = explain([*objects, node_report(FULL)])
+    assert (first, "reports TableFull, which may not concern it" in last) == (RUNS, True)

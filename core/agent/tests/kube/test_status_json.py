@@ -105,6 +105,11 @@ def test_data_beyond_the_limit_loses_its_config_first_and_reports_it() -> None:
     assert bounded_data(data) == {"state": {"b": "y" * 6000}, "truncated": ["config"]}
 
 
+def test_warnings_go_first_and_without_a_trace_that_an_earlier_release_would_refuse() -> None:
+    data = {"config": {"a": "x" * 10000}}
+    assert bounded_data(data | {"warnings": [{"message": "y" * 400}]}) == data
+
+
 def test_the_size_counts_what_go_escapes() -> None:
     assert encoded_size("<>&") == len(r'"\u003c\u003e\u0026"')
 

@@ -250,5 +250,6 @@ async def test_status_names_the_pods_of_a_plugin_that_was_removed_until_they_end
 
     (problem,) = ClaimProblems(world.node.engine).current()
     assert (problem.reason, problem.message.endswith("its work for default/a-pod")) == ("LinkPluginMissing", True)
+    assert len(problem.facts.pod_uids) == 1
     await world.node.sandboxes.stop_sandbox(sandbox, BUDGET)
     assert ClaimProblems(world.node.engine).current() == []

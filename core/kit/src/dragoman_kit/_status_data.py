@@ -56,6 +56,12 @@ class _Attachment(_Part, frozen=True):
     link_plugins: tuple[_LinkPlugin, ...] = ()
 
 
+class _Warning(_Part, frozen=True):
+    reason: str
+    message: str
+    advice: str = ""
+
+
 class StatusData(_Part, frozen=True, kw_only=True):
     """What an agent of any release reports about a prepared device. ``truncated`` has the keys that it cut.
 
@@ -63,6 +69,7 @@ class StatusData(_Part, frozen=True, kw_only=True):
     answer: ``addresses``, ``gateways``, ``needs_link`` and ``state``. ``target`` is None for a device with nothing to
     attach. ``attachment`` has ``pod_name`` and ``pod_uid`` while a pod has the device.
     ``unrepaired_link_plugins`` is None without drift, and from an agent before 0.1.3.
+    ``warnings`` are what its manager finds wrong now, each with ``reason``, ``message`` and ``advice``.
     """
 
     VERSION: ClassVar[str] = "status.dragoman.dev/v1"
@@ -78,6 +85,7 @@ class StatusData(_Part, frozen=True, kw_only=True):
     target: _Target | None = _Target()
     attachment: _Attachment | None = None
     unrepaired_link_plugins: tuple[str, ...] | None = None
+    warnings: tuple[_Warning, ...] = ()
     truncated: tuple[str, ...] = ()
 
     @classmethod

@@ -54,6 +54,8 @@ spec:
                           evidence: {type: string}
                           advice: {type: string}
                           claimUID: {type: string}
+                          podUIDs: {type: array, items: {type: string}}
+                          addresses: {type: array, items: {type: string}}
                 conditions:
                   type: array
                   items:
@@ -90,6 +92,8 @@ spec:
                           evidence: {type: string}
                           advice: {type: string}
                           claimUID: {type: string}
+                          podUIDs: {type: array, items: {type: string}}
+                          addresses: {type: array, items: {type: string}}
                       devices: {type: array, maxItems: 256, items: {type: string}}
                 withheld:
                   description: Why named entries of the managers' settings, such as a fragment's, have no published device.
@@ -110,6 +114,8 @@ spec:
                           evidence: {type: string}
                           advice: {type: string}
                           claimUID: {type: string}
+                          podUIDs: {type: array, items: {type: string}}
+                          addresses: {type: array, items: {type: string}}
                       entries: {type: array, maxItems: 256, items: {type: string}}
                 candidate:
                   description: The same of an agent that fails or waits to become the active one.
@@ -138,3 +144,5 @@ spec:
                               evidence: {type: string}
                               advice: {type: string}
                               claimUID: {type: string}
+                              podUIDs: {type: array, items: {type: string}}
+                              addresses: {type: array, items: {type: string}}

@@ -9,7 +9,7 @@ from dataclasses import replace
 from dragoman_allocator.decode import to_json
 from dragoman_allocator.objects import Device, DeviceResult, ResourceClaim
 from dragoman_allocator.reasons.survey import parts
-from dragoman_explain._pod_network import Link
+from dragoman_explain._pod_network import Link, LinkWarning
 from dragoman_explain.pods import DeviceHealth, PodDetails
 from dragoman_explain.store import Key
 from dragoman_explain.world import World
@@ -77,6 +77,7 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
         vlan=data.vlan(parameters),
         bond=next((each.interface for each in bonds), ""),
         routes=device.routes if data.is_link and link.interface else None,
+        warnings=[LinkWarning(each.reason, each.message, each.advice) for each in device.status.warnings],
         learns_routes=device.learns_routes,
         gateways=list(data.addresses.gateways) if data.addresses else [],
         vrf=str(_object(parameters, "vrf").get("name") or ""),

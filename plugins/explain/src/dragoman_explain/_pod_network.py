@@ -4,11 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, NamedTuple
 
 from dragoman_hookspecs import Route
 
 CLUSTER_LINK: Final = "eth0"
+
+
+class LinkWarning(NamedTuple):
+    """What the manager of a working device finds wrong with it."""
+
+    reason: str
+    message: str
+    advice: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,6 +53,7 @@ class Link:
     hides_node: bool = False
     lacks_uplink: bool = False
     changed: Sequence[str] = ()
+    warnings: Sequence[LinkWarning] = ()
 
     @property
     def name(self) -> str:

@@ -7,14 +7,15 @@ from dataclasses import replace
 
 from dragoman_explain import _routing
 from dragoman_explain._links import UNHEALTHY, links_of
+from dragoman_explain._node_problems import node_findings
 from dragoman_explain._node_routes import diverted_replies
 from dragoman_explain._pod_network import Link, Running
 from dragoman_explain.report import Report, State
 from dragoman_explain.world import World
-from dragoman_hookspecs import Cause
+from dragoman_hookspecs import Cause, ObjectReader
 
 
-def extend(world: World, report: Report, driver: str) -> Report:
+def extend(world: World, report: Report, objects: ObjectReader, driver: str) -> Report:
     """Return a running pod's report with its links, and any other as it is. The explainers have had their turn."""
     if report.key.kind != "Pod" or (pod := world.details(report.key)).status.phase != "Running":
         return report
@@ -23,11 +24,14 @@ def extend(world: World, report: Report, driver: str) -> Report:
     # The links that Multus, or a driver whose claims are unknown, has added may have the default route.
     is_known = any(link.routes is not None for link in links) and report.state is not State.UNDECIDED
     running = Running(links=links, default_routes=_routing.default_routes(links, pod_ips) if is_known else ())
+    of_node = node_findings(world, report, links, objects, driver)
+    report = replace(report, running=running, notes=[*report.notes, *of_node.notes])
     if report.state is not State.ALLOCATED:
-        return replace(report, running=running)
+        return replace(report, causes=[*report.causes, *of_node.causes])
     generated = {each.name for each in report.origins if each.kind == "DeviceClass"}
     causes = [
         *_unhealthy(links, node, driver),
+        *of_node.causes,
         *_outdated(links),
         *diverted_replies(world, pod, links),
         *_routing.slips(links, pod_ips, generated),
@@ -40,7 +44,7 @@ def extend(world: World, report: Report, driver: str) -> Report:
         text += f", but {causes[0].text}"
     elif not report.claims:
         text += "; it has no resource claims"
-    return replace(report, text=text, causes=causes, main_cause=causes[0] if causes else None, running=running)
+    return replace(report, text=text, causes=causes, main_cause=causes[0] if causes else None)
 
 
 def _unhealthy(links: Sequence[Link], node: str, driver: str) -> Iterator[Cause]:

@@ -115,7 +115,8 @@ def _with_explainers(question: Question, connect: Connect, world: World, reports
         explainers = Explainers(
             question.explainers, Objects(world.store, cluster, question.home), question.driver, Misspellings(world)
         )
-        return [_running_pod.extend(world, explainers.extend(world, each), question.driver) for each in reports]
+        explained = (explainers.extend(world, each) for each in reports)
+        return [_running_pod.extend(world, each, explainers.objects, question.driver) for each in explained]
 
 
 def _recreates(store: Store, key: Key, manifest: Manifest) -> bool:

@@ -15,6 +15,7 @@ from dragoman.ledger_check.pods import ReadAddresses, UnrecordedAddresses
 from dragoman.ledger_check.rows import Rows, has_other_consumers
 from dragoman.model.allocations.rebuild import own_entries
 from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.causes import Facts
 from dragoman.model.claims.claim import Claim, NodeClaimsRead
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
@@ -111,9 +112,11 @@ class LedgerCheck:
 
     def problem(self) -> Problem | None:
         """Return the running pods whose devices could not be restored."""
-        pods = sorted(each.label for id_, each in self._unrecorded.items() if id_ in self._context.sandboxes.running)
+        running = [each for id_, each in self._unrecorded.items() if id_ in self._context.sandboxes.running]
+        pods = sorted(each.label for each in running)
+        facts = Facts(pod_uids=tuple(sorted({each.pod_uid for each in running})))
         message = f"neither the ledger nor a claim's status records the devices of pod {some(pods)}"
-        return Problem(reason=_REASON, message=message, advice=_ADVICE) if pods else None
+        return Problem(reason=_REASON, message=message, advice=_ADVICE, facts=facts) if pods else None
 
     async def _compare(self) -> None:
         claims = await self._unconfirmed_claims()

@@ -11,6 +11,7 @@ from dragoman_hookspecs import Device, Inventory, Problem
 from dragoman_kit.redaction import redact_text
 
 _MAX_NAMES, _MAX_NAME, _MAX_TEXT = 16, 128, 512
+_MAX_PODS = 256
 
 
 class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -25,6 +26,8 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     evidence: str = ""
     advice: str = ""
     claim_uid: str = msgspec.field(default="", name="claimUID")
+    pod_uids: tuple[str, ...] = msgspec.field(default=(), name="podUIDs")
+    addresses: tuple[str, ...] = ()
 
     @classmethod
     def of(cls, cause: Problem, secrets: Sequence[str] = ()) -> Facts:
@@ -33,6 +36,8 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
             reason=cause.reason,
             links=tuple(each[:_MAX_NAME] for each in cause.links[:_MAX_NAMES]),
             entries=tuple(each[:_MAX_NAME] for each in cause.entries[:_MAX_NAMES]),
+            pod_uids=tuple(each[:_MAX_NAME] for each in cause.pod_uids[:_MAX_PODS]),
+            addresses=tuple(each[:_MAX_NAME] for each in cause.addresses[:_MAX_NAMES]),
             evidence=redact_text(cause.evidence, secrets)[:_MAX_TEXT],
             advice=redact_text(cause.advice, secrets)[:_MAX_TEXT],
         )

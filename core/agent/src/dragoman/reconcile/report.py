@@ -68,10 +68,13 @@ class Reporter:
 
     def verified(self, row: AllocationRow, problems: Sequence[Problem]) -> None:
         """Take the problems that the device's manager finds now, and report those that are new."""
+        before = self.warnings.get(row.key, ())
         for problem in problems:
-            if problem not in self.warnings.get(row.key, ()):
+            if problem not in before:
                 self._warn(row, problem.reason, "; ".join(filter(None, (problem.message, problem.advice))))
         self.warnings[row.key] = problems
+        if list(problems) != list(before):
+            self._context.status.report(self._uid, self._build_status, after=WRITE_DELAY)
 
     def report(
         self, sandbox: Sandbox | None, failed: Mapping[Step, Failure], drifted: Mapping[AllocationKey, tuple[str, ...]]
@@ -155,12 +158,13 @@ class Reporter:
         rows = self._context.ledger.of_claim(self._uid)
         findings = {
             key: Findings(
-                problem=problem,
+                problem=self.problems.get(key, ""),
                 lost=key in self._lost,
-                drifted=key in self._drifted,
+                drifted=key in self._drifted and key in self.problems,
                 link_plugins=self._drifted.get(key, ()),
+                warnings=self.warnings.get(key, ()),
             )
-            for key, problem in self.problems.items()
+            for key in {*self.problems, *self.warnings}
         }
         return await describe.status(self._context, rows, findings) if are_prepared(rows) else None
 

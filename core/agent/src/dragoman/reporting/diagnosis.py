@@ -94,7 +94,8 @@ def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[Problem]:
             for each in problems:
                 message = f"plugin {plugin.status.name}: {redact_text(each.message, secrets)}"
                 advice = redact_text(each.advice, secrets)
-                facts = Facts.of(each, secrets) if each.links or each.entries or each.evidence else NO_FACTS
+                has_facts = any((each.links, each.entries, each.evidence, each.pod_uids, each.addresses))
+                facts = Facts.of(each, secrets) if has_facts else NO_FACTS
                 yield Problem(reason=each.reason, message=message, advice=advice, facts=facts)
 
 

@@ -304,6 +304,7 @@ def _duplicate(address: int) -> Problem:
         reason="AddressAssignedByWhereabouts",
         message=f"address {ipset.ip(address)} is in use here, and whereabouts has assigned it too",
         advice="delete one of the two pods",
+        addresses=(str(ipset.ip(address)),),
     )
 
 

@@ -27,6 +27,7 @@ def of_links(links: Sequence[Link]) -> Iterator[Problem]:
             reason="PolicyPeersUnknown",
             message=f"the peers in the policies of {_pods(found)} are not known, so new ones are not let in",
             advice="check that the controller runs, and that it and the agent can reach the API server",
+            pod_uids=_uids(found),
         )
     yield from _not_loaded(links)
     if full := {each: limit for each in links if each.filter.has_rules and (limit := _reached_limit(each))}:
@@ -35,6 +36,7 @@ def of_links(links: Sequence[Link]) -> Iterator[Problem]:
             message=f"the table of tracked connections is full in {_pods(list(full))}, at {min(full.values())} "
             "entries, so new connections may be dropped; network policy needs that table",
             advice="raise the sysctl net.netfilter.nf_conntrack_max on the node, or look for a flood of connections",
+            pod_uids=_uids(list(full)),
         )
 
 
@@ -61,6 +63,10 @@ def _reached_limit(link: Link) -> int:
 
 def _pod(link: Link) -> str:
     return f"{link.attachment.pod.namespace}/{link.attachment.pod.name}"
+
+
+def _uids(links: Sequence[Link]) -> tuple[str, ...]:
+    return tuple(sorted({each.attachment.pod.uid for each in links}))
 
 
 def _pods(links: Sequence[Link]) -> str:

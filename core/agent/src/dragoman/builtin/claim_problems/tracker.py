@@ -120,12 +120,14 @@ class ClaimProblems:
     def _of_link_plugins(self) -> Iterator[Problem]:
         attachments, loaded = self._context.ledger.attachments(), self._context.hooks.link_plugins.loaded()
         for type_ in sorted({plan.type for each in attachments for plan in each.link_plans} - loaded.keys()):
-            pods = some(sorted({each.sandbox.label for each in attachments if each.link_plan(type_)}))
+            sandboxes = [each.sandbox for each in attachments if each.link_plan(type_)]
+            pods = some(sorted({each.label for each in sandboxes}))
             yield Problem(
                 reason="LinkPluginMissing",
                 message=f"link plugin {type_} is not loaded, so nothing verifies or undoes its work for {pods}"
                 + package_note("linkPlugins", type_),
                 advice="install it again, or replace those pods; dragoman plugins shows why it is not loaded",
+                facts=Facts(pod_uids=tuple(sorted({each.pod_uid for each in sandboxes}))),
             )
         for type_, error in self.engine.verifier.link_errors.items():
             yield Problem(

@@ -41,6 +41,9 @@ def bounded_data(data: JsonObject) -> JsonObject:
     """Cut the data to the limit: dispensable parts first, then the largest ones; ``truncated`` names them."""
     result, gone = dict(data), []
     while encoded_size(result) > DATA_BYTES:
+        # Not named: an earlier release refuses an entry that has lost a part which it does not know.
+        if result.pop("warnings", None):
+            continue
         parts = [key for key in result if key != CUT]
         dispensable = [key for key in DISPENSABLE if key in result]
         victim = dispensable[0] if dispensable else max(parts, key=lambda key: encoded_size(result[key]))

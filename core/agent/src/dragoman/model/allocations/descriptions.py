@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from dragoman.model.allocations import envelope
@@ -9,20 +10,24 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.claim import Condition
 from dragoman.model.claims.status import DeviceStatus
 from dragoman.model.slices.attribute_json import attribute_json
-from dragoman_hookspecs import InPlace, JsonObject, Metadata, MetadataClaim, MetadataDevice, NetworkData
+from dragoman_hookspecs import InPlace, JsonObject, Metadata, MetadataClaim, MetadataDevice, NetworkData, Problem
+
+_MAX_WARNINGS, _MAX_TEXT = 4, 400
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Findings:
     """What is wrong with a device. ``lost``: it was in its pod before. ``drifted``: its repair has failed.
 
-    ``link_plugins`` are those whose work is not in force on its link.
+    ``link_plugins`` are those whose work is not in force on its link. ``warnings`` are what its manager finds
+    wrong although it works.
     """
 
     problem: str = ""
     lost: bool = False
     drifted: bool = False
     link_plugins: tuple[str, ...] = ()
+    warnings: Sequence[Problem] = ()
 
 
 def metadata_claim(row: AllocationRow) -> MetadataClaim:
@@ -72,9 +77,18 @@ def device_status(
         device=row.key.device,
         share_id=row.key.share_id or None,
         conditions=tuple(conditions),
-        data=envelope.encode(row, attachment, boot_id) | unrepaired,
+        data=envelope.encode(row, attachment, boot_id) | unrepaired | _warnings(findings),
         network_data=_network_data(row, attachment, metadata) if is_available(row, attachment) else None,
     )
+
+
+def _warnings(findings: Findings) -> JsonObject:
+    """These are data, because the commands of every release take a false condition for a failure."""
+    listed = [
+        {"reason": each.reason, "message": each.message[:_MAX_TEXT], "advice": each.advice[:_MAX_TEXT]}
+        for each in findings.warnings[:_MAX_WARNINGS]
+    ]
+    return {"warnings": listed} if listed else {}
 
 
 def _ready(row: AllocationRow, findings: Findings) -> Condition:
