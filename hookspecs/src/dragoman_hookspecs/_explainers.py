@@ -1,4 +1,4 @@
-"""What plugins add to ``dragoman explain``."""
+"""What plugins add to ``dragoman explain`` and ``dragoman status``."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
 
+from dragoman_hookspecs._problems import Problem
 from dragoman_hookspecs.allocations import JsonObject
 
 
@@ -88,11 +89,49 @@ Explainer = Callable[[ExplainSubject], Iterable[Cause | Origin | Fact]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ExplainStatus:
+    """What ``dragoman status`` is asked about: one ``node``, or the cluster if that is empty.
+
+    ``is_local``: the command runs beside the node's agent and may share its memory limit, so list no pods or claims.
+    ``pod_events()`` returns the controller's Events about the pods that have devices now, and none if ``is_local``.
+    """
+
+    objects: ObjectReader
+    driver: str
+    node: str = ""
+    is_local: bool = False
+    pod_events: Callable[[], Sequence[JsonObject]] = tuple
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NetworkSummary:
+    """A network that users know by ``name``. ``status`` counts the free links of its ``devices``.
+
+    Each device is a pair of its node and its name. The counts of addresses are None if no pool counts them.
+    """
+
+    name: str
+    devices: Sequence[tuple[str, str]]
+    addresses: int | None = None
+    free_addresses: int | None = None
+
+
+StatusExplainer = Callable[[ExplainStatus], Iterable[NetworkSummary | Problem | Cause]]
+"""Returns what a plugin knows about the cluster. A ``Cause`` is advice, and is shown as a note.
+
+A ``Problem`` makes ``status`` exit with 3. It is left out if an agent or the controller reports one of that reason.
+"""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RegisterExplainers:
     """``add(explainer)`` registers a function that takes an ``ExplainSubject``, and is called for each subject.
 
     It returns or yields any number of ``Cause``, ``Origin`` and ``Fact``. It gets the subjects of every DRA driver,
     and pods without claims, so it should read ``objects`` only once it knows that a subject concerns it.
+
+    ``add_status(explainer)`` registers a ``StatusExplainer``, which ``dragoman status`` calls.
     """
 
     add: Callable[[Explainer], None]
+    add_status: Callable[[StatusExplainer], None] = lambda _: None

@@ -28,7 +28,22 @@ def conflicts(*claims, nodes=()):
 ONE, TWO = {"node": "a", "parent": "eth1"}, {"node": "b", "parent": "ens7"}
 BYSTANDER = {"address": "192.0.2.6/24", **TWO}
 WEB = {"ipamClaim": {"name": "web"}}
+BLUE, RED = ({"pool": name, "network": name, "reportAs": {"name": f"default/{name}"}} for name in ("blue", "red"))
+
+
+def tagged(body):
+    body["status"]["devices"].append({"data": {"apiVersion": "status.dragoman.dev/v1", "manager": "nodeTag"}})
+    return body
+
+
 DUPLICATES = {
+    "two networks on one link": [pooled("x", network="blue"), pooled("y", network="red")],
+    "two networks that share a link elsewhere": [
+        pooled("x", network="blue"),
+        pooled("y", network="red", node="b"),
+        pooled("z", network="red", address="192.0.2.6/24"),
+    ],
+    "two definitions on two nodes": [static("x", **BLUE), static("y", node="b", **RED)],
     "other IPAMClaims": [pooled("x", **WEB), pooled("y", ipamClaim={"name": "db"})],
     "an IPAMClaim's and a plain one": [pooled("x", **WEB), pooled("y")],
     "IPAMClaims of two namespaces": [pooled("x", **WEB), pooled("y", namespace="other", **WEB)],
@@ -50,7 +65,10 @@ NO_DUPLICATES = {
     "links that lead nowhere": [pooled("x"), static("y", parent=None), static("z", parent=None)],
     "link-local": [static("x", address="fe80::1/64", dhcp=True), static("y", address="fe80::1/64", dhcp=True)],
     "no pod has it": [static("x"), static("y", attached=False)],
-    "other networks": [pooled("x", network="blue"), pooled("y", network="red"), pooled("z")],
+    "other networks": [pooled("x", network="blue"), pooled("y", network="red", node="b"), pooled("z", parent="eth2")],
+    "definitions on two VLANs": [static("x", vlan=5, **BLUE), static("y", vlan=6, **RED)],
+    "definitions for some nodes": [tagged(static("x", **BLUE)), tagged(static("y", node="b", **RED))],
+    "definitions on bridges": [static("x", manager="bridge", **BLUE), static("y", manager="bridge", node="b", **RED)],
     "pooled and static on another VLAN": [pooled("x", vlan=5, **ONE), static("y", vlan=6, **TWO)],
     "static on another link of the node": [pooled("x", network="blue"), static("y", parent="eth2")],
     "static on a link to another network": [
@@ -72,13 +90,13 @@ def test_no_duplicate(claims):
 
 
 def test_a_pod_with_a_nodes_address_is_found_unless_it_is_on_a_named_network():
-    (found,) = conflicts(pooled("x"), pooled("y", network="blue"), nodes=["c"]).duplicates()
+    (found,) = conflicts(pooled("x"), pooled("y", network="blue", parent="eth2"), nodes=["c"]).duplicates()
 
     assert str(found) == f"address {IP} is used by pod default/x on a (pool lan) and node c"
 
 
 def test_an_address_from_before_the_pools_network_was_edited_counts_on_the_new_one():
-    found = [*usages(pooled("x")), *usages(pooled("y", network="blue"))]
+    found = [*usages(pooled("x")), *usages(pooled("y", network="blue", **TWO))]
 
     assert {each.usage.pod for each in Conflicts(found, {}, {"lan": "blue"}).duplicates()} == {"x", "y"}
 

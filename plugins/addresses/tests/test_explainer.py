@@ -1,6 +1,6 @@
 """Duplicates in ``dragoman explain``."""
 
-from dragoman_addresses._explainer import explain_duplicates
+from dragoman_addresses._explainer import explain_duplicates, explain_holders
 from dragoman_hookspecs import ExplainSubject
 from tests.addresses.objects import claim
 
@@ -8,20 +8,21 @@ OWN = claim("web", "192.0.2.10/24")
 
 
 class Tenant:
-    """May list only the claims of one namespace."""
+    """May list only the objects of one namespace."""
 
-    def __init__(self, claims):
-        self.claims = claims
+    def __init__(self, objects):
+        self.objects = objects
 
     def list(self, kind, namespace=""):
-        return self.claims if namespace else None
+        return [each for each in self.objects if each["kind"] == kind.kind] if namespace else None
 
 
-def causes(*others):
-    uid = OWN["status"]["devices"][0]["data"]["attachment"]["podUID"]
-    subject = {"kind": "Pod", "metadata": {"namespace": "default", "name": "web", "uid": uid}}
-    request = ExplainSubject(subject=subject, claims=[OWN], driver="", objects=Tenant([OWN, *others]))
-    return [each.text for each in explain_duplicates(request)]
+def causes(*others, own=OWN, stuck=False):
+    subject = {"kind": "Pod", "metadata": {"namespace": "default", "name": "web", "uid": "uid-web"}}
+    request = ExplainSubject(
+        subject=subject, claims=[own], driver="net.dragoman.dev", objects=Tenant([own, *others]), stuck=stuck
+    )
+    return [each.text for each in (*explain_duplicates(request), *explain_holders(request))]
 
 
 def test_it_names_the_pod_that_has_the_address_on_the_same_wire():
@@ -29,3 +30,30 @@ def test_it_names_the_pod_that_has_the_address_on_the_same_wire():
     assert causes(twin) == ["pod default/copy on node b also has the address 192.0.2.10 of net1"]
     assert causes(claim("copy", "192.0.2.10/24", parent="eth2")) == []
     assert causes(claim("one", "192.0.2.11/24"), claim("two", "192.0.2.11/24")) == []
+
+
+def test_a_tenant_learns_of_a_duplicate_in_another_namespace_from_its_own_event():
+    event = {"kind": "Event", "reason": "DuplicateAddress", "lastTimestamp": "noon", "message": "used twice"}
+    assert causes(event | {"involvedObject": {"uid": "uid-web"}}) == ["the controller warned at noon: used twice"]
+    assert causes(event | {"involvedObject": {"uid": "its predecessor"}}) == []
+
+
+TAKEN = ["its address 192.0.2.10 is already used by pod default/db on node b"]
+
+
+def test_the_holder_of_a_static_address_is_the_cause_only_for_a_pod_that_probes_that_wire():
+    holder = claim("db", "192.0.2.10/24", node="b")
+
+    def waiting(**more):
+        return causes(holder, own=claim("web", "192.0.2.10/24", attached=False, **more), stuck=True)
+
+    assert waiting(detectConflicts=True) == TAKEN
+    assert waiting(detectConflicts=True, vlan=5) == waiting() == []
+
+
+def test_the_holder_of_a_requested_address_is_named():
+    own = claim("web", "192.0.2.10/24", pool="lan", requestedAddresses=["192.0.2.10"])
+    assert causes(own=own, stuck=True) == []
+    del own["status"]["devices"]
+    assert causes(claim("db", "192.0.2.10/24", pool="lan", node="b"), own=own, stuck=True) == TAKEN
+    assert causes(claim("db", "192.0.2.10/24", pool="wan", network="red"), own=own, stuck=True) == []

@@ -9,6 +9,7 @@ from dragoman_multus import _sandbox
 from dragoman_multus._admission import CHANGE_ANNOTATION, admit
 from dragoman_multus._explain.ineffective import explain_annotation
 from dragoman_multus._explain.routes import explain_routes
+from dragoman_multus._explain.warnings import explain_events
 
 KEY, DRIVER = "k8s.v1.cni.cncf.io/networks", "net.dragoman.dev"
 
@@ -110,6 +111,15 @@ LEFT = {"name": "lan", "annotations": {"multus.dragoman.dev/status": "Left to Mu
 def test_a_pod_that_stays_with_multus_is_not_to_be_recreated(subject, objects, words):
     (cause,) = explained(explain_annotation, subject, [*serving("shop"), *objects])
     assert (words in cause.text, "added after" in cause.text, "recreate" in cause.advice) == (True, False, False)
+
+
+def test_only_the_pods_own_warnings_that_stay_true_are_causes():
+    events = [
+        {"kind": "Event", "involvedObject": {"uid": uid}, "reason": reason, "message": f"{reason} of {uid}"}
+        for uid in ("u", "its predecessor")
+        for reason in ("ResourceLimitRemoved", "NetworkUnavailable")
+    ]
+    assert explained(explain_events, admit(pod({KEY: "lan"}), ()), events) == [Cause(text="ResourceLimitRemoved of u")]
 
 
 def static(gateway, **more):

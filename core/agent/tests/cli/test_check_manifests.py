@@ -13,6 +13,7 @@ from dragoman.cli.check import files
 from dragoman.cli.main import main
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import AddressProvider, DeviceManager, Fault
+from tests.addresses.objects import address_pool
 
 DRIVER = "net.dragoman.dev"
 LINK = DeviceManager(type="link", settings_key="link", create=object)
@@ -185,3 +186,31 @@ def test_a_template_is_checked_against_the_namespaces_of_its_class_if_it_names_i
     tenant["metadata"] |= {"namespace": namespace} if namespace else {}
     found = faults(tmp_path, [device_class(entry(namespaces=["red"])), tenant])
     assert ["namespace blue is not among the namespaces" in each for each in found] == [True] * refused
+
+
+def replicas(count):
+    labels = {"app": "web"}
+    of_pod = {"metadata": {"labels": labels}, "spec": pod("a")["spec"]}
+    spec = {"replicas": count, "selector": {"matchLabels": labels}, "template": of_pod}
+    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec}
+
+
+STORAGE = address_pool("storage", "192.0.2.0/24")
+STATIC = template(entry(addresses=["192.0.2.5/24"]))
+
+
+@pytest.mark.parametrize(
+    ("objects", "warning"),
+    [
+        ([STATIC, replicas(2)], "the same static address 192.0.2.5/24 for all replicas"),
+        ([STATIC, replicas(1)], ""),
+        ([template(entry(addressFrom={"pool": "stroage"})), STORAGE], "did you mean storage?"),
+        ([device_class(entry(addressFrom={"pool": "storage-net"})), STORAGE], "did you mean storage?"),
+        ([template(entry(addressFrom={"pool": "storage"})), STORAGE, replicas(2)], ""),
+        ([template(entry(addressFrom={"pool": "backup"})), STORAGE], ""),
+    ],
+)
+def test_a_probable_mistake_with_addresses_is_a_warning(objects, warning):
+    result = CliRunner().invoke(main, ["config", "check", "-"], input=yaml.safe_dump_all(objects))
+    assert (result.exit_code, result.stderr.count("Warning:")) == (0, bool(warning)), result.output
+    assert warning in result.stderr

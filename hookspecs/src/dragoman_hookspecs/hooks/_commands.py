@@ -49,9 +49,9 @@ def register_bundle(request: req.RegisterBundle) -> None:
 
 @hook_of(Commands)
 def register_explainers(request: RegisterExplainers) -> None:
-    """Add causes, advice and facts to ``dragoman explain``.
+    """Add causes, advice and facts to ``dragoman explain``, and networks and findings to ``dragoman status``.
 
-    When: that command starts, on any machine that has the plugin.
+    When: either command starts, on any machine that has the plugin.
     How often: once.
     May already be true: another plugin explains the same subject. All causes are shown, in the order of plugin names.
     Never: guess a cause from objects that are unknown, or advise changing a generated object.

@@ -8,12 +8,20 @@ from typing import Any
 import click
 
 from dragoman_addresses import ipset
-from dragoman_hookspecs import Connect, Context, RegisterChecks, RegisterCommands, RegisterExplainers, hookimpl
+from dragoman_hookspecs import (
+    Connect,
+    Context,
+    RegisterBundle,
+    RegisterChecks,
+    RegisterCommands,
+    RegisterExplainers,
+    hookimpl,
+)
 from dragoman_kit.commands import options
 
 
 class AddressCommands:
-    """Adds the command, the check and the explainer."""
+    """Adds the command, the checks, the explainers and the file of the support bundle."""
 
     def __init__(self, context: Context, settings: object) -> None:
         pass
@@ -25,17 +33,26 @@ class AddressCommands:
 
     @hookimpl
     def register_checks(self, request: RegisterChecks) -> None:
-        """Register the check of AddressPools."""
-        from dragoman_addresses import _checks, spec  # noqa: PLC0415 - too slow for --help
+        """Register the checks of AddressPools, and of the references to them."""
+        from dragoman_addresses import _checks  # noqa: PLC0415 - too slow for --help
 
-        request.add(spec.API_VERSION, "AddressPool", _checks.check_pools)
+        _checks.register(request)
+
+    @hookimpl
+    def register_bundle(self, request: RegisterBundle) -> None:
+        """Register the AddressPools."""
+        from dragoman_addresses._bundle import pools  # noqa: PLC0415 - too slow for --help
+
+        request.add("addresspools", pools)
 
     @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
-        """Register the search for duplicates."""
-        from dragoman_addresses._explainer import explain_duplicates  # noqa: PLC0415 - too slow for --help
+        """Register the searches for duplicates, and for the holder of a wanted address."""
+        from dragoman_addresses import _explainer  # noqa: PLC0415 - too slow for --help
 
-        request.add(explain_duplicates)
+        request.add(_explainer.explain_duplicates)
+        request.add(_explainer.explain_holders)
+        request.add_status(_explainer.explain_status)
 
 
 def command(connect: Connect) -> click.Command:

@@ -1,39 +1,129 @@
-"""Adds to ``dragoman explain`` that somebody else has a pod's address."""
+"""Adds to ``dragoman explain`` and ``status`` that somebody else has a pod's address."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import contextlib
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from dragoman_addresses import ipset
-from dragoman_addresses.controller._conflicts import Conflicts, Duplicate
+from dragoman_addresses.controller._conflicts import REASON, SEPARATE_RANGES, Conflicts, Duplicate, problems, source_of
 from dragoman_addresses.controller._watches import node_addresses
-from dragoman_addresses.controller.claims import usages
-from dragoman_hookspecs import Cause, ExplainSubject, ObjectKind
-
-_CLAIMS = ObjectKind("resource.k8s.io/v1", "ResourceClaim", "resourceclaims", namespaced=True)
-_NODES = ObjectKind("v1", "Node", "nodes")
+from dragoman_addresses.controller.claims import Usage, allocated_config, usages
+from dragoman_addresses.spec import network_named
+from dragoman_hookspecs import Cause, ExplainStatus, ExplainSubject, JsonObject, ObjectReader, Problem, values
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, EVENTS, NODES, RESOURCE_CLAIMS
 
 
 def explain_duplicates(request: ExplainSubject) -> Iterator[Cause]:
     """Yield the duplicates that the controller would report, among the claims that the user may list."""
-    metadata = request.subject["metadata"]
-    own = {each for claim in request.claims for each in usages(claim) if each.pod_uid == metadata.get("uid")}
-    if request.stuck or not own:
+    if request.stuck or not (own := _own(request)):
         return
-    claims = request.objects.list(_CLAIMS) or request.objects.list(_CLAIMS, metadata["namespace"]) or ()
-    nodes = {each["metadata"]["name"]: node_addresses(each) for each in request.objects.list(_NODES) or ()}
-    conflicts = Conflicts((each for claim in claims for each in usages(claim)), nodes)
-    yield from map(_cause, {each.usage: each for each in conflicts.duplicates() if each.usage in own}.values())
+    nodes = {each["metadata"]["name"]: node_addresses(each) for each in request.objects.list(NODES) or ()}
+    found = {each.usage: each for each in Conflicts(_readable(request), nodes).duplicates() if each.usage in own}
+    yield from map(_duplicate_cause, found.values())
+    if not found and request.objects.list(RESOURCE_CLAIMS) is None:
+        yield from _warned(request)
 
 
-def _cause(duplicate: Duplicate) -> Cause:
+def explain_holders(request: ExplainSubject) -> Iterator[Cause]:
+    """Yield who has an address that a stuck pod waits for, if the user may list that holder's claim."""
+    if not request.stuck or request.subject["kind"] != "Pod":
+        return
+    for parameters in _parameters(request):
+        # Parameters that the node refuses are a cause of their own.
+        with contextlib.suppress(KeyError, TypeError, ValueError):
+            if parameters.get("requestedAddresses"):
+                yield from map(_holder_cause, _holders_of_requested(request, parameters))
+            if values.BOOLEAN.normalise(parameters.get("detectConflicts")) is True:
+                yield from map(_holder_cause, _holders_of_static(request, parameters.get("addresses") or ()))
+
+
+def explain_status(request: ExplainStatus) -> Sequence[Problem]:
+    """Return the duplicates among pods, also if the controller is down or of a release that finds fewer."""
+    claims = () if request.is_local else request.objects.list(RESOURCE_CLAIMS) or ()
+    conflicts = Conflicts((each for claim in claims for each in usages(claim)), nodes={})
+    return problems(each for each in conflicts.duplicates() if request.node in ("", each.usage.node))
+
+
+def _own(request: ExplainSubject) -> set[Usage]:
+    uid = request.subject["metadata"].get("uid")
+    return {each for claim in request.claims for each in usages(claim) if each.pod_uid == uid}
+
+
+def _readable(request: ExplainSubject) -> list[Usage]:
+    namespace = request.subject["metadata"]["namespace"]
+    claims = request.objects.list(RESOURCE_CLAIMS) or request.objects.list(RESOURCE_CLAIMS, namespace) or ()
+    return [each for claim in claims for each in usages(claim)]
+
+
+def _warned(request: ExplainSubject) -> Iterator[Cause]:
+    """The controller sees all namespaces, but its event outlives the duplicate."""
+    metadata = request.subject["metadata"]
+    for event in request.objects.list(EVENTS, metadata["namespace"]) or ():
+        if event.get("reason") == REASON and event["involvedObject"].get("uid") == metadata["uid"]:
+            yield Cause(
+                text=f"the controller warned at {event.get('lastTimestamp')}: {event.get('message')}",
+                advice="somebody who may list all resourceclaims can see with dragoman addresses whether that lasts",
+            )
+
+
+def _parameters(request: ExplainSubject) -> Iterator[JsonObject]:
+    for claim in request.claims:
+        match claim:
+            case {"status": {"allocation": {"devices": {"results": list(results)}}}}:
+                yield from (allocated_config(claim, each) for each in results if each["driver"] == request.driver)
+
+
+def _holders_of_requested(request: ExplainSubject, parameters: JsonObject) -> Iterator[Usage]:
+    pool = parameters["addressFrom"]["pool"]
+    assigned = {ipset.on_network(each.address, "") for each in _own(request) if each.pool == pool}
+    wanted = set(map(ipset.number, parameters["requestedAddresses"])) - assigned
+    network = _network_of(request.objects, pool)
+    for usage in _readable(request):
+        is_same_network = usage.pool == pool or (usage.pool and ipset.network_name(usage.address) == network)
+        if is_same_network and ipset.on_network(usage.address, "") in wanted:
+            yield usage
+
+
+def _network_of(objects: ObjectReader, pool: str) -> str | None:
+    for body in objects.list(ADDRESS_POOLS) or ():
+        if body["metadata"]["name"] == pool:
+            return network_named(body["spec"].get("network") or "")
+    return None
+
+
+def _holders_of_static(request: ExplainSubject, addresses: Sequence[str]) -> Iterator[Usage]:
+    """Yield the pods with which these addresses would be duplicates, once they are on their link."""
+    wanted = set(map(ipset.number, addresses))
+    attached = [replace(each, live=True) for each in _own(request) if each.address in wanted and not each.live]
+    for duplicate in Conflicts([*_readable(request), *attached], nodes={}).duplicates():
+        if duplicate.usage in attached and isinstance(duplicate.other, Usage):
+            yield duplicate.other
+
+
+def _holder_cause(holder: Usage) -> Cause:
+    return Cause(
+        text=f"its address {ipset.ip(holder.address)} is already used by {_name(holder)}",
+        advice="give this pod another address, or wait: it starts once that one is free",
+    )
+
+
+def _duplicate_cause(duplicate: Duplicate) -> Cause:
     usage, other = duplicate.usage, duplicate.other
-    who = f"node {other}" if isinstance(other, str) else f"pod {other.namespace}/{other.pod} on node {other.node}"
+    text = f"{_name(other)} also has the address {ipset.ip(usage.address)} of {usage.interface}"
+    if isinstance(other, Usage) and duplicate.spans_networks:
+        why = f"{source_of(usage)} and {source_of(other)} both assign it on {usage.link or 'one network'}"
+        return Cause(text=f"{text}, because {why}", advice=SEPARATE_RANGES)
     advice = {
         "pool": "delete this pod to get another address",
         "static": "every pod gets the same static address: write a different one for each, or take them from a range",
     }
-    return Cause(
-        text=f"{who} also has the address {ipset.ip(usage.address)} of {usage.interface}",
-        advice=advice.get(usage.source, "have the addresses assigned from one range for all nodes"),
-    )
+    return Cause(text=text, advice=advice.get(usage.source, "have the addresses assigned from one range for all nodes"))
+
+
+def _name(holder: Usage | str) -> str:
+    if isinstance(holder, str):
+        return f"node {holder}"
+    kind, name = ("pod", holder.pod) if holder.pod else ("claim", holder.claim)
+    return f"{kind} {holder.namespace}/{name} on node {holder.node}"

@@ -10,6 +10,7 @@ from dragoman_hookspecs import (
     Context,
     Controller,
     NoSettings,
+    RegisterBundle,
     RegisterChecks,
     RegisterCommands,
     RegisterExplainers,
@@ -38,8 +39,15 @@ class _Commands:
         register(request)
 
     @hookimpl
+    def register_bundle(self, request: RegisterBundle) -> None:
+        """Register the definitions."""
+        from dragoman_multus._bundle import definitions  # noqa: PLC0415
+
+        request.add("network-attachment-definitions", definitions)
+
+    @hookimpl
     def register_explainers(self, request: RegisterExplainers) -> None:
-        """Register what ``explain`` shows about annotations and definitions."""
+        """Register what ``explain`` and ``status`` show about annotations and definitions."""
         from dragoman_multus._explain import register  # noqa: PLC0415
 
         register(request)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from ipaddress import ip_network
 
-from dragoman_hookspecs import JsonObject
+from dragoman_hookspecs import ConfigWarning, JsonObject
 from dragoman_multus._go_json import Ip, Subnet
 from dragoman_multus._network import Network, Route, SubnetRouted
 
@@ -58,6 +58,27 @@ def routed_subnets(network: Network, path: str) -> Iterator[SubnetRouted]:
                 "neighbours only if it exists and forwards back into that subnet; remove this route"
             )
             yield SubnetRouted(f"{path}[{indexes[route.destination]}]", message)
+
+
+def gateways_outside(network: Network) -> Iterator[tuple[Subnet, Ip]]:
+    """Yield each gateway that the link cannot reach directly, with the subnet that it is meant for."""
+    direct = [subnet for subnet, _ in network.ipam.gateways]
+    direct += [each.destination for each in _routes(network) if each.gateway and each.gateway.is_unspecified]
+    pairs = network.ipam.gateways
+    subnets = {subnet.version: subnet for subnet, _ in pairs}
+    pairs += [(subnets[each.version], each) for each in routers(network) if each.version in subnets]
+    for subnet, gateway in dict.fromkeys(pairs):
+        if gateway is None or gateway.is_link_local or gateway.is_unspecified:
+            continue
+        if not any(gateway in each for each in direct):
+            yield subnet, gateway
+
+
+def gateway_warnings(network: Network) -> Iterator[ConfigWarning]:
+    """Yield a warning for each gateway outside its subnet."""
+    for subnet, gateway in gateways_outside(network):
+        advice = "correct the gateway or the prefix length"
+        yield ConfigWarning("ipam", f"the gateway {gateway} is outside its subnet {subnet}; {advice}")
 
 
 def encode(route: Route) -> JsonObject:

@@ -11,9 +11,11 @@ from functools import partial
 from typing import Final
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
+from dragoman_kit.commands.manifests import runs_several_pods
 from dragoman_kit.wording import similar_names
-from dragoman_multus import _annotation, _translate
+from dragoman_multus import _addressing, _annotation, _translate
 from dragoman_multus._claims import claim_spec
+from dragoman_multus._controller.conflicts import Footprints, footprint
 from dragoman_multus._go_json import Unsupported, shown
 from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._network import Network, NetworkName
@@ -48,16 +50,25 @@ class _Checker:
         self._suggestions = 0
 
     def definitions(self, objects: Sequence[JsonObject]) -> list[list[Fault]]:
-        return [list(map(_translate.located, self._definition(each))) for each in objects]
+        results, footprints = [], {}
+        for index, body in enumerate(objects):
+            network, faults = self._definition(body)
+            results.append(faults)
+            if network:
+                footprints[index] = footprint(network, body)
+        neighbours = Footprints(footprints.values())
+        for index, own in footprints.items():
+            results[index] += [ConfigWarning(each.path, each.message) for each in neighbours.conflicts(own)]
+        return [list(map(_translate.located, faults)) for faults in results]
 
     def workloads(self, keys: Sequence[str], objects: Sequence[JsonObject]) -> list[list[Fault]]:
         return [list(self._workload(each, keys)) for each in objects]
 
-    def _definition(self, body: JsonObject) -> Sequence[Fault]:
+    def _definition(self, body: JsonObject) -> tuple[Network | None, list[Fault]]:
         network, faults = None, list[Fault]()
         try:
             network = _translate.translate(body)
-            faults = network.warnings
+            faults = [*network.warnings, *_addressing.gateway_warnings(network)]
         except InvalidConfig as error:
             faults = [each if isinstance(each, Slip) else _unserved(each) for each in error.faults]
         with contextlib.suppress(InvalidConfig):
@@ -65,7 +76,7 @@ class _Checker:
             self._networks[name] = network if self._networks.get(name, network) == network else None
             if not part(body, "metadata").get("namespace"):
                 self._without_namespace.add(name.name)
-        return faults
+        return network, faults
 
     def _workload(self, body: JsonObject, keys: Sequence[str]) -> Iterator[Fault]:
         yield from _misplaced(body, keys)
@@ -78,13 +89,14 @@ class _Checker:
             faults = [ConfigWarning("networks", "ignored, as by Multus, because of hostNetwork")]
         else:
             try:
-                faults = self._attachments(text, str(part(body, "metadata").get("namespace") or ""))
+                faults = self._attachments(text, body)
             except InvalidConfig as error:
                 faults = [_unserved(each) if isinstance(each, Unsupported) else each for each in error.faults]
         yield from (_annotation.located(each, prefix) for each in faults)
 
-    def _attachments(self, text: str, namespace: str) -> list[Fault]:
+    def _attachments(self, text: str, workload: JsonObject) -> list[Fault]:
         """Return the warnings. Raises ``InvalidConfig``."""
+        namespace = str(part(workload, "metadata").get("namespace") or "")
         attachments = _annotation.parse_annotation(text, namespace or "default")
         given = {each.network: self._given(each.network, namespace) for each in attachments}
         networks = {name: network for name, found in given.items() if found and (network := self._networks[found])}
@@ -96,6 +108,8 @@ class _Checker:
         for index, each in enumerate(attachments):
             if self._networks and not given[each.network]:
                 message = f"{each.network} is not among the definitions; {self._advice(each.network)}"
+                warnings.append(ConfigWarning(f"networks[{index}]", message))
+            if message := _repeated_address(workload, each, networks.get(each.network)):
                 warnings.append(ConfigWarning(f"networks[{index}]", message))
         return warnings
 
@@ -115,6 +129,23 @@ class _Checker:
         names = {each.name: each for each in self._networks} if self._suggestions <= _SUGGESTIONS else {}
         close = similar_names(name.name, names)
         return f"did you mean {names[close[0]]}?" if close else "the pod waits unless the cluster has it"
+
+
+def _repeated_address(workload: JsonObject, attachment: _annotation.Attachment, network: Network | None) -> str:
+    """Return the warning for a static address that all replicas get, or ""."""
+    addresses = list(attachment.ips)
+    if network:
+        # A bridge may end at its node, and a DaemonSet has one pod there.
+        is_alone = network.link.plugin == "bridge" and workload.get("kind") == "DaemonSet"
+        if is_alone or network.ipam.plugin in ("", "dhcp"):
+            return ""
+        addresses += [each.address for each in network.ipam.addresses]
+    if not (addresses and runs_several_pods(workload)):
+        return ""
+    return (
+        f"all replicas ask for the same static address {addresses[0]} on {attachment.network}; to give each its own, "
+        "remove it and use an ipam type with a range, such as whereabouts"
+    )
 
 
 def _misplaced(body: JsonObject, keys: Sequence[str]) -> Iterator[Fault]:

@@ -10,7 +10,7 @@ from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.commands.manifests import Manifest, same
 from dragoman_kit.networks import NetworkState, NetworkStatus
 from dragoman_multus import _longhorn, _objects, _quota_check, _resources, _sriov_networks, _workloads
-from dragoman_multus._controller.conflicts import Footprint, Wire, conflicts, footprint, with_precedence
+from dragoman_multus._controller.conflicts import Footprint, Footprints, footprint, with_precedence
 from dragoman_multus._controller.rules import violations
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._go_json import Fields, Findings
@@ -92,7 +92,7 @@ class _Converter:
         self._fragments: dict[str, JsonObject] = {}
         self._resources: set[str] = set()
         self._footprints: dict[NetworkName, Footprint] = {}
-        self._wires: dict[Wire, list[Footprint]] = {}
+        self._neighbours = Footprints()
         self._limits = {name for manifest in manifests for name in _workloads.limits(manifest.body)}
         self._quotas = [_quota(each.body, options.namespace) for each in manifests if _kind(each.body) == QUOTA]
         self._workloads = _workloads.Workloads(self._networks, self._why_missing, options.driver, options.namespace)
@@ -139,8 +139,7 @@ class _Converter:
             raise InvalidConfig.at("", f"{name} is defined twice, differently; convert the two separately")
         findings.notes += network.notes
         own = self._footprints.setdefault(name, footprint(network, body))
-        for wire in own.wires:
-            self._wires.setdefault(wire, []).append(own)
+        self._neighbours.add(own)
         if (resource := network.link.resource_name) and self._resources.isdisjoint((resource, _bare(resource))):
             advice = "convert its node policy or the device plugin's ConfigMap too"
             findings.notes.append(Fault("", f"nothing here defines the devices of {resource}; {advice}"))
@@ -152,8 +151,7 @@ class _Converter:
         classes = (each["metadata"]["name"] for each in made if each.get("kind") == "DeviceClass")
         if (name := next(map(network_of, classes), None)) is None or (own := self._footprints.get(name)) is None:
             return result
-        others = (each for wire in own.wires for each in self._wires[wire])
-        return replace(result, notes=(*result.notes, *conflicts(own, others)))
+        return replace(result, notes=(*result.notes, *self._neighbours.conflicts(own)))
 
     def _sriov_network(self, plugin: str, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
         fields = Fields(body, findings)

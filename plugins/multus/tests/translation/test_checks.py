@@ -151,3 +151,43 @@ ASKS = {NETWORKS_ANNOTATION: "storage"}
 def test_an_annotation_without_effect_gets_a_warning(body, words):
     (found,) = check(body)
     assert (found.startswith("!"), words in found) == (False, True)
+
+
+@pytest.mark.parametrize(
+    ("config", "count"),
+    [
+        (ipam("whereabouts", range=SUBNET, gateway="192.0.3.1"), 1),
+        (ipam("host-local", subnet=SUBNET, gateway="192.0.3.1", routes=[{"dst": "10.0.0.0/8"}]), 1),
+        (ipam("whereabouts", range=SUBNET, routes=[{"dst": "10.0.0.0/8", "gw": "192.0.3.1"}]), 1),
+        (ipam("static", addresses=[STATIC[0] | {"gateway": "192.0.3.1"}]), 1),
+        (ipam("whereabouts", range=SUBNET, gateway="192.0.3.1", routes=[{"dst": "192.0.3.1/32", "scope": 253}]), 0),
+        (ipam("whereabouts", range="2001:db8::/64", gateway="fe80::1"), 0),
+    ],
+)
+def test_a_gateway_that_the_link_cannot_reach_gets_a_warning(config, count):
+    expected = f"ipam: the gateway 192.0.3.1 is outside its subnet {SUBNET}"
+    assert [each.partition(";")[0] for each in check(definition(config))] == [expected] * count
+
+
+def test_definitions_that_assign_one_address_on_one_wire_name_each_other():
+    local, shared = ipam("host-local", subnet=SUBNET), ipam("whereabouts", range=SUBNET)
+    blue, green = check(definition(local), definition(local, name="green"))
+    assert (blue[:5], "apps/green" in blue, "apps/blue" in green) == ("ipam:", True, True)
+    assert check(definition(local), definition(local | {"master": "eth2"}, name="green")) == []
+    assert check(definition(shared), definition(shared, name="green")) == []
+
+
+@pytest.mark.parametrize(
+    ("config", "entry", "kind", "spec", "count"),
+    [
+        (ipam("static", addresses=STATIC), {}, "Deployment", {"replicas": 2}, 1),
+        (ipam("static", addresses=STATIC), {}, "Deployment", {"replicas": 1}, 0),
+        (ipam("static"), {"ips": ["192.0.2.5/24"]}, "Job", {"parallelism": 3}, 1),
+        (ipam("host-local", subnet=SUBNET), {"ips": ["192.0.2.5"]}, "DaemonSet", {}, 1),
+        (ipam("host-local", subnet=SUBNET), {}, "DaemonSet", {}, 0),
+        ({"type": "bridge", "ipam": {"type": "static", "addresses": STATIC}}, {}, "DaemonSet", {}, 0),
+    ],
+)
+def test_one_static_address_for_several_replicas_gets_a_warning(config, entry, kind, spec, count):
+    workload = manifest(kind, spec=spec | {"template": template(json.dumps([{"name": "blue"} | entry]))})
+    assert ["same static address 192.0.2.5" in each for each in check(definition(config), workload)] == [True] * count

@@ -12,7 +12,7 @@ import msgspec
 from dragoman.config.kinds import CLUSTER_CONFIGS, NODE_CONFIGS
 from dragoman.kube.claims.decoding import ClaimObject, to_model
 from dragoman.model.claims.claim import Claim, StatusEntry
-from dragoman_hookspecs import Cluster, DragomanError, JsonObject, ObjectKind
+from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind
 from dragoman_kit.claims import StatusData
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader
@@ -43,13 +43,12 @@ class ClusterObjects:
     """When reports and leases were requested. Listing the rest may take longer than they are valid."""
 
 
-def read(cluster: Cluster, driver: str, node: str | None = None) -> ClusterObjects:
+def read(reader: ClusterReader, driver: str, node: str | None = None) -> ClusterObjects:
     """List all of them, but only the slices and claims of ``node`` if it is given. Raises ``DragomanError``.
 
     A kind that is not installed has no objects.
     """
-    found = read_devices(cluster, driver, node)
-    reader = ClusterReader(cluster)
+    found = read_devices(reader, driver, node)
     found.node_configs = reader.list(NODE_CONFIGS) or ()
     found.cluster_configs = reader.list(CLUSTER_CONFIGS) or ()
     found.read_at = dt.datetime.now(dt.UTC)
@@ -61,15 +60,15 @@ def read(cluster: Cluster, driver: str, node: str | None = None) -> ClusterObjec
     entries = (entry for claim in decode_claims(found.claims) for entry in claim.entries_of(driver))
     if any(is_unfiltered_by_earlier_agent(entry) for entry in entries):
         found.policies = reader.list(kinds.NETWORK_POLICIES) or ()
-    found.unreadable += (kind.plural for kind in reader.denied)
+    found.unreadable = [kind.plural for kind in reader.denied]
     return found
 
 
 def read_devices(
-    cluster: Cluster, driver: str, node: str | None = None, namespace: str | None = None
+    reader: ClusterReader, driver: str, node: str | None = None, namespace: str | None = None
 ) -> ClusterObjects:
     """List only slices and claims, of all nodes and namespaces or of one. Raises ``DragomanError``."""
-    found, reader = ClusterObjects(), ClusterReader(cluster)
+    found = ClusterObjects()
     if not reader.serves(kinds.RESOURCE_CLAIMS):
         raise DragomanError("the cluster does not serve resource.k8s.io; Dragoman needs Kubernetes 1.34 or later")
     fields = {"spec.driver": driver} | ({"spec.nodeName": node} if node else {})

@@ -110,6 +110,16 @@ def explainers(entries: Iterable[EntryPoint] | None = None) -> tuple[list[Explai
     return found, problems
 
 
+def status_explainers(entries: Iterable[EntryPoint] | None = None) -> tuple[list[tuple[str, Any]], list[str]]:
+    """Return the plugins' explainers for ``status``, each after its owner, and a warning for each that is left out."""
+    problems: list[str] = []
+    return list(_registered("register_explainers", _status_request, entries, problems)), problems
+
+
+def _status_request(collect: Callable[[object], None]) -> RegisterExplainers:
+    return RegisterExplainers(add=lambda _: None, add_status=collect)
+
+
 def _bundle_request(collect: Callable[[object], None]) -> RegisterBundle:
     return RegisterBundle(add=lambda name, function: collect((name, function)))
 

@@ -18,6 +18,7 @@ from dragoman.model.claims.claim import Claim
 from dragoman.reporting.api_objects import Slice
 from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Cluster, DragomanError
+from dragoman_kit.commands.reader import ClusterReader
 
 _Command = Callable[..., Any]
 _DEFAULT = "[default: the node if an agent ran here]"
@@ -70,9 +71,9 @@ class Scope:
             raise click.BadParameter(error, param_hint="--driver")
         return self.driver or cluster_settings(self.options).driver_name
 
-    def connect(self) -> AbstractContextManager[Cluster]:
+    def connect(self, request_timeout: float | None = None) -> AbstractContextManager[Cluster]:
         """Open the API server. Raises ``DragomanError``."""
-        return open_cluster(click.get_current_context(), self.kubeconfig, self.context, None)
+        return open_cluster(click.get_current_context(), self.kubeconfig, self.context, request_timeout)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -111,7 +112,7 @@ class Listing:
         driver = self.scope.driver_name()
         try:
             with self.scope.connect() as cluster:
-                found = cluster_objects.read_devices(cluster, driver, self.node, namespace)
+                found = cluster_objects.read_devices(ClusterReader(cluster), driver, self.node, namespace)
         except DragomanError as error:
             if self.names_the_cluster:
                 raise

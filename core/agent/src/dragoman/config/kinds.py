@@ -6,3 +6,6 @@ API_VERSION = "dragoman.dev/v1alpha1"
 NODE_CONFIG, CLUSTER_CONFIG = "NodeConfig", "ClusterConfig"
 NODE_CONFIGS = ObjectKind(API_VERSION, NODE_CONFIG, "nodeconfigs")
 CLUSTER_CONFIGS = ObjectKind(API_VERSION, CLUSTER_CONFIG, "clusterconfigs")
+
+FRAGMENTS_POOL = "dragoman.dev/fragments"
+"""The pool of the devices that ConfigFragments add and no other pool matches."""

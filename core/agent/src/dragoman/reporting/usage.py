@@ -29,6 +29,18 @@ def fraction_used(device: DeviceView) -> float:
     return min(1.0, max((1 - free / total for free, total in amounts if total), default=0.0))
 
 
+def link_counts(device: DeviceView) -> tuple[int, int]:
+    """Return how many more pods a published device can serve, and how many in all.
+
+    Each pod takes one of a shared device's smallest capacity, which is its links or VFs and not its bandwidth.
+    """
+    free, total = int(not device.holders), 1
+    if device.shareable and device.capacity:
+        smallest = min(device.capacity.values(), key=lambda each: parse(each.total).nanos)
+        free, total = (parse(each).nanos // 10**9 for each in (smallest.free, smallest.total))
+    return 0 if device.health is Health.UNHEALTHY else max(free, 0), total
+
+
 def pool_usage(pools: Iterable[str], devices: Iterable[DeviceView]) -> tuple[PoolUsage, ...]:
     """Count the published devices by pool. ``pools`` are listed even if they have none."""
     members: dict[str, list[DeviceView]] = {name: [] for name in pools}

@@ -94,11 +94,24 @@ class PoolUsage(Record, frozen=True, kw_only=True):
     percent_used: int
 
 
+class NetworkUsage(Record, frozen=True, kw_only=True):
+    """The links that a network's devices can give to pods, and the addresses of its pool. None means unknown."""
+
+    name: str
+    nodes: int
+    links: int
+    free_links: int | None
+    addresses: int | None
+    free_addresses: int | None
+
+
 class Overview(Record, frozen=True, kw_only=True):
-    """What ``dragoman status`` shows of both a node and the cluster."""
+    """What ``dragoman status`` shows of both a node and the cluster. ``notes`` do not change the exit code."""
 
     pools: tuple[PoolUsage, ...] = ()
     problems: tuple[ProblemView, ...] = ()
+    networks: tuple[NetworkUsage, ...] = ()
+    notes: tuple[str, ...] = ()
 
 
 class NodeOverview(Overview, frozen=True, kw_only=True):

@@ -26,6 +26,7 @@ __all__ = [
     "none_of",
     "or_files",
     "read",
+    "runs_several_pods",
     "same",
     "source_name",
     "title",
@@ -155,6 +156,16 @@ def unique(found: Iterable[Manifest], namespace: str = "default") -> list[Manife
 def source_name(path: Path) -> str:
     """Return what messages call an input."""
     return "standard input" if path == STDIN else str(path)
+
+
+def runs_several_pods(body: JsonObject) -> bool:
+    """Return whether a workload runs more than one pod at a time. A DaemonSet is assumed to."""
+    match body.get("spec"):
+        case {"replicas": int(count)} | {"parallelism": int(count)}:
+            return count > 1
+        case {"jobTemplate": dict(job)}:
+            return runs_several_pods(job)
+    return body.get("kind") == "DaemonSet"
 
 
 def title(body: JsonObject) -> str:

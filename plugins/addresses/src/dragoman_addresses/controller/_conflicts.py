@@ -2,18 +2,25 @@
 
 An address from a pool names its network. Any other has only its link, and the same network can have other link names on
 other nodes. So such an address counts against every pool's network, unless something shows that it is on another.
+Two networks are taken for one where their pods share a link.
 """
 
 from __future__ import annotations
 
+import itertools
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller.claims import Link, Usage
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool
+from dragoman_hookspecs import Problem
+
+REASON = "DuplicateAddress"
+_PROBLEMS = 5
+SEPARATE_RANGES = "give the two networks separate ranges, then recreate the pods of the one that you changed"
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +29,14 @@ class Duplicate:
 
     usage: Usage
     other: Usage | str
+
+    @property
+    def spans_networks(self) -> bool:
+        """Whether two pools assign the address independently, so that a new pod may get it again."""
+        usage, other = self.usage, self.other
+        if isinstance(other, str) or not (usage.pool and other.pool):
+            return False
+        return usage.pool != other.pool and usage.address != other.address
 
     def for_pod(self) -> str:
         """Return the text of the pod's event. It is readable in the pod's namespace, so it names no other tenant."""
@@ -32,10 +47,13 @@ class Duplicate:
             who = f"pod {other.pod}" if other.namespace == usage.namespace else "a pod in another namespace"
         what = f"address {ipset.ip(usage.address)} of claim {usage.claim} on {usage.link or f'pool {usage.pool}'}"
         advice = "delete this pod to get another" if usage.pool else "use addressFrom to give each pod its own address"
+        if self.spans_networks:
+            advice = SEPARATE_RANGES
         return f"{what} is also used by {who}; {advice}"
 
     def __str__(self) -> str:
-        return f"address {ipset.label(self.usage.address)} is used by {_holder(self.usage)} and {_holder(self.other)}"
+        address = ipset.ip(self.usage.address) if self.spans_networks else ipset.label(self.usage.address)
+        return f"address {address} is used by {_holder(self.usage)} and {_holder(self.other)}"
 
 
 class Conflicts:
@@ -96,6 +114,19 @@ class Conflicts:
                 by_link[usage.link, usage.link and usage.link.local and usage.node].append(usage)
             for group in by_link.values():
                 yield from _among(group)
+        yield from self._across_networks()
+
+    def _across_networks(self) -> Iterator[Duplicate]:
+        """Yield the addresses that pools of different networks have assigned on one wire."""
+        alike: defaultdict[Hashable, list[Usage]] = defaultdict(list)
+        for usage in itertools.chain.from_iterable(self._pooled.values()):
+            if usage.link:
+                alike[ipset.on_network(usage.address, ""), usage.link, usage.link.local and usage.node].append(usage)
+        sharing_a_link = {frozenset(names) for names in self._networks.values() if len(names) > 1}
+        for group in alike.values():
+            for one, other in itertools.combinations(group, 2):
+                if one.address != other.address and _on_one_wire(one, other, sharing_a_link):
+                    yield from _among([one, other])
 
     def _may_meet(self, pooled: Usage, other: Usage) -> bool:
         if not (pooled.link and other.link):
@@ -116,6 +147,14 @@ class Conflicts:
         return not (network and (network, usage.node) in self._seen_on)
 
 
+def _on_one_wire(one: Usage, other: Usage, sharing_a_link: Iterable[frozenset[str]]) -> bool:
+    """Links of one name may lead to other wires on other nodes, unless both definitions are for all nodes."""
+    if all(each.definition and not each.has_node_tag for each in (one, other)):
+        return True
+    networks = {ipset.network_name(one.address), ipset.network_name(other.address)}
+    return any(networks <= each for each in sharing_a_link)
+
+
 def _among(usages: list[Usage]) -> Iterator[Duplicate]:
     by_pod = {each.pod_uid: each for each in usages if each.live and each.pod_uid} if len(usages) > 1 else {}
     for usage in by_pod.values():
@@ -132,5 +171,28 @@ def _migrates(one: Usage, other: Usage) -> bool:
 def _holder(holder: Usage | str) -> str:
     if isinstance(holder, str):
         return f"node {holder}"
-    source = f"pool {holder.pool}" if holder.pool else holder.source
-    return f"pod {holder.namespace}/{holder.pod} on {holder.node} ({source})"
+    return f"pod {holder.namespace}/{holder.pod} on {holder.node} ({source_of(holder)})"
+
+
+def source_of(usage: Usage) -> str:
+    """Return where an address comes from. A definition's pool has a generated name, which its user has never seen."""
+    if not usage.pool:
+        return usage.source
+    return f"network {usage.definition}" if usage.definition else f"pool {usage.pool}"
+
+
+def problems(duplicates: Iterable[Duplicate]) -> list[Problem]:
+    """Return one problem for each IP address, but few enough to leave room in ``status`` for other kinds."""
+    by_address = {ipset.on_network(each.usage.address, ""): each for each in sorted(duplicates, key=str)}
+    found = [_problem(by_address[address]) for address in sorted(by_address)]
+    if len(found) > _PROBLEMS:
+        rest = found[_PROBLEMS - 1 :]
+        found[_PROBLEMS - 1 :] = [replace(rest[0], message=f"{len(rest)} more addresses are used twice")]
+    return found
+
+
+def _problem(duplicate: Duplicate) -> Problem:
+    advice = "delete the pod that has it from a pool, or change a static address"
+    if duplicate.spans_networks:
+        advice = SEPARATE_RANGES
+    return Problem(reason=REASON, message=str(duplicate), advice=f"{advice}; `dragoman addresses` lists them")

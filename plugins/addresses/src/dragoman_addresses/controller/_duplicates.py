@@ -9,17 +9,15 @@ from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 
 from dragoman_addresses import ipset
-from dragoman_addresses.controller._conflicts import Conflicts, Duplicate
+from dragoman_addresses.controller._conflicts import REASON, Conflicts, Duplicate, problems
 from dragoman_addresses.controller._watches import BATCH_SECONDS, Watches, networks
 from dragoman_addresses.controller.claims import Usage
-from dragoman_hookspecs import ApiRefused, Cluster, Context, Problem
+from dragoman_hookspecs import ApiRefused, Cluster, Context
 from dragoman_kit.controllers import WorkQueue, warn
 
-_REASON = "DuplicateAddress"
 _KEY = "duplicate addresses"
 _CONFIRM_SECONDS = 2.0
 """How long a duplicate must last. When an address changes hands, the two claims' statuses arrive in any order."""
-_PROBLEMS = 5
 
 
 class Duplicates:
@@ -52,23 +50,13 @@ class Duplicates:
             self._search_queue.add(_KEY, after=_CONFIRM_SECONDS)
         for usage in self._confirmed.keys() - known.keys():
             self._event_queue.add(usage)
-        self._context.report_problems(_problems(list(self._confirmed.values())))
+        self._context.report_problems(problems(self._confirmed.values()))
 
     def _write_event(self, usage: Usage) -> None:
         if (duplicate := self._confirmed.get(usage)) is None:
             return
         pod = {"apiVersion": "v1", "kind": "Pod", "namespace": usage.namespace, "name": usage.pod, "uid": usage.pod_uid}
         try:
-            warn(self._cluster, pod, _REASON, duplicate.for_pod())
+            warn(self._cluster, pod, REASON, duplicate.for_pod())
         except ApiRefused as error:
             self._context.logger.warning("%s (no event could be written: %s)", duplicate, error)
-
-
-def _problems(duplicates: list[Duplicate]) -> list[Problem]:
-    """Return one problem for each IP address, but few enough to leave room in ``status`` for other kinds."""
-    by_address = {ipset.on_network(each.usage.address, ""): str(each) for each in sorted(duplicates, key=str)}
-    messages = [message for _, message in sorted(by_address.items())]
-    if len(messages) > _PROBLEMS:
-        messages[_PROBLEMS - 1 :] = [f"{len(messages) - _PROBLEMS + 1} more addresses are used twice"]
-    advice = "delete the pod that has it from a pool, or change a static address; `dragoman addresses` lists them"
-    return [Problem(reason=_REASON, message=message, advice=advice) for message in messages]

@@ -36,6 +36,8 @@ class Usage:
     ``source`` is ``static``, ``dhcp``, ``link`` (inherited or autoconfigured) or a provider's type. Only an address
     from a pool has ``pool``, its lease's ``state``, and a number on its network. ``link`` is None for a device that
     leads nowhere. ``live``: a pod has the device now. ``ipam_claim`` names the IPAMClaim that keeps the address.
+    ``definition`` is the name that its class reports, as for a Multus network. ``has_node_tag``: a definition of the
+    claim is only for some nodes.
     """
 
     address: int
@@ -52,6 +54,8 @@ class Usage:
     interface: str = ""
     live: bool = True
     ipam_claim: str = ""
+    definition: str = ""
+    has_node_tag: bool = False
 
 
 def usages(claim: JsonObject, network_of_pool: Callable[[str], str] = lambda _: "") -> tuple[Usage, ...]:
@@ -69,7 +73,7 @@ def _of_device(
     claim: JsonObject, entry: JsonObject, data: StatusData, network_of_pool: Callable[[str], str]
 ) -> Iterator[Usage]:
     seen, metadata = entry.get("networkData") or {}, claim["metadata"]
-    config = _allocated_config(claim, entry) if data.config is None else data.config
+    config = allocated_config(claim, entry) if data.config is None else data.config
     attachment, answer = data.attachment, data.addresses
     assigned, state = (answer.addresses, answer.state) if answer else ((), {})
     pool = str((config.get("addressFrom") or {}).get("pool", ""))
@@ -77,6 +81,7 @@ def _of_device(
     pod, pod_uid = (attachment.pod_name, attachment.pod_uid) if attachment else _first_pod(claim)
     ips = (attachment.attached.ips if attachment and attachment.attached else ()) or seen.get("ips") or ()
     link = Link(data.uplink, data.vlan(config), data.manager == "bridge") if data.uplink else None
+    definition = str((config.get("reportAs") or {}).get("name") or "")
     for address, source in _sources(config, assigned, ips).items():
         yield Usage(
             address=ipset.on_network(address, network) if source == "pool" else address,
@@ -93,7 +98,14 @@ def _of_device(
             interface=str(seen.get("interfaceName", "")),
             live=bool(attachment or ips),
             ipam_claim=str((config.get("ipamClaim") or {}).get("name") or "") if source == "pool" else "",
+            definition=definition,
+            has_node_tag=bool(definition) and _has_node_tag(claim),
         )
+
+
+def _has_node_tag(claim: JsonObject) -> bool:
+    reported = (StatusData.decode(entry.get("data")) for entry in claim["status"]["devices"])
+    return any(data and data.manager == "nodeTag" for data in reported)
 
 
 def _sources(config: JsonObject, assigned: Sequence[str], ips: Sequence[str]) -> dict[int, str]:
@@ -105,8 +117,8 @@ def _sources(config: JsonObject, assigned: Sequence[str], ips: Sequence[str]) ->
     return sources | dict.fromkeys(map(ipset.number, assigned), provider)
 
 
-def _allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
-    """Return the parameters as written. The agent has accepted them."""
+def allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
+    """Return the parameters of a status entry or an allocation result, as written."""
     devices = claim["status"]["allocation"]["devices"]
     results = (each for each in devices["results"] if _device(each) == _device(entry) and not each.get("adminAccess"))
     if (result := next(results, None)) is None:

@@ -104,6 +104,24 @@ def conflicts(own: Footprint, others: Iterable[Footprint]) -> tuple[Fault, ...]:
     return (*_parent_conflicts(own, rest), *_address_conflicts(own, rest))
 
 
+class Footprints:
+    """The footprints of many definitions, by wire."""
+
+    def __init__(self, footprints: Iterable[Footprint] = ()) -> None:
+        self._by_wire: dict[Wire, list[Footprint]] = {}
+        for each in footprints:
+            self.add(each)
+
+    def add(self, new: Footprint) -> None:
+        """Add that of another definition."""
+        for wire in new.wires:
+            self._by_wire.setdefault(wire, []).append(new)
+
+    def conflicts(self, own: Footprint) -> tuple[Fault, ...]:
+        """Return the conflicts of a definition with these."""
+        return conflicts(own, (each for wire in own.wires for each in self._by_wire.get(wire, ())))
+
+
 def _wire(network: Network) -> Wire:
     link = network.link
     if link.members:  # Each pod chooses their networks, so the wire is unknown.

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig, JsonObject
 from dragoman_kit.claims import ReportedDevice, reported_devices
-from dragoman_multus import _cluster_routes
+from dragoman_multus import _addressing, _cluster_routes
 from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._names import KEEP_ROUTES_ANNOTATION, network_of
 from dragoman_multus._network import Network
@@ -75,7 +75,7 @@ def _gateways(network: Network, device: ReportedDevice, config: str) -> Iterator
             if {each.network for each in device.routes}.isdisjoint(each.destination for each in network.ipam.routes):
                 text = f"{device.interface} lacks the routes that network {network.name} has gained since"
                 yield Cause(text=text, advice="recreate the pod: a running pod keeps its settings")
-        elif gateway not in subnet and not gateway.is_link_local:
+        elif (subnet, gateway) in _addressing.gateways_outside(network):
             yield Cause(
                 text=f"the gateway {gateway} of network {network.name} is outside its subnet {subnet}",
                 advice="correct the gateway or the prefix length, add ipam.routes that use it, and recreate the pod",

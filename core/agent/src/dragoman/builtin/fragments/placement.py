@@ -9,6 +9,7 @@ from typing import Final
 from dragoman.builtin.fragments.composition import Composition, EntryKey, own_entries
 from dragoman.builtin.fragments.fragment import entry_classes
 from dragoman.config import Settings
+from dragoman.config.kinds import FRAGMENTS_POOL
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.causes import text_only_warnings
 from dragoman.model.devices.host_links import LinkUsage, Topology, host_conflict, moved_link
@@ -19,7 +20,7 @@ from dragoman_kit.causes import not_offered
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.managers._occupancy import Occupancy
 
-DEFAULT_POOL: Final = PoolConfig(name="dragoman.dev/fragments", filter=PoolFilter())
+DEFAULT_POOL: Final = PoolConfig(name=FRAGMENTS_POOL, filter=PoolFilter())
 """No pool of the settings can have this name."""
 
 Lists = Mapping[str, Inventory]

@@ -15,8 +15,8 @@ from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Pod
 from dragoman_allocator.objects.pods import PodClaim, PodSpec
 from dragoman_allocator.validation.manifests import pod_of
-from dragoman_hookspecs import Fault, link_names
-from dragoman_kit.commands.manifests import Manifest
+from dragoman_hookspecs import ConfigWarning, Fault, link_names
+from dragoman_kit.commands.manifests import Manifest, runs_several_pods
 
 Key: TypeAlias = tuple[str, str, str]
 """Kind, namespace and name."""
@@ -50,6 +50,8 @@ def check(pods: Iterable[Manifest], claims: Mapping[Key, Claim], results: Result
                 faults.append(Fault("hostNetwork", text))
             else:
                 results.note(place, f"hostNetwork: {text}")
+        if runs_several_pods(body):
+            faults += _repeated_addresses(keys, claims)
         results.add(place, faults, f"{prefix}spec")
         for key in sorted({each for each in keys.values() if each[0] == "ResourceClaim" and claims[each].ours}):
             users[key] += 1
@@ -75,6 +77,17 @@ def _unknown_requests(spec: PodSpec, keys: Mapping[str, Key], claims: Mapping[Ke
                 if use.request and use.name in keys and use.request not in (names := claims[keys[use.name]].names):
                     path = f"{field}[{index}].resources.claims[{position}].request"
                     yield Fault(path, f"claim {use.name} has no request {use.request}, only {', '.join(names)}")
+
+
+def _repeated_addresses(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
+    for name, key in keys.items():
+        if key[0] != "ResourceClaimTemplate":
+            continue
+        for request, parameter in itertools.product(claims[key].ours, ("addresses", "requestedAddresses")):
+            if addresses := request.values.get(parameter):
+                text = f"claim {name} asks for the same static address {addresses[0]} for all replicas"
+                advice = f"to give each its own, use addressFrom without {parameter}"
+                yield ConfigWarning("resourceClaims", f"{text}; {advice}")
 
 
 def _name_clashes(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:

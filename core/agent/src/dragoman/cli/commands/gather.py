@@ -25,6 +25,7 @@ from dragoman.cli import cluster_objects, cluster_overview, command_plugins, des
 from dragoman.cli.agent_client import ask
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Scope, scope_options
+from dragoman.cli.status_plugins import StatusPlugins
 from dragoman.config.redaction import redact_settings
 from dragoman_hookspecs import Cluster, Descriptor, DragomanError, JsonObject
 from dragoman_kit.commands import kinds
@@ -90,25 +91,37 @@ def _links() -> str:
 
 
 def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
-    found, installed = cluster_objects.read(cluster, driver), descriptors.installed()
+    reader = ClusterReader(cluster)
+    found, installed = cluster_objects.read(reader, driver), descriptors.installed()
     for holder in (*found.node_configs, *(config.get("spec") or {} for config in found.cluster_configs)):
         holder["spec"] = redact_settings(holder.get("spec") or {}, installed)
     parts: _Parts = {
-        "overview.json": lambda: msgspec.to_builtins(cluster_overview.overview(found, driver)),
+        "overview.json": partial(_overview, found, reader, driver),
         "kubernetes.json": partial(cluster.get, "/version"),
         "resourceslices.json": partial(_trimmed, found.slices, "spec"),
         "resourceclaims.json": lambda: _own_parameters(_trimmed(found.claims, "spec", "status"), driver),
+        "deviceclasses.json": partial(_classes, reader, driver),
         "nodeconfigs.json": partial(_trimmed, found.node_configs, "spec", "status"),
         "clusterconfigs.json": partial(_trimmed, found.cluster_configs, "spec", "status"),
         "configfragments.json": partial(_fragments, cluster, installed),
         "nodereports.json": partial(_trimmed, found.reports, "spec", "status"),
         "pods.json": partial(_trimmed, found.pods, "status"),
-        "events.json": partial(ClusterReader(cluster).require, kinds.EVENTS, fields={"source": driver}),
+        "events.json": partial(reader.require, kinds.EVENTS, fields={"source": driver}),
     }
     added, problems = command_plugins.bundle_files({*parts, "versions.json", "errors.json"})
     for problem in problems:
         click.echo(printable(redact_text(f"Warning: {problem}")), err=True)
     return {**parts, **{name: partial(_of_plugin, collect, cluster, driver) for name, collect in added.items()}}
+
+
+def _overview(found: cluster_objects.ClusterObjects, reader: ClusterReader, driver: str) -> Any:
+    overview = cluster_overview.overview(found, driver)
+    return msgspec.to_builtins(StatusPlugins().of_cluster(overview, found, reader, driver))
+
+
+def _classes(reader: ClusterReader, driver: str) -> Any:
+    """Take all, because one that misspells the driver's name may be the cause."""
+    return _own_parameters(_trimmed(reader.require(kinds.DEVICE_CLASSES), "apiVersion", "kind", "spec"), driver)
 
 
 def _of_plugin(collect: command_plugins.Collect, cluster: Cluster, driver: str) -> Any:

@@ -10,21 +10,34 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 import click
+import msgspec
 
 from dragoman.cli import cluster_objects, cluster_overview
 from dragoman.cli.agent_client import ask_for
 from dragoman.cli.formats import dump, output_option, plain
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Scope, scope_options
+from dragoman.cli.status_plugins import StatusPlugins
+from dragoman.config.kinds import FRAGMENTS_POOL
 from dragoman.model.problems import some
-from dragoman.reporting.views import ClusterOverview, NodeOverview, OneNodeOverview, Overview, ProblemView
+from dragoman.reporting.views import (
+    ClusterOverview,
+    DeviceView,
+    NetworkUsage,
+    NodeOverview,
+    OneNodeOverview,
+    Overview,
+    ProblemView,
+)
 from dragoman_hookspecs import Cluster, DragomanError, rules
+from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.commands.terminal import printable, table
 
 PROBLEMS_FOUND = 3
 """Exit code, as that of ``dragoman explain`` for a stuck pod; 1 means that the command itself failed."""
 _BAR_WIDTH, _SHOWN_PROBLEMS = 20, 12
 _NODE_INTERVAL, _CLUSTER_INTERVAL = 1.0, 5.0
+_OPTIONAL_TIMEOUT = 3.0
 
 
 def _node_name(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> str | None:
@@ -41,16 +54,18 @@ def _node_name(_ctx: click.Context, _parameter: click.Parameter, value: str | No
 @output_option()
 @click.pass_obj
 def status(options: Options, /, node: str | None, watch: bool, output: str, **where: Any) -> None:
-    """Show pool usage, what is wrong and what to do about it. Exit code 3 if there is a problem.
+    """Show pool and network usage, what is wrong and what to do about it. Exit code 3 if there is a problem.
 
     With NODE, show what the API server has about that node.
     """
-    scope = Scope(options, **where)
+    scope, plugins = Scope(options, **where), StatusPlugins()
     with contextlib.ExitStack() as stack:
-        read: Callable[[], Overview] = functools.partial(ask_for, NodeOverview, options, "overview")
+        read: Callable[[], Overview] = functools.partial(_of_agent, plugins, scope)
         interval = _NODE_INTERVAL
         if node or scope.is_cluster():
-            read = functools.partial(_of_cluster, scope.driver_name(), stack.enter_context(scope.connect()), node)
+            read = functools.partial(
+                _of_cluster, plugins, scope.driver_name(), stack.enter_context(scope.connect()), node
+            )
             interval = _CLUSTER_INTERVAL
         if watch:
             with contextlib.suppress(KeyboardInterrupt):
@@ -62,9 +77,24 @@ def status(options: Options, /, node: str | None, watch: bool, output: str, **wh
         raise SystemExit(PROBLEMS_FOUND)
 
 
-def _of_cluster(driver: str, cluster: Cluster, node: str | None) -> Overview:
-    found = cluster_objects.read(cluster, driver, node)
-    return cluster_overview.node_overview(found, driver, node) if node else cluster_overview.overview(found, driver)
+def _of_agent(plugins: StatusPlugins, scope: Scope) -> Overview:
+    """Only the API server knows the networks behind fragments. The agent's answer must not depend on it."""
+    overview = ask_for(NodeOverview, scope.options, "overview")
+    if all(pool.name != FRAGMENTS_POOL for pool in overview.pools):
+        return overview
+    try:
+        devices = ask_for(list[DeviceView], scope.options, "devices")
+        with scope.connect(_OPTIONAL_TIMEOUT) as cluster:
+            return plugins.of_agent(overview, devices, ClusterReader(cluster))
+    except DragomanError as error:
+        return msgspec.structs.replace(overview, notes=(f"networks are not listed: {error}",))
+
+
+def _of_cluster(plugins: StatusPlugins, driver: str, cluster: Cluster, node: str | None) -> Overview:
+    reader = ClusterReader(cluster)
+    found = cluster_objects.read(reader, driver, node)
+    overview = cluster_overview.node_overview(found, driver, node) if node else cluster_overview.overview(found, driver)
+    return plugins.of_cluster(overview, found, reader, driver, node or "")
 
 
 def _watch(read: Callable[[], Overview], interval: float, output: str) -> None:
@@ -109,7 +139,14 @@ def screen(overview: Overview) -> Iterator[str]:
         ]
         yield from table(("pool", "devices", "inUse", "unhealthy", "usage"), rows)
         yield ""
-    problems = overview.problems
+    if overview.networks:
+        yield from table(("network", "nodes", "freeLinks", "freeAddresses"), map(_network_row, overview.networks))
+        yield ""
+    yield from _findings(overview)
+
+
+def _findings(overview: Overview) -> Iterator[str]:
+    problems, notes = overview.problems, overview.notes
     yield f"{_count(len(problems), 'problem')}:" if problems else "No problems found."
     for problem in problems[:_SHOWN_PROBLEMS]:
         yield f"  {click.style(printable(problem.reason), fg='yellow')}: {printable(problem.message)}"
@@ -117,8 +154,22 @@ def screen(overview: Overview) -> Iterator[str]:
             yield f"    -> {printable(problem.advice)}"
     if len(problems) > _SHOWN_PROBLEMS:
         yield f"  and {len(problems) - _SHOWN_PROBLEMS} more; -o yaml shows all"
+    if notes:
+        yield f"\n{_count(len(notes), 'note')}:"
+        yield from (f"  {printable(note)}" for note in notes[:_SHOWN_PROBLEMS])
+    if len(notes) > _SHOWN_PROBLEMS:
+        yield "  -o yaml shows all"
     if isinstance(overview, ClusterOverview) and overview.unreported_nodes:
         yield f"\nNo report from node {some(overview.unreported_nodes)}: run dragoman status there."
+
+
+def _network_row(network: NetworkUsage) -> tuple[object, ...]:
+    links, addresses = _free(network.free_links, network.links), _free(network.free_addresses, network.addresses)
+    return network.name, network.nodes, links, addresses
+
+
+def _free(free: int | None, total: int | None) -> str | None:
+    return None if free is None else f"{free} of {total}"
 
 
 def _bar(percent: int) -> str:

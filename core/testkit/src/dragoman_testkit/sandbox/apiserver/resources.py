@@ -55,7 +55,7 @@ CORE = (
         group="",
         plural="events",
         kind="Event",
-        selectors=("involvedObject.kind", "involvedObject.name", "involvedObject.uid", "reason"),
+        selectors=("involvedObject.kind", "involvedObject.name", "involvedObject.uid", "reason", "source"),
     ),
 )
 SLICES = Resource(

@@ -11,6 +11,7 @@ from dragoman_testkit.sandbox.apiserver.resources import Resource
 
 Matcher = Callable[[JsonObject], bool]
 
+_FIELD_PATHS = {"source": "source.component"}
 _SET_FORM = re.compile(r"^(?P<key>\S+)\s+(?P<op>in|notin)\s+\((?P<values>[^)]*)\)$")
 
 
@@ -50,6 +51,6 @@ def _term(part: str) -> tuple[str, str, bool]:
 
 def _dig(obj: JsonObject, path: str) -> str:
     value: object = obj
-    for step in path.split("."):
+    for step in _FIELD_PATHS.get(path, path).split("."):
         value = value.get(step) if isinstance(value, dict) else None
     return "" if value is None else str(value)

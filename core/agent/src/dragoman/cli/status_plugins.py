@@ -1,0 +1,91 @@
+"""Adds to an overview what the plugins know: networks, problems and notes."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Iterator, Mapping, Sequence
+
+import msgspec
+
+from dragoman.cli import cluster_devices, command_plugins
+from dragoman.cli.cluster_devices import DeviceId
+from dragoman.cli.cluster_objects import ClusterObjects, decode, decode_claims
+from dragoman.reporting.api_objects import Slice
+from dragoman.reporting.usage import link_counts
+from dragoman.reporting.views import DeviceView, NetworkUsage, NodeOverview, Overview, ProblemView
+from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, Problem
+from dragoman_kit.commands.kinds import EVENTS, RESOURCE_CLAIMS
+from dragoman_kit.commands.reader import ClusterReader
+from dragoman_kit.redaction import described, redact_text
+
+
+class StatusPlugins:
+    """Loads the plugins at their first use. One that fails, or may not read what it needs, leaves a note."""
+
+    def __init__(self) -> None:
+        self._load = functools.cache(command_plugins.status_explainers)
+
+    def of_cluster(
+        self, overview: Overview, found: ClusterObjects, reader: ClusterReader, driver: str, node: str = ""
+    ) -> Overview:
+        """Extend the overview that was computed from ``found``, which ``reader`` has read."""
+        claims = decode_claims(found.claims)
+        devices = cluster_devices.devices(decode(found.slices, Slice), claims, driver)
+        events = functools.partial(_pod_events, reader, {each.uid for claim in claims for each in claim.reserved_for})
+        request = ExplainStatus(objects=reader, driver=driver, node=node, pod_events=events)
+        return self._extended(overview, reader, devices, request)
+
+    def of_agent(self, overview: NodeOverview, own: Sequence[DeviceView], reader: ClusterReader) -> Overview:
+        """Extend the overview of the agent on this machine, which has these devices."""
+        devices = {DeviceId(overview.node, each.device): each for each in own if each.published}
+        request = ExplainStatus(objects=reader, driver=overview.driver, node=overview.node, is_local=True)
+        return self._extended(overview, reader, devices, request)
+
+    def _extended(
+        self, overview: Overview, reader: ClusterReader, devices: Mapping[DeviceId, DeviceView], request: ExplainStatus
+    ) -> Overview:
+        reported, denied = {each.reason for each in overview.problems}, set(reader.denied)
+        networks, problems, notes = [], list(overview.problems), []
+        for record in self._records(request):
+            match record:
+                case NetworkSummary():
+                    networks.append(_usage(record, devices, knows_claims=RESOURCE_CLAIMS not in denied))
+                case Problem() if record.reason not in reported:
+                    problems.append(ProblemView(reason=record.reason, message=record.message, advice=record.advice))
+                case Cause():
+                    notes.append(f"{record.text}; {record.advice}" if record.advice else record.text)
+        if unread := [kind.plural for kind in reader.denied if kind not in denied]:
+            notes.insert(0, f"the view of networks is incomplete: you may not list {', '.join(unread)}")
+        return msgspec.structs.replace(
+            overview,
+            networks=tuple(sorted(networks, key=lambda each: each.name)),
+            problems=tuple(problems),
+            notes=tuple(map(redact_text, notes)),
+        )
+
+    def _records(self, request: ExplainStatus) -> Iterator[NetworkSummary | Problem | Cause]:
+        explainers, warnings = self._load()
+        yield from (Cause(text=each) for each in warnings)
+        for owner, explainer in explainers:
+            try:
+                yield from explainer(request)
+            except Exception as error:  # noqa: BLE001 - the status is useful without a plugin's part
+                yield Cause(text=f"{owner} could not add what it knows: {described(error)}")
+
+
+def _pod_events(reader: ClusterReader, uids: set[str]) -> list[JsonObject]:
+    events = reader.list(EVENTS, fields={"source": "dragoman-controller"}) or ()
+    return [each for each in events if each["involvedObject"].get("uid") in uids]
+
+
+def _usage(network: NetworkSummary, devices: Mapping[DeviceId, DeviceView], *, knows_claims: bool) -> NetworkUsage:
+    own = {DeviceId(*each) for each in network.devices} & devices.keys()
+    counts = [link_counts(devices[each]) for each in own]
+    return NetworkUsage(
+        name=network.name,
+        nodes=len({each.node for each in own}),
+        links=sum(total for _, total in counts),
+        free_links=sum(free for free, _ in counts) if knows_claims else None,
+        addresses=network.addresses,
+        free_addresses=network.free_addresses,
+    )

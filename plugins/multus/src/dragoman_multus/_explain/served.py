@@ -1,0 +1,43 @@
+"""The definitions that pods can use, and how they conflict."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator, Sequence
+
+from dragoman_hookspecs import Cause, InvalidConfig, JsonObject, ObjectReader
+from dragoman_kit.commands.kinds import DEVICE_CLASSES
+from dragoman_multus._controller.conflicts import Footprint, Footprints, footprint
+from dragoman_multus._controller.definitions import DRIVER_LABEL
+from dragoman_multus._names import class_name
+from dragoman_multus._network import Network, NetworkName
+from dragoman_multus._translate import translate
+from dragoman_multus._workloads import part
+
+
+class ServedNetworks:
+    """Those of the ``definitions`` that have a class of the driver, or all valid ones if the classes are unknown."""
+
+    def __init__(self, definitions: Sequence[JsonObject], objects: ObjectReader, driver: str) -> None:
+        self.networks: list[Network] = []
+        self._footprints: dict[NetworkName, Footprint] = {}
+        classes = objects.list(DEVICE_CLASSES) if definitions else ()
+        names = {each["metadata"]["name"] for each in classes or () if _may_be_of(each, driver)}
+        for body in definitions:
+            with contextlib.suppress(InvalidConfig):
+                network = translate(body)
+                if classes is None or class_name(network.name) in names:
+                    self.networks.append(network)
+                    self._footprints[network.name] = footprint(network, body)
+        self._neighbours = Footprints(self._footprints.values())
+
+    def conflicts(self, name: NetworkName) -> Iterator[Cause]:
+        """Yield what the controller reports as ``NetworkConflict``."""
+        if own := self._footprints.get(name):
+            for conflict in self._neighbours.conflicts(own):
+                yield Cause(text=f"network {name} has a conflict: {conflict.message}")
+
+
+def _may_be_of(device_class: JsonObject, driver: str) -> bool:
+    """The classes that ``multus convert`` prints have no label."""
+    return part(device_class, "metadata", "labels").get(DRIVER_LABEL) in (None, driver)

@@ -1,0 +1,87 @@
+"""Adds each network to ``dragoman status``, with the probable mistakes in its definition and its pods."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+
+from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NETWORK_DEFINITIONS, RESOURCE_SLICES
+from dragoman_kit.wording import some
+from dragoman_multus import _node_tags
+from dragoman_multus._addressing import gateway_warnings
+from dragoman_multus._explain.served import ServedNetworks
+from dragoman_multus._explain.warnings import LASTING
+from dragoman_multus._names import pool_name, resource_attributes, tag_name
+from dragoman_multus._network import DefaultRouteMoved, Network
+from dragoman_multus._workloads import part
+
+
+def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:
+    """Yield the networks of the cluster, or those that one node offers."""
+    objects = request.objects
+    definitions = objects.list(NETWORK_DEFINITIONS)
+    if not (definitions and objects.list(DEVICE_CLASSES)):
+        return
+    served = ServedNetworks(definitions, objects, request.driver)
+    if not served.networks or (slices := objects.list(RESOURCE_SLICES)) is None:
+        return
+    published = _Devices(slices, request)
+    pools = {each["metadata"]["name"]: part(each, "status") for each in objects.list(ADDRESS_POOLS) or ()}
+    for network in served.networks:
+        name, devices = network.name, published.of(network)
+        if request.node and not devices:
+            continue
+        pool = pools.get(pool_name(name), {}) if network.ipam.ranges else {}
+        yield NetworkSummary(
+            name=str(name), devices=devices, addresses=pool.get("size"), free_addresses=pool.get("free")
+        )
+        yield from served.conflicts(name)
+        for warning in (*network.warnings, *gateway_warnings(network)):
+            yield Cause(text=f"network {name} probably has a mistake in {warning}")
+    yield from _pod_warnings(request.pod_events())
+
+
+def _pod_warnings(events: Sequence[JsonObject]) -> Iterator[Cause]:
+    """Yield one note for all pods with the same warning."""
+    pods: dict[str, set[str]] = defaultdict(set)
+    for event in events:
+        if event.get("reason") in (*LASTING, DefaultRouteMoved.reason):
+            pod = event["involvedObject"]
+            pods[event["message"]].add(f"{pod['namespace']}/{pod['name']}")
+    for message, names in sorted(pods.items()):
+        yield Cause(text=f"pod {some(sorted(names))}: {message}")
+
+
+class _Devices:
+    """The driver's devices as pairs of node and name, indexed by their string attributes."""
+
+    def __init__(self, slices: Sequence[JsonObject], request: ExplainStatus) -> None:
+        self._with_value: dict[tuple[str, str], set[tuple[str, str]]] = defaultdict(set)
+        self._with_key: dict[str, set[tuple[str, str]]] = defaultdict(set)
+        for spec in (each["spec"] for each in slices):
+            node = spec["pool"]["name"]
+            if spec["driver"] == request.driver and request.node in ("", node):
+                for device in spec.get("devices") or ():
+                    self._add((node, device["name"]), part(device.get("basic", device), "attributes"))
+
+    def of(self, network: Network) -> list[tuple[str, str]]:
+        """Return those that the network's class selects, on the nodes that its pods may use."""
+        link = network.link
+        required, optional = resource_attributes(link.resource_name) if link.resource_name else (link.attributes, {})
+        found = self._having(required)
+        for key, value in optional.items():
+            found -= self._with_key[key] - self._with_value[key, value]
+        if network.node_label:
+            tags = self._having({"deviceManager": _node_tags.TYPE, "entry": tag_name(network.node_label)})
+            nodes = {node for node, _ in tags}
+            found = {(node, name) for node, name in found if node in nodes}
+        return sorted(found)
+
+    def _add(self, device: tuple[str, str], attributes: JsonObject) -> None:
+        for key, value in attributes.items():
+            self._with_key[key].add(device)
+            self._with_value[key, value.get("string")].add(device)
+
+    def _having(self, attributes: Mapping[str, str]) -> set[tuple[str, str]]:
+        return set.intersection(*(self._with_value[each] for each in attributes.items()))

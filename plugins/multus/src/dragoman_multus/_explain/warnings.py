@@ -1,0 +1,51 @@
+"""Adds to ``dragoman explain`` what the controller warns of for a running pod or its definitions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from dragoman_hookspecs import Cause, ExplainSubject, Fact
+from dragoman_kit.commands.kinds import EVENTS, NETWORK_DEFINITIONS
+from dragoman_multus._explain.origins import classes, template_of
+from dragoman_multus._explain.served import ServedNetworks
+from dragoman_multus._workloads import part
+
+LASTING: Final = ("AddressNotPersistent", "NeedsMultus", "ResourceLimitRemoved")
+"""Reasons of events that stay true as long as their pod exists."""
+
+
+class ConflictExplainer:
+    """Translates the definitions once for all pods of a namespace, so an instance serves one command."""
+
+    def __init__(self) -> None:
+        self._served: dict[str, ServedNetworks] = {}
+
+    def __call__(self, request: ExplainSubject) -> Iterator[Cause]:
+        """Yield the conflicts of a running pod's definitions with those that the user may list."""
+        if not _is_running(request):
+            return
+        objects = request.objects
+        for name in classes(request).values():
+            if name.namespace not in self._served:
+                definitions = objects.list(NETWORK_DEFINITIONS) or objects.list(NETWORK_DEFINITIONS, name.namespace)
+                self._served[name.namespace] = ServedNetworks(definitions or (), objects, request.driver)
+            yield from self._served[name.namespace].conflicts(name)
+
+
+def explain_events(request: ExplainSubject) -> Iterator[Cause | Fact]:
+    """Yield the controller's warnings about how a running pod was converted."""
+    if not (_is_running(request) and template_of(request.subject)):
+        return
+    metadata = request.subject["metadata"]
+    for event in request.objects.list(EVENTS, metadata["namespace"]) or ():
+        if part(event, "involvedObject").get("uid") != metadata.get("uid"):
+            continue
+        if event.get("reason") in LASTING:
+            yield Cause(text=str(event.get("message")))
+        elif event.get("reason") == "NetworkKeysIgnored":
+            yield Fact(text=f"in its annotation, {event.get('message')}")
+
+
+def _is_running(request: ExplainSubject) -> bool:
+    return not request.stuck and part(request.subject, "status").get("phase") == "Running"
