@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import ClassVar, Final
 
 from dragoman_hookspecs import Cause, Fault, Problem
@@ -19,10 +20,12 @@ _NAMES_SHOWN: Final = 3
 _LINKS_SHOWN: Final = 8
 
 
+@dataclass(frozen=True, slots=True)
 class NotOffered(Fault):
     """A note that no node offers the network, so its pods wait. ``reason`` is that of its event."""
 
     reason: ClassVar[str] = "NetworkNotOffered"
+    advice: str
 
 
 def why_not_offered(network: Network, nodes: Sequence[NodeCauses], *, are_all: bool) -> list[Cause]:

@@ -170,7 +170,7 @@ class Networks:
         causes = why_not_offered(network, nodes, are_all=True)
         if sum(len(each.nodes or nodes) for each in causes) < len(nodes):
             return []
-        return [NotOffered("", each.text) for each in causes]
+        return [NotOffered("", each.text, each.advice) for each in causes]
 
     def _write(self, body: JsonObject, stored: JsonObject | None) -> None:
         collection, metadata = COLLECTIONS[body["kind"]], body["metadata"]

@@ -64,8 +64,7 @@ class Outcome:
                 advice="correct or delete it, or list it in the chart value multus.leftToMultus",
             )
         for note in (each for each in self.notes if isinstance(each, NotOffered)):
-            advice = "correct or delete the definition, or set up its link on the nodes"
-            yield Problem(reason="NetworkNotOffered", message=note.message, advice=advice)
+            yield Problem(reason="NetworkNotOffered", message=note.message, advice=note.advice)
 
 
 @dataclass(slots=True)

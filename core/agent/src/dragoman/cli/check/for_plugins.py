@@ -13,6 +13,7 @@ from dragoman.cli.check.parameters import ANY_DEVICE, Plugins, entry_errors
 from dragoman.model.claims import link_plugins, policy
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import covers
+from dragoman.model.packages import package_note
 from dragoman.model.spelling import near_miss
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import DeviceClass, DeviceSelector, ResourceClaim
@@ -81,7 +82,8 @@ class _Checker:
             yield Fault(fault.path, f"{fault.message} (by the plugins installed here)")
         needed = {type_ for each in self.resolved for type_ in self.managers.get(each.name, ())}
         if missing := sorted(needed - self._installed):
-            yield Fault("", f"only common parameters are checked: {', '.join(missing)} is not installed here")
+            packages = "".join(package_note("deviceManager", each) for each in missing)
+            yield Fault("", f"only common parameters are checked: {', '.join(missing)} is not installed here{packages}")
 
     @functools.cached_property
     def _local_faults(self) -> _FaultKeys:
