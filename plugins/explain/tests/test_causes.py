@@ -6,7 +6,7 @@ import pytest
 
 from dragoman_hookspecs import Cause, Origin
 
-from .cluster_folder import DRIVER, claim, device, device_class, event, held, node, pod, run, save, slice_
+from .cluster_folder import DRIVER, claim, device, device_class, event, held, node, pod, request, run, save, slice_
 
 UNHEALTHY = [{"key": f"{DRIVER}/unhealthy", "value": "true", "effect": "NoSchedule"}]
 GENERATED = [
@@ -127,3 +127,9 @@ def test_stopped_agents_are_the_cause_only_for_their_own_devices(explain, stoppe
     world = node(), device_class("nic", f'device.driver == "{wanted}"'), claim(), agents
     shown = explain(*world, records=[Cause(text="the node has no wire")])
     assert ("stopped for an uninstall" in shown, "no wire" in shown) == (stopped == wanted, stopped != wanted)
+
+
+@pytest.mark.parametrize("admin", [True, False])
+def test_admin_access_in_an_unknown_namespace_gets_a_note_about_its_label(explain, admin):
+    shown = explain(device_class(), claim("mine", request(adminAccess=admin)), *offering("a", device("d1")))
+    assert ("admin access needs the label" in shown) is admin

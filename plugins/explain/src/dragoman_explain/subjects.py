@@ -29,6 +29,7 @@ from dragoman_explain._phrases import (
 )
 from dragoman_explain.store import CLUSTER, PLURALS, Key
 from dragoman_explain.world import ADMIN_LABEL, FINISHED, World
+from dragoman_hookspecs import JsonObject
 
 _PROBLEMS_SHOWN = 3
 
@@ -294,7 +295,11 @@ def _refusal(found: Subject, world: World, key: Key) -> list[str]:
         wrong = [each for each in wrong if not each.unknown]
     if manifest.body["apiVersion"] == ALPHA:
         found.notes.append(f"{key} was converted from {ALPHA}, which Kubernetes 1.34 and later do not accept")
-    if not wrong and key.namespace not in world.admin and "'adminAccess': True" in str(manifest.body):
+    if not wrong and key.namespace not in world.admin and _needs_admin_label(manifest.body, world):
         found.notes.append(f"admin access needs the label {ADMIN_LABEL}=true on namespace {key.namespace}")
     more = f" (and {len(wrong) - _PROBLEMS_SHOWN} more)" if len(wrong) > _PROBLEMS_SHOWN else ""
     return [f"the API server refuses it: {'; '.join(map(str, wrong[:_PROBLEMS_SHOWN]))}{more}"] if wrong else []
+
+
+def _needs_admin_label(valid: JsonObject, world: World) -> bool:
+    return any(not each.unknown for each in problems(valid, world.features, admin=False))

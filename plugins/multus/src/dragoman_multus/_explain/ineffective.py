@@ -42,8 +42,7 @@ def _findings(request: ExplainSubject) -> Iterator[Cause | Fact]:
     if template_of(pod):
         yield from _changed(annotations, pod["metadata"]["namespace"])
     elif not _admission.asks_for_networks(annotations.get(NETWORKS_ANNOTATION)):
-        where = f"the pod template of {request.workload}" if request.workload else "the pod"
-        causes = list(_misplaced(pod["metadata"], where)) or list(_of_workload(request))
+        causes = list(_misplaced(pod["metadata"], request.workload)) or list(_of_workload(request))
         yield from causes
         if not (causes or request.claims or request.stuck):
             yield Fact(text=f"it asks for no extra network in the annotation {NETWORKS_ANNOTATION} either")
@@ -101,21 +100,18 @@ def _changed(annotations: JsonObject, namespace: str) -> Iterator[Cause]:
         )
 
 
-def _misplaced(metadata: JsonObject, where: str) -> Iterator[Cause]:
+def _misplaced(metadata: JsonObject, workload: str) -> Iterator[Cause]:
+    where = f"the pod template of {workload}" if workload else "the pod, and recreate it"
     for key in filter(is_misspelt, map(str, part(metadata, "annotations"))):
         yield Cause(
             text=f"it gets no extra link, because the annotation {key} is misspelt",
-            advice=f"write {NETWORKS_ANNOTATION} in {where}{_then(where)}",
+            advice=f"write {NETWORKS_ANNOTATION} in {where}",
         )
     for key in _like_ours(part(metadata, "labels")):
         yield Cause(
             text=f"it gets no extra link, because {key} is a label and not an annotation",
-            advice=f"write {NETWORKS_ANNOTATION} under metadata.annotations of {where}{_then(where)}",
+            advice=f"write {NETWORKS_ANNOTATION} under metadata.annotations of {where}",
         )
-
-
-def _then(where: str) -> str:
-    return ", and recreate it" if where == "the pod" else ""
 
 
 def _like_ours(keys: JsonObject) -> list[str]:
