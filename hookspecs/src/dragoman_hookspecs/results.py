@@ -6,7 +6,7 @@ import enum
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from dragoman_hookspecs._problems import Problem
+from dragoman_hookspecs._problems import Problem as Problem  # noqa: PLC0414 - a released path
 from dragoman_hookspecs.allocations import Attached, Prepared
 from dragoman_hookspecs.errors import Fault
 
