@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 from dragoman_allocator.features import Features
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.nodes import NodeTrial, at_all
 from dragoman_explain.store import Key, Store
 from dragoman_explain.subjects import subject
-from dragoman_explain.world import World
 from dragoman_kit.commands.manifests import Manifest
 
 from .cluster_folder import (
@@ -171,7 +171,7 @@ def test_many_nodes_give_the_same_answer_from_several_processes() -> None:
     store = Store()
     for manifest in manifests:
         store.add(manifest, "default")
-    world = World.of(store, Features(), datetime(2026, 1, 1, tzinfo=UTC))
+    world = ClusterState.of(store, Features(), datetime(2026, 1, 1, tzinfo=UTC))
     trial = NodeTrial(world, subject(world, Key("ResourceClaim", "default", "mine"), new=False), nearest=None)
     alone, together = at_all(trial, devices=0), at_all(trial, devices=10**9)
     assert [each.node for each in alone] == ["n0", "n2", "n4", "n6", "n1", "n3", "n5", "n7"]

@@ -103,10 +103,10 @@ POOLED = {"addresses": {"gateways": ["192.0.2.1"]}}
         ([link("nonsense", data={"addresses": 7, "advertised": []}, routes=[7], vrf=1, vlan=[])], ""),
     ],
 )
-def test_the_headline_names_a_routing_slip(explain, links, words):
-    _, _, slip = explain(world(*links))[0].partition(", but ")
-    assert words in slip
-    assert bool(slip) == bool(words)
+def test_the_headline_names_a_routing_warning(explain, links, words):
+    _, _, warning = explain(world(*links))[0].partition(", but ")
+    assert words in warning
+    assert bool(warning) == bool(words)
 
 
 TO_NODES = VIA | {"destination": "172.16.0.0/12"}

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from dragoman_allocator.batch import patience
+from dragoman_allocator.batch import timeout
 from dragoman_allocator.batch.loop import answer
 
 SLICE = {
@@ -59,4 +59,4 @@ def test_of_several_claims_with_the_name_that_a_pod_gives_it_gets_the_first() ->
 
 
 def test_patience_ends_and_does_not_come_back() -> None:
-    assert [patience.until(0)(), patience.until(3600)()] == [True, False]
+    assert [timeout.until(0)(), timeout.until(3600)()] == [True, False]

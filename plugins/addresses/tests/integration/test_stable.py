@@ -165,7 +165,11 @@ def test_of_nodes_that_race_for_one_owner_only_one_wins(world):
     attempts = [(world.agent(node), *world.schedule("db-0", node)) for node in "abc"]
     with ThreadPoolExecutor(3) as threads:
         results = [threads.submit(provider.assign, request) for provider, request in attempts]
-    assert sorted(type(each.exception()).__name__ for each in results) == ["Busy", "Busy", "NoneType"]
+    assert sorted(type(each.exception()).__name__ for each in results) == [
+        "AddressUnavailable",
+        "AddressUnavailable",
+        "NoneType",
+    ]
 
 
 def test_addresses_are_freed_when_their_owner_is_scaled_down_or_gone_but_not_while_in_use(world):

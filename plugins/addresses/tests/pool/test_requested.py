@@ -4,7 +4,7 @@ import pytest
 
 from dragoman_addresses import ipset
 from dragoman_addresses.pool._requested import obtain
-from dragoman_addresses.pool._waiting import Busy
+from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.pool.blocks import WANTED, State
 from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import ApiRefused, DragomanError
@@ -45,13 +45,13 @@ def test_the_node_that_has_the_address_is_asked_once_and_keeps_its_annotations(a
     (block,) = api.list(BLOCKS)
     block["metadata"]["annotations"] = {"note": "kept"}
     for _ in range(2):
-        with pytest.raises(Busy, match="in use on node two"):
+        with pytest.raises(AddressUnavailable, match="in use on node two"):
             obtain(one, ADDRESS)
     (block,) = api.list(BLOCKS)
     assert (block["metadata"]["annotations"], api.requests.count("update")) == ({"note": "kept", WANTED: "true"}, 1)
 
 
-@pytest.mark.parametrize(("status", "error"), [(404, Busy), (409, Busy), (403, ApiRefused)])
+@pytest.mark.parametrize(("status", "error"), [(404, AddressUnavailable), (409, AddressUnavailable), (403, ApiRefused)])
 def test_only_a_block_that_has_changed_is_asked_for_again(api, one, status, error):
     node_blocks(api, "two").create(PAIR)
     api.errors["update"] = ApiRefused("refused", status=status)
@@ -65,6 +65,6 @@ def test_the_loser_of_a_race_leaves_no_block(api, theirs):
         if "list" in api.requests and not api.cidrs():
             node_blocks(api, "two").create(ipset.parse(theirs))
 
-    with pytest.raises(Busy, match="at the same moment"):
+    with pytest.raises(AddressUnavailable, match="at the same moment"):
         obtain(node_blocks(Observed(api, interfere), "one"), ADDRESS)
     assert {each["spec"]["nodeName"] for each in api.list(BLOCKS)} == {"two"}

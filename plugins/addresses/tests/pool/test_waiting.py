@@ -4,16 +4,16 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 import pytest
 
 from dragoman_addresses import pool_provider
-from dragoman_addresses.pool._waiting import Busy, Waiters
+from dragoman_addresses.pool._waiting import AddressUnavailable, Waiters
 
 
 def test_the_last_error_is_raised_when_the_time_is_up():
     errors = iter(["first", "second"])
 
     def attempt():
-        raise Busy(next(errors, "last"))
+        raise AddressUnavailable(next(errors, "last"))
 
-    with pytest.raises(Busy, match="last"):
+    with pytest.raises(AddressUnavailable, match="last"):
         Waiters(threading.Event()).retry(attempt, 1)
 
 
@@ -24,7 +24,7 @@ def test_of_claims_with_one_error_only_the_first_polls_and_some_threads_stay_fre
         def attempt():
             attempts[index] += 1
             if not released.is_set():
-                raise Busy("in use")
+                raise AddressUnavailable("in use")
 
         waiters.retry(attempt, 60)
 
@@ -33,5 +33,5 @@ def test_of_claims_with_one_error_only_the_first_polls_and_some_threads_stay_fre
         refused = next(as_completed(calls))
         polling = sum(each > 1 for each in attempts)
         released.set()
-    assert (type(refused.exception()), polling <= 1) == (Busy, True)
+    assert (type(refused.exception()), polling <= 1) == (AddressUnavailable, True)
     assert sum(each.exception() is None for each in calls) >= 110  # the kubelet's default limit of pods

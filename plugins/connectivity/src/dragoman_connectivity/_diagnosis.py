@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from dragoman_connectivity import _evidence, _findings, _inference, _plan
 from dragoman_connectivity._model import (
-    Cause,
-    Finding,
+    FaultKind,
+    NetworkFinding,
     Node,
     Path,
     State,
@@ -20,7 +20,7 @@ from dragoman_connectivity._model import (
 from dragoman_connectivity._words import counted, listed
 
 
-def diagnose(nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: _findings.DeniedBy) -> list[Finding]:
+def diagnose(nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: _findings.DeniedBy) -> list[NetworkFinding]:
     """Return the faults, the gravest first. ``nodes`` are those whose probes ran."""
     conflicts = list(_evidence.conflicts(nodes, paths))
     reliable = [path for path in paths if not any(each.disturbs(path) for each in conflicts)]
@@ -32,7 +32,7 @@ def diagnose(nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: _findi
         *_findings.describe(faults, nodes, reliable, denied_by),
         *_unexplained(unexplained),
     ]
-    return sorted(findings, key=lambda each: list(Cause).index(each.cause))
+    return sorted(findings, key=lambda each: list(FaultKind).index(each.cause))
 
 
 def gaps(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[str]:
@@ -74,7 +74,7 @@ def _unfinished_measurements(paths: Sequence[Path]) -> Iterator[str]:
             yield f"{what} from {listed(' to '.join(each.ends) for each in same)}, because too few answers came in time"
 
 
-def _conflict(conflict: _evidence.Conflict) -> Finding:
+def _conflict(conflict: _evidence.Conflict) -> NetworkFinding:
     address, macs = conflict.address, listed(conflict.macs)
     if conflict.node:
         message = f"another host ({macs}) has the address {address}, which the probe on {conflict.node} got"
@@ -83,8 +83,8 @@ def _conflict(conflict: _evidence.Conflict) -> Finding:
     else:
         message = f"several hosts ({macs}) have the gateway's address {address}"
         advice = "Look the MACs up on the switch. Unless all belong to your routers, change the other host's address."
-    return Finding(
-        cause=Cause.CONFLICT,
+    return NetworkFinding(
+        cause=FaultKind.CONFLICT,
         message=message,
         advice=advice,
         groups=((conflict.node,),) if conflict.node else (),
@@ -93,11 +93,11 @@ def _conflict(conflict: _evidence.Conflict) -> Finding:
     )
 
 
-def _unexplained(paths: Sequence[Path]) -> Iterator[Finding]:
+def _unexplained(paths: Sequence[Path]) -> Iterator[NetworkFinding]:
     if paths:
         examples = listed(f"{' to '.join(each.ends)} ({each.family}, {listed(each.states)})" for each in paths)
-        yield Finding(
-            cause=Cause.UNEXPLAINED,
+        yield NetworkFinding(
+            cause=FaultKind.UNEXPLAINED,
             message=f"no fault of a port, a group or the gateway explains {counted(len(paths), 'path')}: {examples}",
             advice="Look for a fault that comes and goes, or a bad member of a bond. -o html shows each path.",
             groups=(nodes_of(paths),),
@@ -105,11 +105,11 @@ def _unexplained(paths: Sequence[Path]) -> Iterator[Finding]:
         )
 
 
-def _duplicates(nodes: Mapping[str, Node]) -> Iterator[Finding]:
+def _duplicates(nodes: Mapping[str, Node]) -> Iterator[NetworkFinding]:
     if found := _plan.duplicates(nodes.values()):
         names = in_order(name for each in found.values() for name in each)
-        yield Finding(
-            cause=Cause.DUPLICATE,
+        yield NetworkFinding(
+            cause=FaultKind.DUPLICATE,
             message=f"the pods on {listed(names)} did not get addresses of their own: several have {listed(found)}",
             advice="Use an AddressPool, or give each node its own range.",
             groups=(names,),
@@ -117,13 +117,13 @@ def _duplicates(nodes: Mapping[str, Node]) -> Iterator[Finding]:
         )
 
 
-def _unequal_mtus(nodes: Mapping[str, Node]) -> Iterator[Finding]:
+def _unequal_mtus(nodes: Mapping[str, Node]) -> Iterator[NetworkFinding]:
     by_mtu = grouped(nodes.values(), lambda each: each.link.mtu if each.link else 0)
     if len(by_mtu) > 1:
         groups = {mtu: in_order(each.name for each in by_mtu[mtu]) for mtu in sorted(by_mtu)}
         parents = listed(each.parent or "the parent link" for each in nodes.values())
-        yield Finding(
-            cause=Cause.MTU,
+        yield NetworkFinding(
+            cause=FaultKind.MTU,
             message="the pods' MTU is " + ", but ".join(f"{mtu} on {listed(names)}" for mtu, names in groups.items()),
             advice=f"Packets above {min(groups)} bytes can be lost. Give {parents} the same MTU on every node.",
             groups=tuple(groups.values()),

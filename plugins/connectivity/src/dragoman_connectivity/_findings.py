@@ -10,8 +10,8 @@ from dragoman_connectivity._inference import Fault
 from dragoman_connectivity._messages import ICMP, PORT, TCP
 from dragoman_connectivity._model import (
     PROBE_LABEL,
-    Cause,
-    Finding,
+    FaultKind,
+    NetworkFinding,
     Node,
     Path,
     State,
@@ -34,7 +34,7 @@ _AT_GATEWAY: Final = (Site.GATEWAY, Site.WAY_TO_GATEWAY)
 
 def describe(
     faults: Sequence[Fault], nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: DeniedBy
-) -> Iterator[Finding]:
+) -> Iterator[NetworkFinding]:
     """Yield the findings. Ports with the same fault share one."""
     for first, *others in grouped(faults, _likeness).values():
         near, explains = set(first.place.near or ()), dict(first.explains)
@@ -61,7 +61,7 @@ class _Description:
         if fault.symptom is State.UNREACHABLE and self._site is Site.PORT:
             self._direction = self._direction_of_silence()
 
-    def findings(self, denied_by: DeniedBy) -> Iterable[Finding]:
+    def findings(self, denied_by: DeniedBy) -> Iterable[NetworkFinding]:
         match self._fault.symptom:
             case State.LOSSY:
                 return [self._loss()]
@@ -72,11 +72,11 @@ class _Description:
             case _:
                 return self._silence()
 
-    def _finding(self, cause: Cause, message: str, advice: str) -> Finding:
+    def _finding(self, cause: FaultKind, message: str, advice: str) -> NetworkFinding:
         groups = [self._near, self._far] if self._site is Site.GROUP else [self._near]
         if self._site in (Site.PAIR, *_AT_GATEWAY):
             groups = [nodes_of(self._paths)]
-        return Finding(
+        return NetworkFinding(
             cause=cause,
             message=message,
             advice=advice,
@@ -110,20 +110,22 @@ class _Description:
             Site.PAIR: "the links between these nodes",
         }[self._site]
 
-    def _loss(self) -> Finding:
+    def _loss(self) -> NetworkFinding:
         loss = self._fault.loss
         if self._site in _AT_GATEWAY:  # pings show only the round trip
             loss = 1 - (1 - loss) ** 2
         message = f"packet loss of {percent(loss)}{self._over} {self._where()}"
         advice = f"Read the error and drop counters of {self._equipment()}. "
         advice += "The usual causes are a bad cable or transceiver, congestion, and a rate limit."
-        return replace(self._finding(Cause.LOSS, message, advice), loss=loss)
+        return replace(self._finding(FaultKind.LOSS, message, advice), loss=loss)
 
-    def _small_mtu(self) -> Finding:
+    def _small_mtu(self) -> NetworkFinding:
         largest, mtu = self._fault.largest, max(each.target.mtu for each in self._paths)
         where = f"between {listed(self._near)} and the other nodes" if self._site is Site.PORT else self._where()
         message = f"packets above {largest} bytes are lost{self._over} {where}, although the pods' MTU is {mtu}"
-        found = self._finding(Cause.MTU, message, f"Raise the MTU of {self._equipment()}, or lower the network's mtu.")
+        found = self._finding(
+            FaultKind.MTU, message, f"Raise the MTU of {self._equipment()}, or lower the network's mtu."
+        )
         groups = (self._near, self._far) if self._site is Site.PORT else found.groups
         return replace(found, largest=largest, groups=groups)
 
@@ -134,31 +136,33 @@ class _Description:
             return Direction.BOTH
         return Direction.FROM if True in hearing else Direction.TO
 
-    def _silence(self) -> Iterator[Finding]:
+    def _silence(self) -> Iterator[NetworkFinding]:
         network = _network(self._nodes[self._paths[0].source])
         if self._site in _AT_GATEWAY:
             yield self._dead_gateway()
         elif family := self._fault.place.family:
             other, suspect = ("IPv4", "MLD snooping") if family == "IPv6" else ("IPv6", "ARP inspection")
             advice = f"Check {self._equipment()} for a filter of {family}, or {suspect}."
-            yield self._finding(Cause.FILTER, f"{family} does not pass {self._where()}, although {other} does", advice)
+            yield self._finding(
+                FaultKind.FILTER, f"{family} does not pass {self._where()}, although {other} does", advice
+            )
         elif self._site is Site.GROUP:
             advice = f"Check that {self._equipment()} carry {network}."
-            yield self._finding(Cause.SPLIT, f"nothing passes on {network} {self._where()}", advice)
+            yield self._finding(FaultKind.SPLIT, f"nothing passes on {network} {self._where()}", advice)
         elif self._site is Site.PAIR:
             advice = "Look for port isolation, a filter of MAC addresses, or a bad member of a bond."
-            yield self._finding(Cause.FILTER, f"nothing passes {self._where()}, although other paths work", advice)
+            yield self._finding(FaultKind.FILTER, f"nothing passes {self._where()}, although other paths work", advice)
         elif self._fault.place.spares_gateways:
             advice = "Look for port isolation or a private VLAN, or a bridge that has no port to the other nodes."
-            yield self._finding(Cause.FILTER, f"{_reach(self._near)} the gateway, but no other node", advice)
+            yield self._finding(FaultKind.FILTER, f"{_reach(self._near)} the gateway, but no other node", advice)
         else:
             heard = {each.destination for each in self._paths if each.result.neighbour}
             alike = grouped(self._near, lambda name: _cut_off(self._nodes[name], is_heard=name in heard))
             for (circumstance, advice), names in alike.items():
-                found = self._finding(Cause.CUT_OFF, f"{_reach(names)} nobody on {circumstance}", advice)
+                found = self._finding(FaultKind.CUT_OFF, f"{_reach(names)} nobody on {circumstance}", advice)
                 yield replace(found, groups=(tuple(names),))
 
-    def _dead_gateway(self) -> Finding:
+    def _dead_gateway(self) -> NetworkFinding:
         message = f"the gateway {listed(self._near)} does not answer {_discovery(self._paths)}"
         advice = "Check the gateway's address in the network, the router, and the node's switch port."
         working = families(each for each in self._tested if each.destination and each.result.neighbour)
@@ -168,9 +172,9 @@ class _Description:
         elif self._paths[0].family in working:
             message += ", although the nodes reach each other"
             advice = "Check the gateway's address in the network, and that the router is up and in this VLAN."
-        return self._finding(Cause.GATEWAY, message, advice)
+        return self._finding(FaultKind.GATEWAY, message, advice)
 
-    def _filter_or_policy(self, denied_by: DeniedBy) -> Iterator[Finding]:
+    def _filter_or_policy(self, denied_by: DeniedBy) -> Iterator[NetworkFinding]:
         """All probes have the same labels, so the first and the last path of each family stand for the others."""
         flows = grouped(self._fault.explains, lambda each: (each.path.family, each.protocol))
         denied: dict[tuple[str, str], set[str]] = {}
@@ -190,12 +194,12 @@ class _Description:
                 f"the policy {policies[0]} denies" if len(policies) == 1 else f"the policies {listed(policies)} deny"
             )
             advice = f"To test the wire, allow traffic between the pods with the label {'='.join(PROBE_LABEL)}."
-            found = self._finding(Cause.POLICY, f"{subject} {self._flows(denied)} {self._where()}", advice)
+            found = self._finding(FaultKind.POLICY, f"{subject} {self._flows(denied)} {self._where()}", advice)
             yield replace(found, policies=policies, families=in_order(family for family, _ in denied))
         if rest := [each for each in flows if each not in denied]:
             yield replace(self._filter(rest, verdict), families=in_order(family for family, _ in rest))
 
-    def _filter(self, flows: Sequence[tuple[str, str]], verdict: str) -> Finding:
+    def _filter(self, flows: Sequence[tuple[str, str]], verdict: str) -> NetworkFinding:
         paths, what = self._paths, f"{self._flows(flows)} {self._where()}"
         suspects = "an ACL on the switch, a security group, or a firewall on the nodes"
         sidecars = listed(each for name in nodes_of(paths) for each in self._nodes[name].sidecars)
@@ -208,7 +212,7 @@ class _Description:
         if not passing:
             # The peer is behind a router, or the link has no ARP, so nothing shows that there is a way to it.
             message, suspects = f"nothing answers {what}", f"a missing route to the pods' addresses, {suspects}"
-        return self._finding(Cause.FILTER, message, f"{verdict} for {suspects}.")
+        return self._finding(FaultKind.FILTER, message, f"{verdict} for {suspects}.")
 
     def _flows(self, flows: Collection[tuple[str, str]]) -> str:
         """Name protocols, and their family if the other one is not affected."""

@@ -130,7 +130,7 @@ class Path:
         return self.states == [State.OK]
 
 
-class Cause(enum.StrEnum):
+class FaultKind(enum.StrEnum):
     """The kinds of fault, the gravest first."""
 
     UNHEALTHY = "DeviceUnhealthy"
@@ -147,10 +147,10 @@ class Cause(enum.StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Finding:
+class NetworkFinding:
     """A fault. ``groups`` are the nodes that it concerns; it lies between them if there are several."""
 
-    cause: Cause
+    cause: FaultKind
     message: str
     advice: str
     groups: tuple[tuple[str, ...], ...]
@@ -171,7 +171,7 @@ class Report:
     namespace: str
     nodes: Sequence[Node]
     paths: Sequence[Path]
-    findings: Sequence[Finding]
+    findings: Sequence[NetworkFinding]
     gaps: Sequence[str] = ()
     scanned: int = 0
 

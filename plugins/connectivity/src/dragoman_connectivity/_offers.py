@@ -12,7 +12,7 @@ from dragoman_allocator.decode import decode_list
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.objects import Device, ResourceSlice
 from dragoman_connectivity._api import MissingRight, Resource
-from dragoman_connectivity._model import Cause, Finding, grouped, natural
+from dragoman_connectivity._model import FaultKind, NetworkFinding, grouped, natural
 from dragoman_connectivity._network import Network
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
@@ -89,13 +89,13 @@ def _offer(node: JsonObject, devices: Mapping[str, Device], network: Network, dr
     return Offer(devices=devices, problem=problem, small_parent=min(small, default=None))
 
 
-def faults(cluster: Cluster, network: Network, driver: str, untested: Mapping[str, Offer]) -> Iterator[Finding]:
+def faults(cluster: Cluster, network: Network, driver: str, untested: Mapping[str, Offer]) -> Iterator[NetworkFinding]:
     """Yield the faults among the reasons for which these nodes ran no probe."""
     unhealthy = {name: offer for name, offer in untested.items() if offer.is_unhealthy}
     causes = dict(_reported_causes(cluster, driver, unhealthy)) if unhealthy else {}
     for cause, names in grouped(unhealthy, lambda name: causes.get(name, unhealthy[name].problem)).items():
-        yield Finding(
-            cause=Cause.UNHEALTHY,
+        yield NetworkFinding(
+            cause=FaultKind.UNHEALTHY,
             message=f"{listed(names)} cannot use the network: {cause}",
             advice=f"Check the link on the node, its cable and its switch port; {_SEE_STATUS} a device is unhealthy.",
             groups=(tuple(names),),
@@ -105,8 +105,8 @@ def faults(cluster: Cluster, network: Network, driver: str, untested: Mapping[st
     for small_parent, names in grouped(untested, lambda name: untested[name].small_parent).items():
         if small_parent:
             link, mtu = small_parent
-            yield Finding(
-                cause=Cause.MTU,
+            yield NetworkFinding(
+                cause=FaultKind.MTU,
                 message=f"the MTU of {link} on {listed(names)} is {mtu}, below the network's {network.mtu}",
                 advice=f"No pod of the network starts there. Raise the MTU of {link}, or lower the network's mtu.",
                 groups=(tuple(names),),

@@ -8,7 +8,7 @@ import textwrap
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from dragoman_connectivity._model import Finding, Node, Path, Report
+from dragoman_connectivity._model import NetworkFinding, Node, Path, Report
 from dragoman_connectivity._words import counted, listed, percent
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.commands.terminal import printable, table
@@ -142,7 +142,7 @@ def _data(report: Report) -> JsonObject:
     }
 
 
-def _finding(finding: Finding) -> JsonObject:
+def _finding(finding: NetworkFinding) -> JsonObject:
     return {
         "cause": str(finding.cause),
         "message": finding.message,

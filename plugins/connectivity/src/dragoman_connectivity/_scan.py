@@ -11,7 +11,7 @@ from typing import Final
 
 from dragoman_connectivity._api import Resource
 from dragoman_connectivity._messages import LOOKUPS_PER_SECOND, Order
-from dragoman_connectivity._model import Cause, Finding, Node, Report, family_of, in_order
+from dragoman_connectivity._model import FaultKind, NetworkFinding, Node, Report, family_of, in_order
 from dragoman_connectivity._network import Network, Pool, Range
 from dragoman_connectivity._probes import Probes
 from dragoman_connectivity._words import counted, listed
@@ -96,10 +96,10 @@ def _shares(nodes: Iterable[Node], addresses: Iterable[str]) -> Iterator[tuple[s
             left = [each for each in left if each not in own]
 
 
-def _finding(outside: Mapping[str, tuple[str, ...]]) -> Finding:
+def _finding(outside: Mapping[str, tuple[str, ...]]) -> NetworkFinding:
     hosts = listed((f"{address} ({listed(macs)})" for address, macs in outside.items()), limit=10)
-    return Finding(
-        cause=Cause.CONFLICT,
+    return NetworkFinding(
+        cause=FaultKind.CONFLICT,
         message=f"other hosts answer for {counted(len(outside), 'free address')} of the network: {hosts}",
         advice="Exclude them from the network's range, unless they are pods that whereabouts serves. "
         "If one MAC answers for all, it may be a router with proxy ARP.",

@@ -9,7 +9,7 @@ from typing import Any
 
 from dragoman_endpoints._claims import Link, read_links
 from dragoman_endpoints._objects import Pod, Service, read_pod, read_service
-from dragoman_endpoints._slices import MANAGED, SERVICE_LABEL, Notice, Plan, plan, read_slice
+from dragoman_endpoints._slices import MANAGED, SERVICE_LABEL, Plan, ServiceNotice, plan, read_slice
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, RunController, api_path
 from dragoman_kit import controllers
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
@@ -102,7 +102,7 @@ class _Reconciler:
                 self._cluster.delete(api_path(collection, each))
         except ApiRefused as error:
             if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):  # those are a cache that lags
-                notices.append(Notice("EndpointSliceRefused", f"an EndpointSlice cannot be written: {error}"))
+                notices.append(ServiceNotice("EndpointSliceRefused", f"an EndpointSlice cannot be written: {error}"))
             raise
         finally:
             self._warn(key, service, notices)
@@ -119,7 +119,7 @@ class _Reconciler:
                 return
         self._cluster.update(api_path(collection, body["metadata"]["name"]), body)
 
-    def _warn(self, key: str, service: Service | None, notices: list[Notice]) -> None:
+    def _warn(self, key: str, service: Service | None, notices: list[ServiceNotice]) -> None:
         about = [("v1", "Service", service.namespace, service.name, service.uid)] if service else []
         found = [controllers.Notice(*subject, each.reason, each.message) for subject in about for each in notices]
         if (delay := self._notices.report(key, found)) is not None:

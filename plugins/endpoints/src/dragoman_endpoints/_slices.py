@@ -20,7 +20,7 @@ MAX_ENDPOINTS = 100
 
 
 @dataclass(frozen=True, slots=True)
-class Notice:
+class ServiceNotice:
     """A warning for the Service's owner."""
 
     reason: str
@@ -32,7 +32,7 @@ class Plan:
     """The slices by name, in the form of ``read_slice``, and what is wrong."""
 
     slices: Mapping[str, JsonObject]
-    notices: tuple[Notice, ...] = ()
+    notices: tuple[ServiceNotice, ...] = ()
 
 
 def read_slice(body: JsonObject) -> JsonObject:
@@ -51,7 +51,7 @@ def read_slice(body: JsonObject) -> JsonObject:
 def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing: Mapping[str, JsonObject]) -> Plan:
     """Plan from the pods and links of the Service's namespace. An endpoint stays in its ``existing`` slice."""
     if service.selector is None:
-        return Plan({}, (Notice("InvalidService", f"no endpoints are published: {service.error}"),))
+        return Plan({}, (ServiceNotice("InvalidService", f"no endpoints are published: {service.error}"),))
     selected = {pod.uid: pod for pod in pods if service.selector.matches(pod.labels)}
     present = [(selected[link.pod_uid], link) for link in links if link.pod_uid in selected]
     members = [(pod, link) for pod, link in present if link.is_on(service.network, service.namespace)]
@@ -121,14 +121,14 @@ def _endpoint(service: Service, pod: Pod, address: str) -> JsonObject:
 
 def _notices(
     service: Service, present: Sequence[tuple[Pod, Link]], members: Sequence[tuple[Pod, Link]]
-) -> Iterator[Notice]:
+) -> Iterator[ServiceNotice]:
     if not members and (others := sorted({link.definition or link.device_class for pod, link in present if pod.ready})):
         found = f"no selected pod has a device of {service.network[:253]!r}; they have {', '.join(others[:5])}"
-        yield Notice("NetworkNotFound", f"{found}; correct the annotation {NETWORK}")
+        yield ServiceNotice("NetworkNotFound", f"{found}; correct the annotation {NETWORK}")
     # One for all pods: a Deployment's pods would otherwise flood the namespace with events.
     if refused := [(pod.name, link.device_class, str(ip)) for pod, link in members for ip in link.refused]:
         name, device_class, address = min(refused)
-        yield Notice(
+        yield ServiceNotice(
             "AddressNotPublished",
             f"the static address {address} of pod {name} is not published, because DeviceClass {device_class} neither "
             "sets it nor limits addresses under allowed; use addressFrom, or have that rule added and recreate the pod",

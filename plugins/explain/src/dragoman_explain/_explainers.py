@@ -12,9 +12,9 @@ from dragoman_explain._agents import with_agents
 from dragoman_explain._health import with_health
 from dragoman_explain._misspellings import Misspellings
 from dragoman_explain._wording import with_cause_first
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import Report, State
 from dragoman_explain.store import GROUP, Key
-from dragoman_explain.world import World
 from dragoman_hookspecs import Cause, Explainer, ExplainSubject, Fact, JsonObject, ObjectReader, Origin
 from dragoman_kit.redaction import described
 
@@ -28,13 +28,13 @@ class Explainers:
     driver: str
     misspellings: Misspellings
 
-    def extend(self, world: World, report: Report) -> Report:
+    def extend(self, cluster: ClusterState, report: Report) -> Report:
         """Return the report with the plugins' records. An explainer that fails leaves a note."""
         try:
-            claims = [_claim(world, each) for each in report.claims]
+            claims = [_claim(cluster, each) for each in report.claims]
         except RecursionError:
             return report  # parameters nested so deeply that no driver takes them
-        body = world.store.objects[report.key].body
+        body = cluster.store.objects[report.key].body
         request = ExplainSubject(
             subject=body,
             objects=self.objects,
@@ -43,7 +43,7 @@ class Explainers:
             workload=_workload(body) if report.key.kind == "Pod" else "",
             stuck=report.state is State.STUCK,
             unmatched=_unmatched(report),
-            is_sandbox=world.is_sandbox,
+            is_sandbox=cluster.is_sandbox,
         )
         found: list[Cause | Origin | Fact] = []
         notes = list(report.notes)
@@ -65,11 +65,11 @@ class Explainers:
         return with_cause_first(with_agents(report, request))
 
 
-def _claim(world: World, claim: ResourceClaim) -> JsonObject:
+def _claim(cluster: ClusterState, claim: ResourceClaim) -> JsonObject:
     """The allocator's objects lack what drivers report about devices, which has the same form in every version."""
     body = to_json(claim) | {"apiVersion": f"{GROUP}/v1", "kind": "ResourceClaim"}
     if claim.status.devices:
-        stored = world.store.objects[Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name)]
+        stored = cluster.store.objects[Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name)]
         body["status"]["devices"] = stored.body["status"]["devices"]
     return body
 

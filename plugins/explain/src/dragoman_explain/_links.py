@@ -10,9 +10,9 @@ from dragoman_allocator.decode import to_json
 from dragoman_allocator.objects import Device, DeviceResult, ResourceClaim
 from dragoman_allocator.reasons.survey import parts
 from dragoman_explain._pod_network import Link, LinkWarning
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.pods import DeviceHealth, PodDetails
 from dragoman_explain.store import Key
-from dragoman_explain.world import World
 from dragoman_hookspecs import JsonObject, merge_parameters, select_parameters, values
 from dragoman_kit.claims import ReportedDevice, reported_devices
 
@@ -20,13 +20,13 @@ HEALTHY, UNHEALTHY = "healthy", "unhealthy"
 _RESTRICTIONS = ("locked", "allowed", "namespaces")
 
 
-def links_of(world: World, pod: PodDetails, claims: Sequence[ResourceClaim], driver: str) -> list[Link]:
+def links_of(cluster: ClusterState, pod: PodDetails, claims: Sequence[ResourceClaim], driver: str) -> list[Link]:
     """Return the pod's devices in the order of its claims and their requests."""
-    return [link for claim in claims for link in _of_claim(world, pod, claim, driver)]
+    return [link for claim in claims for link in _of_claim(cluster, pod, claim, driver)]
 
 
-def _of_claim(world: World, pod: PodDetails, claim: ResourceClaim, driver: str) -> Iterator[Link]:
-    stored = world.store.objects.get(Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name))
+def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driver: str) -> Iterator[Link]:
+    stored = cluster.store.objects.get(Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name))
     if stored is None or claim.status.allocation is None:
         return
     classes = {name: part.device_class_name for each in claim.spec.devices.requests or () for name, part in parts(each)}
@@ -39,14 +39,14 @@ def _of_claim(world: World, pod: PodDetails, claim: ResourceClaim, driver: str) 
             device=f"{result.driver}/{result.pool}/{result.device}",
             device_class=classes.get(result.request) or "",
         )
-        link = _with_health(_with_network_data(link, stored.body, result), world, pod, claim, result, driver)
+        link = _with_health(_with_network_data(link, stored.body, result), cluster, pod, claim, result, driver)
         own = [each for each in reported if (each.request, each.name) == (result.request, result.device)]
         if own and result.driver == driver:
             link = _with_own_data(link, own[0], reported)
             link = replace(
                 link,
-                changed=_changed(world, link.device_class, configs, result),
-                lacks_uplink=_lacks_uplink(world, result) and not own[0].parameters.get("gatewayAddresses"),
+                changed=_changed(cluster, link.device_class, configs, result),
+                lacks_uplink=_lacks_uplink(cluster, result) and not own[0].parameters.get("gatewayAddresses"),
             )
         yield link
 
@@ -89,8 +89,10 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
     )
 
 
-def _changed(world: World, device_class: str, allocated: Sequence[JsonObject], result: DeviceResult) -> list[str]:
-    found = next((each for each in world.classes if each.metadata.name == device_class), None)
+def _changed(
+    cluster: ClusterState, device_class: str, allocated: Sequence[JsonObject], result: DeviceResult
+) -> list[str]:
+    found = next((each for each in cluster.classes if each.metadata.name == device_class), None)
     if found is None:
         return []
     current = [{"source": "FromClass", **to_json(each)} for each in found.spec.config or ()]
@@ -101,19 +103,19 @@ def _changed(world: World, device_class: str, allocated: Sequence[JsonObject], r
 
 
 def _with_health(
-    link: Link, world: World, pod: PodDetails, claim: ResourceClaim, result: DeviceResult, driver: str
+    link: Link, cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, result: DeviceResult, driver: str
 ) -> Link:
     """The kubelet has the cause. Where it reports no health, Dragoman's taint shows at least the state."""
     reported = next((each for each in pod.device_health if _is_about(each, claim, result)), DeviceHealth())
     if reported.health == "Unhealthy":
         return replace(link, health=UNHEALTHY, health_message=reported.message)
     if any(
-        taint.key == f"{result.driver}/unhealthy" for each in _published(world, result) for taint in each.taints or ()
+        taint.key == f"{result.driver}/unhealthy" for each in _published(cluster, result) for taint in each.taints or ()
     ):
         return replace(link, health=UNHEALTHY)
     if reported.health == "Unknown":
         return replace(link, health="unknown", health_message=reported.message or "its driver does not report")
-    is_untainted = result.driver == driver and world.features.on("DRADeviceTaints") and _published(world, result)
+    is_untainted = result.driver == driver and cluster.features.on("DRADeviceTaints") and _published(cluster, result)
     return replace(link, health=HEALTHY) if reported.health or is_untainted else link
 
 
@@ -125,14 +127,16 @@ def _is_about(health: DeviceHealth, claim: ResourceClaim, result: DeviceResult) 
     return re.search(pattern, health.resource_id) is not None and (result.share_id or "") in health.resource_id
 
 
-def _lacks_uplink(world: World, result: DeviceResult) -> bool:
+def _lacks_uplink(cluster: ClusterState, result: DeviceResult) -> bool:
     """The slice is current, while the claim has the attributes from when the device was prepared."""
-    found = (_object(to_json(each), "attributes", "hasUplink") for each in _published(world, result))
+    found = (_object(to_json(each), "attributes", "hasUplink") for each in _published(cluster, result))
     return any(each.get("bool") is False for each in found)
 
 
-def _published(world: World, result: DeviceResult) -> list[Device]:
-    return [each for part in world.slices_of(result) for each in part.spec.devices or () if each.name == result.device]
+def _published(cluster: ClusterState, result: DeviceResult) -> list[Device]:
+    return [
+        each for part in cluster.slices_of(result) for each in part.spec.devices or () if each.name == result.device
+    ]
 
 
 def _object(value: object, *keys: str) -> Mapping[str, object]:

@@ -11,8 +11,8 @@ from dragoman_allocator.allocation import Check
 from dragoman_allocator.cel.reads import Read, reads
 from dragoman_allocator.objects import Attribute
 from dragoman_allocator.reasons import Finding, RequestReasons
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import NodeReport, Rejection, Report, State
-from dragoman_explain.world import World
 from dragoman_hookspecs import Cause
 from dragoman_kit.wording import similar_names, some
 
@@ -60,8 +60,8 @@ class _Published:
 class Misspellings:
     """Compares with the devices of all nodes: what only one node lacks is not misspelt."""
 
-    def __init__(self, world: World) -> None:
-        self._slices = world.slices
+    def __init__(self, cluster: ClusterState) -> None:
+        self._slices = cluster.slices
         self._by_driver: dict[str, dict[_Name, _Published]] = {}
 
     def extend(self, report: Report) -> Report:

@@ -12,8 +12,8 @@ from typing import Final
 import msgspec
 
 from dragoman_explain._pod_network import Link
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import Report
-from dragoman_explain.world import World
 from dragoman_hookspecs import Cause, DragomanError, JsonObject, ObjectReader
 from dragoman_kit.commands.kinds import NODE_REPORTS
 from dragoman_kit.wording import some
@@ -51,7 +51,9 @@ class NodeFindings:
     notes: list[str] = field(default_factory=list)
 
 
-def node_findings(world: World, report: Report, links: list[Link], objects: ObjectReader, driver: str) -> NodeFindings:
+def node_findings(
+    cluster: ClusterState, report: Report, links: list[Link], objects: ObjectReader, driver: str
+) -> NodeFindings:
     """Collect them from the claims' status, the NodeReport and the pod's events."""
     found, shown = NodeFindings(), set(_SHOWN_ELSEWHERE)
     if not any(link.device.startswith(f"{driver}/") for link in links):
@@ -60,9 +62,9 @@ def node_findings(world: World, report: Report, links: list[Link], objects: Obje
         for warning in link.warnings:
             found.causes.append(Cause(text=f"on {link.name}, {warning.message}", advice=warning.advice))
             shown.add(warning.reason)
-    pod, node = world.details(report.key), world.pods[report.key].spec.node_name
-    events = {each.reason: each.text for each in world.events_of(pod) if each.type == "Warning"}
-    problems, why_unknown = _reported(objects, node, driver, is_dump=world.store.from_files)
+    pod, node = cluster.details(report.key), cluster.pods[report.key].spec.node_name
+    events = {each.reason: each.text for each in cluster.events_of(pod) if each.type == "Warning"}
+    problems, why_unknown = _reported(objects, node, driver, is_dump=cluster.store.from_files)
     unattributed = set()
     for problem in [each for each in problems if each.reason not in shown]:
         if _concerns(problem.subjects, pod.metadata.uid, report, links):

@@ -7,19 +7,19 @@ from typing import Final
 
 from dragoman_explain._pod_network import CLUSTER_LINK, Link
 from dragoman_explain._routing import parsed
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.pods import PodDetails
-from dragoman_explain.world import World
 from dragoman_hookspecs import Cause, Route
 
 _MULTUS_ANNOTATION: Final = "multus.dragoman.dev/keep-cluster-routes"
 
 
-def diverted_replies(world: World, pod: PodDetails, links: Sequence[Link]) -> Iterator[Cause]:
+def diverted_replies(cluster: ClusterState, pod: PodDetails, links: Sequence[Link]) -> Iterator[Cause]:
     """Yield a cause for each link that has a route to a node."""
     if any(link.keeps_cluster_routes for link in links):
         return  # One is enough: it gives the cluster's link source routing.
     versions = {each.version for each in parsed([own.ip for own in pod.status.pod_ips])} or {4}
-    nodes = [each.ip for each in parsed(list(_node_addresses(world, pod))) if each.version in versions]
+    nodes = [each.ip for each in parsed(list(_node_addresses(cluster, pod))) if each.version in versions]
     for link in links:
         for route in _specific_routes(link):
             subnet = route.network
@@ -32,9 +32,9 @@ def diverted_replies(world: World, pod: PodDetails, links: Sequence[Link]) -> It
                 break
 
 
-def _node_addresses(world: World, pod: PodDetails) -> Iterator[str]:
+def _node_addresses(cluster: ClusterState, pod: PodDetails) -> Iterator[str]:
     """A tenant may not list nodes, but the pod has the addresses of its own."""
-    for _, node in world.store.of_kind("Node"):
+    for _, node in cluster.store.of_kind("Node"):
         match node.body:
             case {"status": {"addresses": list(addresses)}}:
                 for each in addresses:

@@ -43,7 +43,7 @@ def _defaults(link: Link) -> Iterator[Route]:
             yield route
 
 
-def slips(links: Sequence[Link], pod_ips: Sequence[str], generated: Collection[str]) -> Iterator[Cause]:
+def routing_warnings(links: Sequence[Link], pod_ips: Sequence[str], generated: Collection[str]) -> Iterator[Cause]:
     """Yield the mistakes in routing. The plugin behind a ``generated`` class names those whose fix it has to spell."""
     configured = [link for link in links if link.routes is not None and not link.bond]
     for link in configured:

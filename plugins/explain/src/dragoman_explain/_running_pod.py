@@ -10,21 +10,21 @@ from dragoman_explain._links import UNHEALTHY, links_of
 from dragoman_explain._node_problems import node_findings
 from dragoman_explain._node_routes import diverted_replies
 from dragoman_explain._pod_network import Link, Running
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import Report, State
-from dragoman_explain.world import World
 from dragoman_hookspecs import Cause, ObjectReader
 
 
-def extend(world: World, report: Report, objects: ObjectReader, driver: str) -> Report:
+def extend(cluster: ClusterState, report: Report, objects: ObjectReader, driver: str) -> Report:
     """Return a running pod's report with its links, and any other as it is. The explainers have had their turn."""
-    if report.key.kind != "Pod" or (pod := world.details(report.key)).status.phase != "Running":
+    if report.key.kind != "Pod" or (pod := cluster.details(report.key)).status.phase != "Running":
         return report
-    node, pod_ips = world.pods[report.key].spec.node_name, [each.ip for each in pod.status.pod_ips]
-    links = links_of(world, pod, report.claims, driver)
+    node, pod_ips = cluster.pods[report.key].spec.node_name, [each.ip for each in pod.status.pod_ips]
+    links = links_of(cluster, pod, report.claims, driver)
     # The links that Multus, or a driver whose claims are unknown, has added may have the default route.
     is_known = any(link.routes is not None for link in links) and report.state is not State.UNDECIDED
     running = Running(links=links, default_routes=_routing.default_routes(links, pod_ips) if is_known else ())
-    of_node = node_findings(world, report, links, objects, driver)
+    of_node = node_findings(cluster, report, links, objects, driver)
     report = replace(report, running=running, notes=[*report.notes, *of_node.notes])
     if report.state is not State.ALLOCATED:
         return replace(report, causes=[*report.causes, *of_node.causes])
@@ -33,8 +33,8 @@ def extend(world: World, report: Report, objects: ObjectReader, driver: str) -> 
         *_unhealthy(links, node, driver),
         *of_node.causes,
         *_outdated(links),
-        *diverted_replies(world, pod, links),
-        *_routing.slips(links, pod_ips, generated),
+        *diverted_replies(cluster, pod, links),
+        *_routing.routing_warnings(links, pod_ips, generated),
         *report.causes,
         *(() if pod.is_virtual_machine else _without_address(links, generated)),
     ]

@@ -12,14 +12,14 @@ from dragoman_explain._phrases import (
     Phrase,
     device_mention,
 )
+from dragoman_explain.cluster_state import FINISHED, ClusterState
 from dragoman_explain.report import Held
 from dragoman_explain.scope import selector_text
 from dragoman_explain.store import Key
 from dragoman_explain.subjects import Subject
-from dragoman_explain.world import FINISHED, World
 
 
-def held(world: World, subject: Subject) -> list[Held]:
+def held(cluster: ClusterState, subject: Subject) -> list[Held]:
     """Describe the claims of the subject that are allocated."""
     return [
         Held(
@@ -28,27 +28,27 @@ def held(world: World, subject: Subject) -> list[Held]:
             nodes=selector_text(claim.status.allocation.node_selector),
             reserved_for=[f"{each.resource}/{each.name}" for each in claim.status.reserved_for or ()],
             waits=list(_waits(claim)),
-            causes=causes(claim, world.taints),
+            causes=causes(claim, cluster.taints),
         )
         for claim in subject.claims
-        if claim.status.allocation is not None and claim_name(claim) not in world.planned
+        if claim.status.allocation is not None and claim_name(claim) not in cluster.planned
     ]
 
 
-def evicted(world: World, subject: Subject) -> Sequence[Eviction]:
+def evicted(cluster: ClusterState, subject: Subject) -> Sequence[Eviction]:
     """Return the known pods that taints on the subject's devices evict (KEP-5055)."""
     names = {each.name for claim in subject.claims for each in claim.status.reserved_for or ()}
-    pods = [pod for name in names if (pod := world.pods.get(Key("Pod", subject.key.namespace, name)))]
+    pods = [pod for name in names if (pod := cluster.pods.get(Key("Pod", subject.key.namespace, name)))]
     running = [pod for pod in pods if pod.status.phase not in FINISHED]
-    return evictions(running, Claims(subject.claims), world.taints) if running else ()
+    return evictions(running, Claims(subject.claims), cluster.taints) if running else ()
 
 
-def unpublished(world: World, claim: ResourceClaim) -> Iterator[str]:
+def unpublished(cluster: ClusterState, claim: ResourceClaim) -> Iterator[str]:
     """Yield a note for each allocated device that is in no slice, unless no slices were given at all."""
-    if world.store.refused("ResourceSlice"):
+    if cluster.store.refused("ResourceSlice"):
         return
     for result in (claim.status.allocation.devices.results if claim.status.allocation else None) or ():
-        if (world.slices or not world.store.from_files) and not world.slices_of(result):
+        if (cluster.slices or not cluster.store.from_files) and not cluster.slices_of(result):
             yield Phrase(
                 device_mention(result.driver, result.pool, result.device), " is in no ResourceSlice: check its driver"
             )

@@ -9,8 +9,8 @@ from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import AllocationResult, ResourceClaim
 from dragoman_explain import scope
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.pods import PodDetails
-from dragoman_explain.world import World
 
 BYPASSED: Final = (
     "spec.nodeName bypassed the scheduler, and only the scheduler allocates devices; "
@@ -18,25 +18,27 @@ BYPASSED: Final = (
 )
 
 
-def obstacles(world: World, pod: PodDetails, node: str, claim: ResourceClaim) -> Iterator[Reason]:
+def obstacles(cluster: ClusterState, pod: PodDetails, node: str, claim: ResourceClaim) -> Iterator[Reason]:
     """Yield what is wrong with the claim's allocation and reservation for a pod on ``node``."""
     name, allocation = claim_name(claim), claim.status.allocation
     if allocation is None:
-        scheduled = any(each.reason == "Scheduled" for each in world.events_of(pod))
+        scheduled = any(each.reason == "Scheduled" for each in cluster.events_of(pod))
         lost = "it lost its allocation after the pod was scheduled; recreate the pod"
-        doubt = "" if not world.store.lacks_events or world.store.from_files else "it has lost its allocation, or "
+        doubt = "" if not cluster.store.lacks_events or cluster.store.from_files else "it has lost its allocation, or "
         yield Reason(lost if scheduled else f"it is not allocated: {doubt}{BYPASSED}", name)
         return
-    if where := _elsewhere(world, claim, allocation, node):
+    if where := _elsewhere(cluster, claim, allocation, node):
         yield Reason(f"its devices are on {where}, but the pod is on node {node}; recreate it without nodeName", name)
-    if name not in world.planned and (text := _unreserved(pod, claim)):
+    if name not in cluster.planned and (text := _unreserved(pod, claim)):
         yield Reason(text, name)
 
 
-def _elsewhere(world: World, claim: ResourceClaim, allocation: AllocationResult, name: str) -> str:
-    node, selector = world.node(name), allocation.node_selector
+def _elsewhere(cluster: ClusterState, claim: ResourceClaim, allocation: AllocationResult, name: str) -> str:
+    node, selector = cluster.node(name), allocation.node_selector
     if selector is None:
-        homes = {each.spec.node_name for result in allocation.devices.results or () for each in world.slices_of(result)}
+        homes = {
+            each.spec.node_name for result in allocation.devices.results or () for each in cluster.slices_of(result)
+        }
         return "" if not homes or homes & {name, None, ""} else f"node {min(filter(None, homes))}"
     if node.metadata.labels is None and any(term.match_expressions for term in selector.node_selector_terms):
         return ""  # the node's labels were not given

@@ -13,45 +13,45 @@ from dragoman_explain._phrases import (
     of_reason,
 )
 from dragoman_explain.allocated import evicted, held, unpublished
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.naming import short
 from dragoman_explain.nodes import NodeTrial, at_all
 from dragoman_explain.parameters import ParameterCheck
 from dragoman_explain.report import NodeReport, Report, State
 from dragoman_explain.store import Key, Unusable
 from dragoman_explain.subjects import Subject, subject
-from dragoman_explain.world import World
 from dragoman_kit.commands.terminal import status_line
 
 
 def explain(
-    world: World, keys: Iterable[Key], new: Collection[Key], nearest: int | None, check: ParameterCheck
+    cluster: ClusterState, keys: Iterable[Key], new: Collection[Key], nearest: int | None, check: ParameterCheck
 ) -> list[Report]:
-    """Explain subjects in scheduling order; those that fit take their devices in ``world``.
+    """Explain subjects in scheduling order; those that fit take their devices in ``cluster``.
 
     ``nearest`` limits the near misses per request and node. Raises ``Unusable``.
     """
     reports = []
     with status_line(delay=0) as show:
-        for key in scheduling.in_order(world, keys):
+        for key in scheduling.in_order(cluster, keys):
             show(f"explaining {short(key)}")
             try:
-                found = subject(world, key, new=key in new)
-                reports.append(replace(_report(world, found, nearest, check), claims=found.claims))
+                found = subject(cluster, key, new=key in new)
+                reports.append(replace(_report(cluster, found, nearest, check), claims=found.claims))
             except AllocatorError as error:
                 raise Unusable(f"{short(key)} cannot be explained: {error}") from error
     return reports
 
 
-def _report(world: World, found: Subject, nearest: int | None, check: ParameterCheck) -> Report:
-    if found.key.kind == "ResourceClaim" and (first := world.planned.get(claim_name(found.claims[0]))):
+def _report(cluster: ClusterState, found: Subject, nearest: int | None, check: ParameterCheck) -> Report:
+    if found.key.kind == "ResourceClaim" and (first := cluster.planned.get(claim_name(found.claims[0]))):
         text = f"would be allocated on node {first.nodes[0].node}, for {short(first.key)}"
         return Report(key=found.key, state=State.FITS, text=text, nodes=first.nodes[:1])
     allocated = [claim for claim in found.claims if claim.status.allocation is not None]
-    notes = [note for claim in allocated for note in (*holders.notes(world, claim), *unpublished(world, claim))]
+    notes = [note for claim in allocated for note in (*holders.notes(cluster, claim), *unpublished(cluster, claim))]
     needs_node = not found.ended and (found.uses_devices if found.pod is not None else not allocated)
-    nodes = _try_nodes(world, found, nearest) if needs_node else []
+    nodes = _try_nodes(cluster, found, nearest) if needs_node else []
     if not found.ended:
-        errors, warnings = check.of(world, found, nodes)
+        errors, warnings = check.of(cluster, found, nodes)
         found.blocked += errors
         notes += warnings
     if found.hidden:
@@ -62,27 +62,27 @@ def _report(world: World, found: Subject, nearest: int | None, check: ParameterC
         text=_allocated_text(found),
         notes=list(dict.fromkeys([*found.notes, *notes])),
         bound_to=found.node,
-        held=held(world, found),
-        evictions=evicted(world, found),
+        held=held(cluster, found),
+        evictions=evicted(cluster, found),
     )
     if found.ended or (not found.blocked and not found.hidden and (found.node or not needs_node)):
         return report
-    nodes = [rights.qualified(world, found, each) for each in nodes]
+    nodes = [rights.qualified(cluster, found, each) for each in nodes]
     state, text = _verdict(found, nodes)
     if _lacks_rights(found, nodes):
-        report = replace(report, notes=[*report.notes, *rights.scheduler_notes(world, found)])
+        report = replace(report, notes=[*report.notes, *rights.scheduler_notes(cluster, found)])
     report = replace(report, state=state, text=text, nodes=nodes, blocked=list(dict.fromkeys(found.blocked)))
     if state is State.FITS:
-        scheduling.assume(world, found, report)
+        scheduling.assume(cluster, found, report)
     return report
 
 
-def _try_nodes(world: World, found: Subject, nearest: int | None) -> list[NodeReport]:
-    if world.store.refused("ResourceSlice"):
+def _try_nodes(cluster: ClusterState, found: Subject, nearest: int | None) -> list[NodeReport]:
+    if cluster.store.refused("ResourceSlice"):
         if not found.node:
             found.cannot_read("resourceslices")
     elif found.triable and (found.blocked or not found.node):
-        return at_all(NodeTrial(world, found, nearest=nearest), _devices(world))
+        return at_all(NodeTrial(cluster, found, nearest=nearest), _devices(cluster))
     return []
 
 
@@ -117,6 +117,8 @@ def _lacks_rights(found: Subject, nodes: Sequence[NodeReport]) -> bool:
     return bool(found.hidden) or any(each.doubtful for each in nodes)
 
 
-def _devices(world: World) -> int:
+def _devices(cluster: ClusterState) -> int:
     """Count devices once for every node that can use them."""
-    return sum(len(part.spec.devices or ()) * (1 if part.spec.node_name else len(world.nodes)) for part in world.slices)
+    return sum(
+        len(part.spec.devices or ()) * (1 if part.spec.node_name else len(cluster.nodes)) for part in cluster.slices
+    )

@@ -15,8 +15,8 @@ from dragoman_explain._phrases import (
     Phrase,
     claim_mention,
 )
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.naming import short
-from dragoman_explain.world import World
 
 _STATES: Final = {
     ConsumerState.TERMINATING: "is terminating",
@@ -28,48 +28,48 @@ _STILL_USING: Final = (None, ConsumerState.ACTIVE, ConsumerState.TERMINATING)
 _DEALLOCATE: Final = '{"status":{"allocation":null,"reservedFor":null,"devices":null}}'
 
 
-def notes(world: World, claim: ResourceClaim) -> Iterator[str]:
+def notes(cluster: ClusterState, claim: ResourceClaim) -> Iterator[str]:
     """Yield what is unusual about an allocated claim and its pods."""
     name = claim_name(claim)
-    if name in world.planned:
+    if name in cluster.planned:
         yield Phrase(
-            claim_mention(name), f" is not allocated yet, but {short(world.planned[name].key)} is scheduled first"
+            claim_mention(name), f" is not allocated yet, but {short(cluster.planned[name].key)} is scheduled first"
         )
         return
     if when := claim.metadata.deletion_timestamp:
         yield Phrase(claim_mention(name), f" was deleted at {when}, but keeps its devices until it is deallocated")
-    for consumer, state in world.consumers(claim):
+    for consumer, state in cluster.consumers(claim):
         if state in _STATES:
-            doubt = " (or missing from the files)" if state is ConsumerState.GONE and world.store.from_files else ""
+            doubt = " (or missing from the files)" if state is ConsumerState.GONE and cluster.store.from_files else ""
             yield Phrase(claim_mention(name), f" is reserved for pod {consumer.name}, which {_STATES[state]}{doubt}")
 
 
-def advice(world: World, remedy: Remedy) -> Remedy:
+def advice(cluster: ClusterState, remedy: Remedy) -> Remedy:
     """Return a remedy of the allocator as the step that has this effect in a cluster."""
     if remedy.kind != "release":
         return replace(remedy, text=f"{remedy.text} (recreate the claim or template: its spec is immutable)")
     name = remedy.data["claim"]
-    if name in world.planned:
-        return replace(remedy, text=f"leave out {short(world.planned[name].key)}, which is scheduled first")
-    claim = world.claim(name)
-    users = [f"{each.resource}/{each.name}" for each, state in world.consumers(claim) if state in _STILL_USING]
+    if name in cluster.planned:
+        return replace(remedy, text=f"leave out {short(cluster.planned[name].key)}, which is scheduled first")
+    claim = cluster.claim(name)
+    users = [f"{each.resource}/{each.name}" for each, state in cluster.consumers(claim) if state in _STILL_USING]
     if users:
-        step, command = f"stop what uses claim {name}", _delete(world, claim.metadata.namespace, users)
+        step, command = f"stop what uses claim {name}", _delete(cluster, claim.metadata.namespace, users)
         data = {**remedy.data, "command": command, "users": users}
     else:
-        step, command = _release_unused(world, claim)
+        step, command = _release_unused(cluster, claim)
         data = {**remedy.data, "command": command}
     return replace(remedy, text=f"{step}: {command}", data=data)
 
 
-def _release_unused(world: World, claim: ResourceClaim) -> tuple[str, str]:
+def _release_unused(cluster: ClusterState, claim: ResourceClaim) -> tuple[str, str]:
     """The scheduler counts a device as used while ``status.allocation`` names it, whatever the node has released."""
-    name, consumers = claim_name(claim), world.consumers(claim)
+    name, consumers = claim_name(claim), cluster.consumers(claim)
     # Files may simply lack a running pod, and deallocating its claim would give its device to a second pod.
-    maybe_running = (ConsumerState.GONE,) if world.store.from_files else ()
+    maybe_running = (ConsumerState.GONE,) if cluster.store.from_files else ()
     unused = f"delete claim {name}, which no pod uses"
-    if world.is_sandbox:  # it has no patch command
-        return unused, _delete(world, claim.metadata.namespace, [f"resourceclaim/{claim.metadata.name}"])
+    if cluster.is_sandbox:  # it has no patch command
+        return unused, _delete(cluster, claim.metadata.namespace, [f"resourceclaim/{claim.metadata.name}"])
     kubectl = ["kubectl", "-n", claim.metadata.namespace]
     if not consumers and not claim.metadata.deletion_timestamp:
         return unused, shlex.join([*kubectl, "delete", "resourceclaim", claim.metadata.name])
@@ -80,8 +80,8 @@ def _release_unused(world: World, claim: ResourceClaim) -> tuple[str, str]:
     return step, shlex.join([*kubectl, *patch])
 
 
-def _delete(world: World, namespace: str, objects: Sequence[str]) -> str:
+def _delete(cluster: ClusterState, namespace: str, objects: Sequence[str]) -> str:
     """Return the command that deletes objects, each given as ``KIND/NAME``."""
-    if world.is_sandbox:
+    if cluster.is_sandbox:
         return " && ".join(shlex.join(["dragoman", "sandbox", "delete", "-n", namespace, each]) for each in objects)
     return shlex.join(["kubectl", "-n", namespace, "delete", *objects])

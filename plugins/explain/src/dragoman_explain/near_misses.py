@@ -12,11 +12,11 @@ from dragoman_allocator.objects import DeviceResult
 from dragoman_allocator.reasons import DeviceReasons, NodeReasons, RequestReasons
 from dragoman_allocator.reasons.words import nearest
 from dragoman_explain import holders
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import Misfit, NodeReport, State
-from dragoman_explain.world import World
 
 
-def describe(world: World, now: NodeReasons, idle: NodeReasons | None, devices: int | None) -> NodeReport:
+def describe(cluster: ClusterState, now: NodeReasons, idle: NodeReasons | None, devices: int | None) -> NodeReport:
     """Report a misfit, with ``devices`` near misses per request.
 
     ``idle`` is why the claims would not fit even if no device were in use. It comes first: waiting will not cure it.
@@ -31,7 +31,7 @@ def describe(world: World, now: NodeReasons, idle: NodeReasons | None, devices: 
         near = [each for each in request.devices if each.findings]
         near = ([each for each in near if not each.foreign] or near)[:devices]
         details += [f"nearest to request {request.request}:"] if near else []
-        details += [f"  {_device(world, each)}" for each in near]
+        details += [f"  {_device(cluster, each)}" for each in near]
         held |= dict.fromkeys(name for each in near for name in _holders(each))
     if main.conflict is not None and not main.conflict.minimal:
         details.append("the conflict may be smaller: the search for it reached its limit")
@@ -39,11 +39,11 @@ def describe(world: World, now: NodeReasons, idle: NodeReasons | None, devices: 
         node=now.node,
         state=State.STUCK,
         text="; nearest: ".join(filter(None, [cause, *map(nearest, short[:1])])),
-        reasons=replace(now, remedies=[holders.advice(world, each) for each in now.remedies]),
+        reasons=replace(now, remedies=[holders.advice(cluster, each) for each in now.remedies]),
         misfit=misfit,
         cause=cause,
         details=details,
-        notes=[note for name in held for note in holders.notes(world, world.claim(name))],
+        notes=[note for name in held for note in holders.notes(cluster, cluster.claim(name))],
         permanent=idle is not None,
         short=short,
     )
@@ -71,17 +71,17 @@ def _holders(device: DeviceReasons) -> Iterator[str]:
     return (holder["claim"] for finding in device.findings for holder in finding.data.get("holders", ()))
 
 
-def _device(world: World, device: DeviceReasons) -> str:
+def _device(cluster: ClusterState, device: DeviceReasons) -> str:
     text = f"{'/'.join(device.device)}: {'; '.join(' '.join(each.text.split()) for each in device.ranked)}"
-    values = ", ".join(dict.fromkeys(_compared_values(world, device)))
+    values = ", ".join(dict.fromkeys(_compared_values(cluster, device)))
     return f"{text} (it has {values})" if values else text
 
 
-def _compared_values(world: World, device: DeviceReasons) -> Iterator[str]:
+def _compared_values(cluster: ClusterState, device: DeviceReasons) -> Iterator[str]:
     """Yield the device's attributes and capacities that a failed selector mentions."""
     words = {word for each in device.findings for word in re.findall(r"\w+", each.data.get("expression", ""))}
     driver, pool, name = device.device
-    slices = world.slices_of(DeviceResult(driver=driver, pool=pool, device=name)) if words else []
+    slices = cluster.slices_of(DeviceResult(driver=driver, pool=pool, device=name)) if words else []
     for spec in (each for part in slices for each in part.spec.devices or () if each.name == name):
         for key, value in (*(spec.attributes or {}).items(), *(spec.capacity or {}).items()):
             if key.rpartition("/")[2] in words:

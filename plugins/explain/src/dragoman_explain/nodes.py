@@ -23,10 +23,10 @@ from dragoman_explain import near_misses, scope, selectors
 from dragoman_explain._phrases import (
     joined,
 )
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.pods import PodDetails
 from dragoman_explain.report import NodeReport, State
 from dragoman_explain.subjects import Subject
-from dragoman_explain.world import World
 
 PAYS_FROM: Final = 20_000
 """Devices in the cluster per worker process; with fewer, starting one costs more than it saves."""
@@ -39,20 +39,20 @@ FEWEST_STEPS: Final = 20_000
 class NodeTrial:
     """Tries to allocate a subject's claims on nodes."""
 
-    def __init__(self, world: World, subject: Subject, *, nearest: int | None) -> None:
+    def __init__(self, cluster: ClusterState, subject: Subject, *, nearest: int | None) -> None:
         """``nearest`` limits the devices that are kept per request and node. Raises ``InvalidInput``."""
-        self._world = world
-        self._claims = Claims([*world.claims.values(), *subject.made])
+        self._world = cluster
+        self._claims = Claims([*cluster.claims.values(), *subject.made])
         self._wanted = [claim for claim in subject.claims if claim.status.allocation is None]
         self._given = [claim for claim in subject.claims if claim.status.allocation is not None]
         self._pod = subject.pod
-        self._steps = max(FEWEST_STEPS, STEPS // max(10, len(world.nodes)))
+        self._steps = max(FEWEST_STEPS, STEPS // max(10, len(cluster.nodes)))
         self._takes_extended = subject.extended
         self._nearest = nearest
         self._bound_to = subject.node
-        self._details = world.details(subject.key) if subject.pod is not None else PodDetails()
+        self._details = cluster.details(subject.key) if subject.pod is not None else PodDetails()
         self._explainer = Explainer(
-            world.allocator, world.slices, world.rules, world.claims.values(), world.features, nearest=nearest
+            cluster.allocator, cluster.slices, cluster.rules, cluster.claims.values(), cluster.features, nearest=nearest
         )
 
     @property
@@ -112,19 +112,21 @@ class NodeTrial:
 
     @cached_property
     def _idle_explainer(self) -> Explainer:
-        world = self._world
-        return Explainer(world.idle_allocator, world.slices, world.rules, (), world.features, nearest=self._nearest)
+        cluster = self._world
+        return Explainer(
+            cluster.idle_allocator, cluster.slices, cluster.rules, (), cluster.features, nearest=self._nearest
+        )
 
     @cached_property
     def _cluster(self) -> Cluster:
-        world = self._world
+        cluster = self._world
         return Cluster(
             claims=self._claims,
-            classes=world.classes,
-            slices=world.slices,
-            allocator=world.allocator,
-            features=world.features,
-            now=world.now,
+            classes=cluster.classes,
+            slices=cluster.slices,
+            allocator=cluster.allocator,
+            features=cluster.features,
+            now=cluster.now,
         )
 
 

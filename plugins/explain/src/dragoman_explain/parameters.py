@@ -15,9 +15,9 @@ from dragoman_explain._phrases import (
     Phrase,
     claim_mention,
 )
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import NodeReport
 from dragoman_explain.subjects import Subject
-from dragoman_explain.world import World
 from dragoman_hookspecs import CheckParameters
 
 
@@ -28,7 +28,7 @@ class ParameterCheck:
     check: CheckParameters
     driver: str
 
-    def of(self, world: World, subject: Subject, nodes: Sequence[NodeReport]) -> tuple[list[Reason], list[str]]:
+    def of(self, world: ClusterState, subject: Subject, nodes: Sequence[NodeReport]) -> tuple[list[Reason], list[str]]:
         """Return what the node would refuse, and notes. ``nodes`` are those that were tried, the best first."""
         errors, notes = [], []
         running = subject.pod is not None and subject.pod.status.phase == "Running"
@@ -55,7 +55,7 @@ class ParameterCheck:
         return errors, notes
 
     def _managers(
-        self, world: World, claim: ResourceClaim, allocation: AllocationResult | None
+        self, world: ClusterState, claim: ResourceClaim, allocation: AllocationResult | None
     ) -> Mapping[str, set[str]]:
         """Return the managers of each request's devices; of all the driver's devices if none is chosen yet."""
         if allocation is None:

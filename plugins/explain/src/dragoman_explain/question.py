@@ -16,6 +16,7 @@ from dragoman_explain import _running_pod, _workloads, inputs, naming, rights
 from dragoman_explain._explainers import Explainers
 from dragoman_explain._misspellings import Misspellings
 from dragoman_explain._objects import Objects
+from dragoman_explain.cluster_state import FINISHED, ClusterState
 from dragoman_explain.explaining import explain
 from dragoman_explain.live import Live
 from dragoman_explain.parameters import ParameterCheck
@@ -23,7 +24,6 @@ from dragoman_explain.release import features, implied_gates, implied_release
 from dragoman_explain.report import Report
 from dragoman_explain.store import WORKLOADS, Key, Misused, Store, Unusable, key_of
 from dragoman_explain.subjects import subject
-from dragoman_explain.world import FINISHED, World
 from dragoman_hookspecs import CheckParameters, Cluster, Connect, Connection, Explainer
 from dragoman_kit.commands import manifests
 from dragoman_kit.commands.manifests import Manifest
@@ -87,10 +87,10 @@ def answer(question: Question, connect: Connect, check: CheckParameters, now: da
 def _answer(question: Question, connect: Connect, check: ParameterCheck, now: datetime) -> Answer:
     question = _checked(question)
     with ExitStack() as stack:
-        if cluster := None if question.files else stack.enter_context(_cluster(question, connect)):
-            question = replace(question, context_namespace=cluster.namespace)
+        if connection := None if question.files else stack.enter_context(_cluster(question, connect)):
+            question = replace(question, context_namespace=connection.namespace)
         asked = _asked(question)
-        gates, store = _read_cluster(question, asked, cluster) if cluster else _read_files(question)
+        gates, store = _read_cluster(question, asked, connection) if connection else _read_files(question)
     asked.keys = _workloads.as_pods(store, asked.keys)
     replaced = [key for key, manifest in asked.new.items() if _recreates(store, key, manifest)]
     for key in replaced:
@@ -99,24 +99,26 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
         store.add(manifest, question.home)
     before = store.copy()
     new = asked.new.keys() | _change(question, store)
-    world = World.of(store, gates, now)
-    reports = explain(world, asked.keys or _pending(world, question.namespace), new, question.devices, check)
-    reports = _with_explainers(question, connect, world, reports)
+    cluster = ClusterState.of(store, gates, now)
+    reports = explain(cluster, asked.keys or _pending(cluster, question.namespace), new, question.devices, check)
+    reports = _with_explainers(question, connect, cluster, reports)
     if question.what_if or question.without:
-        reports = _compared(reports, World.of(before, gates, now), asked, question.namespace, check)
+        reports = _compared(reports, ClusterState.of(before, gates, now), asked, question.namespace, check)
     reports = [_as_recreated(each) if each.key in replaced else each for each in reports]
     return Answer(gates.rules, reports, rights.unreadable(store))
 
 
-def _with_explainers(question: Question, connect: Connect, world: World, reports: Sequence[Report]) -> list[Report]:
+def _with_explainers(
+    question: Question, connect: Connect, cluster: ClusterState, reports: Sequence[Report]
+) -> list[Report]:
     """Connect again on demand: while a connection's thread runs, nodes cannot be tried in several processes."""
     with ExitStack() as stack:
-        cluster = cache(lambda: ClusterReader(stack.enter_context(_cluster(question, connect))))
+        reader = cache(lambda: ClusterReader(stack.enter_context(_cluster(question, connect))))
         explainers = Explainers(
-            question.explainers, Objects(world.store, cluster, question.home), question.driver, Misspellings(world)
+            question.explainers, Objects(cluster.store, reader, question.home), question.driver, Misspellings(cluster)
         )
-        explained = (explainers.extend(world, each) for each in reports)
-        return [_running_pod.extend(world, each, explainers.objects, question.driver) for each in explained]
+        explained = (explainers.extend(cluster, each) for each in reports)
+        return [_running_pod.extend(cluster, each, explainers.objects, question.driver) for each in explained]
 
 
 def _recreates(store: Store, key: Key, manifest: Manifest) -> bool:
@@ -179,8 +181,8 @@ def _read_files(question: Question) -> tuple[Features, Store]:
     return features(question.release or implied_release(store), question.gates, implied_gates(store)), store
 
 
-def _read_cluster(question: Question, asked: _Asked, cluster: Cluster) -> tuple[Features, Store]:
-    live = Live.of(cluster)
+def _read_cluster(question: Question, asked: _Asked, connection: Cluster) -> tuple[Features, Store]:
+    live = Live.of(connection)
     release = question.release or live.release()
     named = [*asked.keys, *(naming.parse(text, question.home) for text in question.without)]
     store = live.slices()
@@ -208,35 +210,35 @@ def _change(question: Question, store: Store) -> set[Key]:
     return inputs.fill(store, question.what_if, question.home)
 
 
-def _pending(world: World, namespace: str | None) -> list[Key]:
+def _pending(cluster: ClusterState, namespace: str | None) -> list[Key]:
     """Return the pods that wait for devices, bound or not, and the other claims that are not allocated."""
-    pods = [key for key in world.pods if namespace in (None, key.namespace) and _waits(world, key)]
-    of_pods = {Key("ResourceClaim", pod.namespace, name) for pod in pods for name in _claim_names(world, pod)}
-    claims = [key for key, claim in world.claims.items() if claim.status.allocation is None and key not in of_pods]
+    pods = [key for key in cluster.pods if namespace in (None, key.namespace) and _waits(cluster, key)]
+    of_pods = {Key("ResourceClaim", pod.namespace, name) for pod in pods for name in _claim_names(cluster, pod)}
+    claims = [key for key, claim in cluster.claims.items() if claim.status.allocation is None and key not in of_pods]
     return [key for key in [*pods, *claims] if namespace in (None, key.namespace)]
 
 
-def _claim_names(world: World, pod: Key) -> Iterator[str]:
-    for claim in world.pods[pod].spec.resource_claims or ():
+def _claim_names(cluster: ClusterState, pod: Key) -> Iterator[str]:
+    for claim in cluster.pods[pod].spec.resource_claims or ():
         if claim.resource_claim_name:
             yield claim.resource_claim_name
-    for status in world.pods[pod].status.resource_claim_statuses or ():
+    for status in cluster.pods[pod].status.resource_claim_statuses or ():
         if status.resource_claim_name:
             yield status.resource_claim_name
 
 
-def _waits(world: World, key: Key) -> bool:
-    pod = world.pods[key]
+def _waits(cluster: ClusterState, key: Key) -> bool:
+    pod = cluster.pods[key]
     if pod.status.phase in FINISHED or pod.metadata.deletion_timestamp:
         return False
-    if pod.spec.resource_claims or pod.status.extended_resource_claim_status or world.extended.wanted_by(pod):
-        return not pod.spec.node_name or bool(subject(world, key, new=False).blocked)
+    if pod.spec.resource_claims or pod.status.extended_resource_claim_status or cluster.extended.wanted_by(pod):
+        return not pod.spec.node_name or bool(subject(cluster, key, new=False).blocked)
     # A manifest may seem to have no claims only because they are misplaced.
-    return not pod.status.phase and not pod.spec.node_name and bool(subject(world, key, new=False).blocked)
+    return not pod.status.phase and not pod.spec.node_name and bool(subject(cluster, key, new=False).blocked)
 
 
 def _compared(
-    reports: Sequence[Report], before: World, asked: _Asked, namespace: str | None, check: ParameterCheck
+    reports: Sequence[Report], before: ClusterState, asked: _Asked, namespace: str | None, check: ParameterCheck
 ) -> list[Report]:
     """Add the state that each subject has without the changes, if it exists without them."""
     keys = [*(asked.keys or _pending(before, namespace)), *(report.key for report in reports)]

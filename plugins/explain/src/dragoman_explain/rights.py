@@ -10,10 +10,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from dragoman_allocator.allocation import Check
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import NodeReport, State
 from dragoman_explain.store import PLURALS, Store
 from dragoman_explain.subjects import Subject
-from dragoman_explain.world import World
 
 
 def unreadable(store: Store) -> list[str]:
@@ -28,13 +28,13 @@ def unreadable(store: Store) -> list[str]:
     return found
 
 
-def qualified(world: World, subject: Subject, node: NodeReport) -> NodeReport:
+def qualified(cluster: ClusterState, subject: Subject, node: NodeReport) -> NodeReport:
     """Return a node's report without the conclusions that unseen objects could overturn."""
-    doubts = list(_doubts(world, subject))
+    doubts = list(_doubts(cluster, subject))
     if not doubts:
         return node
     # A selector that fails stops the scheduler only if it gets to that device.
-    if node.state is State.FITS or node.fatal or _depends_on_node(world, subject, node):
+    if node.state is State.FITS or node.fatal or _depends_on_node(cluster, subject, node):
         outcome = f"fits ({node.text})" if node.state is State.FITS else f"does not fit ({node.cause or node.text})"
         text = f"by what you may read it {outcome}; that also depends on {' and on '.join(doubts)}"
         return NodeReport(node=node.node, state=State.UNDECIDED, text=text, rejections=node.rejections, doubtful=True)
@@ -42,15 +42,15 @@ def qualified(world: World, subject: Subject, node: NodeReport) -> NodeReport:
     return replace(node, reasons=node.reasons and replace(node.reasons, remedies=()))
 
 
-def scheduler_notes(world: World, subject: Subject) -> Iterator[str]:
+def scheduler_notes(cluster: ClusterState, subject: Subject) -> Iterator[str]:
     """Yield the scheduler's own verdict on a pod. It is brief, but based on everything."""
-    for each in world.details(subject.key).status.conditions if subject.pod is not None else ():
+    for each in cluster.details(subject.key).status.conditions if subject.pod is not None else ():
         if (each.type, each.status) == ("PodScheduled", "False"):
             yield f"the scheduler reports: {' '.join((each.message or each.reason).split())}"
 
 
-def _doubts(world: World, subject: Subject) -> Iterator[str]:
-    refused, features = world.store.refused, world.features
+def _doubts(cluster: ClusterState, subject: Subject) -> Iterator[str]:
+    refused, features = cluster.store.refused, cluster.features
     if refused("ResourceClaim"):
         yield "the devices that other namespaces hold"
     if refused("DeviceTaintRule") and features.on("DRADeviceTaintRules"):
@@ -61,10 +61,10 @@ def _doubts(world: World, subject: Subject) -> Iterator[str]:
         yield "the pods of other namespaces"
 
 
-def _depends_on_node(world: World, subject: Subject, node: NodeReport) -> bool:
+def _depends_on_node(cluster: ClusterState, subject: Subject, node: NodeReport) -> bool:
     """Whether a misfit may be due to the labels, resources or features of a node that is known only by name."""
-    if not world.store.refused("Node"):
+    if not cluster.store.refused("Node"):
         return False
-    if node.reasons is None or subject.extended or any(not each.spec.node_name for each in world.slices):
+    if node.reasons is None or subject.extended or any(not each.spec.node_name for each in cluster.slices):
         return True
     return any(Check.NODE_OPERATIONS in each.tally for each in node.reasons.requests)

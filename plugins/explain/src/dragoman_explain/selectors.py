@@ -15,8 +15,8 @@ from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.objects import DeviceSelector, Node, ResourceClaim
 from dragoman_allocator.reasons import NodeReasons, RequestReasons
 from dragoman_allocator.reasons.survey import parts
+from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import Rejection
-from dragoman_explain.world import World
 
 _SELECTORS: Final = frozenset({Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR})
 
@@ -41,26 +41,30 @@ class _Failure(NamedTuple):
         return self.step, not _tests_driver(self.parts[0])
 
 
-def rejections(world: World, claims: Sequence[ResourceClaim], node: Node, reasons: NodeReasons) -> list[Rejection]:
+def rejections(
+    cluster: ClusterState, claims: Sequence[ResourceClaim], node: Node, reasons: NodeReasons
+) -> list[Rejection]:
     """Explain the selectors of the requests that lack devices, or that fail."""
     requests = [
         each for each in reasons.requests if each.error or (each.missing and _SELECTORS & {*each.tally, *each.causes})
     ]
     try:
-        devices = [device for device, _ in world.allocator.plan([], node)[0].candidates] if requests else []
+        devices = [device for device, _ in cluster.allocator.plan([], node)[0].candidates] if requests else []
         return [
             each
             for request in requests
-            for each in _of(world.cel, request, _selectors(world, claims, request), devices)
+            for each in _of(cluster.cel, request, _selectors(cluster, claims, request), devices)
         ]
     except AllocatorError:
         return []  # an invalid selector or slice, which the reasons name
 
 
-def _selectors(world: World, claims: Sequence[ResourceClaim], request: RequestReasons) -> Sequence[_Selector]:
+def _selectors(cluster: ClusterState, claims: Sequence[ResourceClaim], request: RequestReasons) -> Sequence[_Selector]:
     claim = next(each for each in claims if claim_name(each) == request.claim)
     own = dict(part for whole in claim.spec.devices.requests or () for part in parts(whole))[request.request]
-    of_class = next((each.spec.selectors for each in world.classes if each.metadata.name == request.device_class), None)
+    of_class = next(
+        (each.spec.selectors for each in cluster.classes if each.metadata.name == request.device_class), None
+    )
     return [
         *_named(of_class, f"class {request.device_class}", request.device_class),
         *_named(own.selectors, f"request {request.request}"),

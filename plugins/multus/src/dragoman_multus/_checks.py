@@ -19,7 +19,7 @@ from dragoman_multus._controller.conflicts import Footprints, footprint
 from dragoman_multus._go_json import Unsupported, shown
 from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._network import Network, NetworkName
-from dragoman_multus._slips import Slip
+from dragoman_multus._syntax_faults import SyntaxFault
 from dragoman_multus._workloads import is_misspelt, part
 
 _TEMPLATE: Final = ("spec", "template")
@@ -70,7 +70,7 @@ class _Checker:
             network = _translate.translate(body)
             faults = [*network.warnings, *_addressing.gateway_warnings(network)]
         except InvalidConfig as error:
-            faults = [each if isinstance(each, Slip) else _unserved(each) for each in error.faults]
+            faults = [each if isinstance(each, SyntaxFault) else _unserved(each) for each in error.faults]
         with contextlib.suppress(InvalidConfig):
             name = _translate.name_of(body)
             self._networks[name] = network if self._networks.get(name, network) == network else None

@@ -16,8 +16,8 @@ from typing import Any, NoReturn, TypeAlias, TypeVar
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_hookspecs.parameter_rules import MAX_ENTRIES
 from dragoman_kit.schema import close_keys
-from dragoman_multus import _slips
-from dragoman_multus._slips import Slip
+from dragoman_multus import _syntax_faults
+from dragoman_multus._syntax_faults import SyntaxFault
 
 Ip: TypeAlias = ipaddress.IPv4Address | ipaddress.IPv6Address
 Cidr: TypeAlias = ipaddress.IPv4Interface | ipaddress.IPv6Interface
@@ -41,9 +41,9 @@ def parse(text: str, path: str) -> Any:
     except RecursionError:
         raise InvalidConfig.at(path, "is nested too deeply") from None
     except json.JSONDecodeError as error:
-        raise InvalidConfig([_slips.of_syntax(error, path)]) from None
+        raise InvalidConfig([_syntax_faults.of_syntax(error, path)]) from None
     except ValueError as error:
-        raise InvalidConfig([Slip(path, f"is not valid JSON: {error}")]) from None
+        raise InvalidConfig([SyntaxFault(path, f"is not valid JSON: {error}")]) from None
 
 
 def _no_constant(name: str) -> NoReturn:
@@ -123,8 +123,8 @@ class Fields:
 
     def invalid(self, key: str, value: object, message: str) -> None:
         """Record an error about a value. If that has a template's variable, the variable is named as the cause."""
-        variable = _slips.unrendered(value)
-        self.error(key, variable or message, Slip if variable else Fault)
+        variable = _syntax_faults.unrendered(value)
+        self.error(key, variable or message, SyntaxFault if variable else Fault)
 
     def note(self, key: str, message: str) -> None:
         """Record a note."""
@@ -182,7 +182,7 @@ class Fields:
 
     def link_name(self, key: str) -> str:
         """Return the name of an interface, or an empty string."""
-        if (name := self.text(key)) and (message := rules.interface_name(name) or _slips.unrendered(name)):
+        if (name := self.text(key)) and (message := rules.interface_name(name) or _syntax_faults.unrendered(name)):
             if alias := re.fullmatch(r"([\w.-]+):\w+", name):
                 message = f"is the label of an address, not a link; did you mean {alias[1]}?"
                 self.error(key, f"{shown(name)} {message}")
@@ -258,7 +258,7 @@ class Fields:
         """
         known, record = list(self._asked.values()), self.note if free_form else self.warn
         for key, text in self._texts.items():
-            if variable := _slips.unrendered(text):
+            if variable := _syntax_faults.unrendered(text):
                 record(key, variable)
         for folded, spellings in self._spellings.items():
             if folded not in self._asked:

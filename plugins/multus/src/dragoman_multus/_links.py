@@ -11,7 +11,7 @@ from dragoman_hookspecs import JsonObject, rules, values
 from dragoman_multus._go_json import Fields
 from dragoman_multus._names import RESOURCE_ANNOTATION, label
 from dragoman_multus._network import Link
-from dragoman_multus._slips import unrendered
+from dragoman_multus._syntax_faults import unrendered
 
 BRIDGE_RESOURCE = "bridge.network.kubevirt.io/"
 UNTAGGED = range(1)

@@ -10,7 +10,7 @@ from dragoman_kit.wording import similar_names
 from dragoman_multus import _chained, _ipam, _links
 from dragoman_multus._go_json import Fields, shown
 from dragoman_multus._network import StaysWithMultus
-from dragoman_multus._slips import Slip, unrendered
+from dragoman_multus._syntax_faults import SyntaxFault, unrendered
 
 _TRANSLATED: Final[Mapping[str, Collection[str]]] = {
     "main": _links.READERS,
@@ -46,17 +46,17 @@ _OTHER_PLUGINS: Final = (
 
 
 def check(main: Fields, chained: Sequence[Fields]) -> None:
-    """Raise ``InvalidConfig`` for a slip, or else ``StaysWithMultus`` for a plugin without a translation."""
+    """Raise ``InvalidConfig`` for a mistake, or else ``StaysWithMultus`` for a plugin without a translation."""
     roles = [(main, "main"), *((each, "chained") for each in chained), (main.section("ipam"), "IPAM")]
     others = [(each.path("type"), kind, role) for each, role in roles if (kind := each.text("type"))]
     others = [(path, kind, role) for path, kind, role in others if kind not in _TRANSLATED[role]]
-    if slips := [Slip(path, message) for path, kind, role in others if (message := _slip(kind, role))]:
-        raise InvalidConfig(slips)
+    if faults := [SyntaxFault(path, message) for path, kind, role in others if (message := _mistake(kind, role))]:
+        raise InvalidConfig(faults)
     if foreign := [*(Fault(path, _why_foreign(kind, role)) for path, kind, role in others), *_bond_of_node(main)]:
         raise StaysWithMultus(foreign)
 
 
-def _slip(kind: str, role: str) -> str:
+def _mistake(kind: str, role: str) -> str:
     if role != "IPAM" and kind in (*_ipam.READERS, *_OTHER_IPAM):
         example = f'{{"type": "macvlan", "ipam": {{"type": "{kind}", ...}}}}'
         return f"{kind} assigns addresses and creates no link, so it belongs under ipam: {example}"
@@ -76,7 +76,7 @@ def _advice(kind: str, role: str) -> str:
         return "it creates no link, so list it in plugins after one that does, such as macvlan"
     if kind in _links.READERS:
         return "it is translated only as the first plugin, so give it a definition of its own"
-    # Plugins that are not listed here have similar names too, so only a slip of one letter counts.
+    # Plugins that are not listed here have similar names too, so only one wrong letter counts.
     similar = [name for name in _TRANSLATED[role] if abs(len(name) - len(kind)) <= 1]
     close = similar_names(kind, similar, cutoff=0.8)
     if close and kind.lower() not in _OTHER_PLUGINS:

@@ -28,7 +28,7 @@ from dragoman_multus._names import (
 )
 from dragoman_multus._network import Address, Ipam, Network, NetworkName, NodeLabel
 from dragoman_multus._objects import class_parameters
-from dragoman_multus._slips import Slip, unrendered
+from dragoman_multus._syntax_faults import SyntaxFault, unrendered
 from dragoman_multus._validation import parameter_faults
 
 
@@ -109,7 +109,7 @@ def _annotation(annotations: JsonObject, key: str) -> str:
 
 def _check_rendered(path: str, text: str) -> None:
     if message := unrendered(text):
-        raise InvalidConfig([Slip(path, message)])
+        raise InvalidConfig([SyntaxFault(path, message)])
 
 
 def _flag(annotations: JsonObject, key: str) -> bool | None:
@@ -134,7 +134,7 @@ def _node_label(annotations: JsonObject) -> NodeLabel | None:
 def _config(spec: Fields) -> Fields:
     if isinstance(spec.raw("config"), dict):
         message = "must be a string, not an object; write config: | and the JSON below it"
-        raise InvalidConfig([Slip("spec.config", message)])
+        raise InvalidConfig([SyntaxFault("spec.config", message)])
     text = spec.text("config")
     spec.findings.check()
     data = _go_json.parse(text, "spec.config") if text.strip() else {}

@@ -33,7 +33,7 @@ ADVICE: Final = {
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class PolicyFinding:
     """``message`` is about ``pod`` if that is set, and otherwise about the policy.
 
     ``own_advice`` replaces the usual advice for its reason.
@@ -50,23 +50,25 @@ class Finding:
         return self.own_advice or ADVICE[self.reason]
 
 
-OUTDATED_CRD: Final = Finding(
+OUTDATED_CRD: Final = PolicyFinding(
     OLD_CRD,
     "a pod has the address of a peer on another network, and gets its access, because the PeerSet CRD is outdated",
 )
 
 
-def of_policy(policy: Policy, served: Collection[str], definitions: Collection[str]) -> Iterator[Finding]:
+def of_policy(policy: Policy, served: Collection[str], definitions: Collection[str]) -> Iterator[PolicyFinding]:
     """Yield the policy's own mistakes. ``served`` are the networks of the classes, ``definitions`` all that exist."""
     if policy.faults:
-        yield Finding(INVALID, "; ".join(mistake(policy, each) for each in policy.faults[:5]))
+        yield PolicyFinding(INVALID, "; ".join(mistake(policy, each) for each in policy.faults[:5]))
     elif not policy.networks:
-        yield Finding(UNKNOWN_NETWORK, f"it has no effect without the annotation {FOR_DEFINITIONS} or {FOR_CLASSES}")
+        yield PolicyFinding(
+            UNKNOWN_NETWORK, f"it has no effect without the annotation {FOR_DEFINITIONS} or {FOR_CLASSES}"
+        )
     for network in sorted(each for each in policy.networks if each not in served):
         if network in definitions:
-            yield Finding(NOT_SERVED, f"Dragoman does not serve {describe(network)}, and filters nothing on it")
+            yield PolicyFinding(NOT_SERVED, f"Dragoman does not serve {describe(network)}, and filters nothing on it")
         else:
-            yield Finding(UNKNOWN_NETWORK, f"{describe(network)} does not exist{_guess(network, served)}")
+            yield PolicyFinding(UNKNOWN_NETWORK, f"{describe(network)} does not exist{_guess(network, served)}")
 
 
 def mistake(policy: Policy, fault: Fault) -> str:
@@ -99,7 +101,7 @@ def _effect(policy: Policy, fault: Fault) -> str:
     return "that rule is ignored"
 
 
-def unknown_networks(policy: Policy, own: Collection[str], may_exist: Callable[[str], bool]) -> Iterator[Finding]:
+def unknown_networks(policy: Policy, own: Collection[str], may_exist: Callable[[str], bool]) -> Iterator[PolicyFinding]:
     """Yield the mistakes in its annotations for which a policy covers none of a pod's ``own`` networks."""
     if policy.networks.isdisjoint(own):
         policy = replace(policy, faults=tuple(filter(in_annotation, policy.faults)))
@@ -119,7 +121,7 @@ def _guess(network: str, served: Collection[str]) -> str:
     return f"; did you mean {describe(found)}{f', which goes into the annotation {other_kind}' if other_kind else ''}?"
 
 
-def of_pods(selected: Iterable[Endpoint]) -> Iterator[Finding]:
+def of_pods(selected: Iterable[Endpoint]) -> Iterator[PolicyFinding]:
     """Yield why the rules do not bind these endpoints. Links from Multus are left to its own enforcer."""
     endpoints = list(selected)
     links = {(each.pod.uid, each.interface) for each in endpoints}
@@ -128,25 +130,25 @@ def of_pods(selected: Iterable[Endpoint]) -> Iterator[Finding]:
             continue
         if (bond := each.device.bond) and (each.pod.uid, bond) not in links:
             message = f"its link {each.interface} is a member of {bond}, which has the traffic; name the bond's network"
-            yield Finding(BYPASSED, message, each.pod)
+            yield PolicyFinding(BYPASSED, message, each.pod)
         if bypass := each.device.bypass or each.pod.bypass:
-            yield Finding(BYPASSED, bypass, each.pod)
+            yield PolicyFinding(BYPASSED, bypass, each.pod)
         if finding := not_loaded(each):
             yield finding
         elif not (each.device.filtered or each.device.bypass):
             yield _not_enforced(each)
 
 
-def _not_enforced(link: Endpoint) -> Finding:
+def _not_enforced(link: Endpoint) -> PolicyFinding:
     start, node = f"its link {link.interface} is open", link.pod.node
     if link.device and link.device.has_earlier_agent:
         message = f"{start} or keeps old rules, because the agent on {node} is an older release that does not filter it"
-        return Finding(OFF, message, link.pod, "let the upgrade of the agents finish, or start it")
-    return Finding(OFF, f"{start}, because the link plugin policy is off on {node}", link.pod)
+        return PolicyFinding(OFF, message, link.pod, "let the upgrade of the agents finish, or start it")
+    return PolicyFinding(OFF, f"{start}, because the link plugin policy is off on {node}", link.pod)
 
 
-def not_loaded(link: Endpoint) -> Finding | None:
+def not_loaded(link: Endpoint) -> PolicyFinding | None:
     """Return why a link's rules are not those of its policies. That also matters once no policy selects it."""
     if link.device and link.device.not_loaded:
-        return Finding(NOT_LOADED, f"its link {link.interface} {link.device.not_loaded}", link.pod)
+        return PolicyFinding(NOT_LOADED, f"its link {link.interface} {link.device.not_loaded}", link.pod)
     return None

@@ -8,7 +8,7 @@ from typing import Self, TypeVar
 
 from dragoman_allocator import reasons
 from dragoman_allocator.allocation import Allocator
-from dragoman_allocator.batch import patience
+from dragoman_allocator.batch import timeout
 from dragoman_allocator.batch.line import Line
 from dragoman_allocator.decode import to_json
 from dragoman_allocator.features import Features
@@ -23,7 +23,7 @@ def answer(line: Line) -> JsonObject:
 
     Raises ``InvalidInput``.
     """
-    give_up = patience.until(patience.SECONDS)
+    give_up = timeout.until(timeout.SECONDS)
     world = World.of(line)
     claims = line.objects("claims", ResourceClaim)
     node = line.object("node", Node)

@@ -9,7 +9,7 @@ from dragoman_allocator import accounting
 from dragoman_allocator.accounting import Attempt, Status
 from dragoman_allocator.accounting.footprint import all_containers
 from dragoman_allocator.allocation import Allocator
-from dragoman_allocator.batch import patience
+from dragoman_allocator.batch import timeout
 from dragoman_allocator.batch.allocate import cached
 from dragoman_allocator.batch.line import Line
 from dragoman_allocator.decode import to_json
@@ -26,7 +26,7 @@ NOW: Final = datetime(2100, 1, 1, tzinfo=UTC)
 
 def answer(line: Line) -> JsonObject:
     """Answer with what each step said, the allocations and the amounts. Raises ``InvalidInput``."""
-    give_up = patience.until(patience.SECONDS)
+    give_up = timeout.until(timeout.SECONDS)
     features = Features.of(line.get("gates"), line.text("release"))
     claims = line.objects("claims", ResourceClaim)
     everything = cached([*claims, *line.objects("allocatedClaims", ResourceClaim)])

@@ -21,7 +21,7 @@ from dragoman_addresses.pool._reservations import (
     find_pod,
     new_reservation,
 )
-from dragoman_addresses.pool._waiting import Busy
+from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_hookspecs import ApiRefused, AssignAddresses, Cluster, DeviceError, JsonObject, api_path
 
 API_VERSION = "k8s.cni.cncf.io/v1alpha1"
@@ -43,7 +43,10 @@ def ipam_claim_path(namespace: str, name: str, *subresource: str) -> str:
 
 
 def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identity | None:
-    """Return the identity of a device that names an IPAMClaim. Raises ``Busy`` or another ``DragomanError``."""
+    """Return the identity of a device that names an IPAMClaim.
+
+    Raises ``AddressUnavailable`` or another ``DragomanError``.
+    """
     reference, namespace = request.allocation.parameters.ipam_claim, request.allocation.claim_namespace
     if not (reference and (name := reference.name)):
         return None
@@ -94,7 +97,7 @@ def _read(cluster: Cluster, namespace: str, name: str) -> JsonObject:
             raise
         raise DeviceError(f"cannot read IPAMClaim {name} ({error}); apply this release's RBAC rules") from error
     if claim is None:  # KubeVirt's extension creates it at the same time as the pod.
-        raise Busy(
+        raise AddressUnavailable(
             f"IPAMClaim {namespace}/{name} does not exist; create it, and if the cluster lacks that kind, set the "
             "chart value crds.ipamClaims=true"
         )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.pool._waiting import Busy
+from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.pool.blocks import NodeBlocks, State
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AssignAddresses, DeviceError
@@ -26,15 +26,22 @@ def requested(request: AssignAddresses, pool: Pool, held: IpSet) -> dict[int, in
 
 
 def obtain(blocks: NodeBlocks, address: int) -> None:
-    """Make sure that a held block covers the address. Raises ``Busy``, after asking its holder to return it."""
+    """Make sure that a held block covers the address.
+
+    Raises ``AddressUnavailable``, after asking its holder to return it.
+    """
     ip = ipset.ip(address)
     ours, others = blocks.covering(address)
     for other in others:
         if not (node := other["spec"]["nodeName"]):
-            raise Busy(f"address {ip} is the stable address of another pod or claim; 'dragoman addresses' shows which")
+            raise AddressUnavailable(
+                f"address {ip} is the stable address of another pod or claim; 'dragoman addresses' shows which"
+            )
         blocks.ask_for(other)
     if others:
-        raise Busy(f"address {ip} is in use on node {node}, or that node's agent has not returned it; free it there")
+        raise AddressUnavailable(
+            f"address {ip} is in use on node {node}, or that node's agent has not returned it; free it there"
+        )
     if any(each.state is not State.RETURNING for each in ours):
         return
     for returning in ours:
@@ -43,4 +50,4 @@ def obtain(blocks: NodeBlocks, address: int) -> None:
     if block and not blocks.verify(block):
         blocks.give_back(block)
     if block is None or block.state is not State.HELD:
-        raise Busy(f"another node took address {ip} at the same moment; the kubelet will retry")
+        raise AddressUnavailable(f"another node took address {ip} at the same moment; the kubelet will retry")

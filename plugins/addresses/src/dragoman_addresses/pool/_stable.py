@@ -26,7 +26,7 @@ from dragoman_addresses.pool._reservations import (
     is_out_of_service,
     read_reservation,
 )
-from dragoman_addresses.pool._waiting import Busy, Exhausted
+from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted
 from dragoman_addresses.pool._whereabouts import KEPT, Whereabouts
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks, State, holder_label
 from dragoman_addresses.pool.cache import ANY_REFUSAL
@@ -98,7 +98,10 @@ class StableAddresses:
         self._queue.start(self._closed)
 
     def assign(self, request: AssignAddresses, identity: Identity, pool: Pool, choices: Choices) -> AssignedAddresses:
-        """Hold the reservation, and return its addresses. Raises ``Busy`` or another ``DragomanError``."""
+        """Hold the reservation, and return its addresses.
+
+        Raises ``AddressUnavailable`` or another ``DragomanError``.
+        """
         blank = identity.blank
         holder = Holder(node=self._node, lease=request.lease.id, pod=request.pod_name, pod_uid=request.pod_uid)
         holder = replace(holder, label=self._label, instance=identity.instance)
@@ -141,14 +144,18 @@ class StableAddresses:
         holders = [holder if (each.node, each.lease) == (holder.node, holder.lease) else each for each in found.holders]
         if holder not in holders:
             if holders and not is_migration(self._cluster, found, holders, holder):
-                raise Busy(f"{what} of {found.owner} {self._why_held(holders)}")
+                raise AddressUnavailable(f"{what} of {found.owner} {self._why_held(holders)}")
             holders.append(holder)
         if self._is_in_a_pod(found):
-            raise Busy(f"{what} of {found.owner} is still in a pod on this node; this pod starts once that has ended")
+            raise AddressUnavailable(
+                f"{what} of {found.owner} is still in a pod on this node; this pod starts once that has ended"
+            )
         if holder in holders[1:]:
             self._watch(SECOND_LABEL)
         if (found.deleted and not found.holders) or not (held := found.with_holders(holders).write(self._cluster)):
-            raise Busy(f"AddressReservation {found.name} is being changed or deleted; the kubelet will retry")
+            raise AddressUnavailable(
+                f"AddressReservation {found.name} is being changed or deleted; the kubelet will retry"
+            )
         return held
 
     def _why_held(self, holders: Sequence[Holder]) -> str:
@@ -182,7 +189,9 @@ class StableAddresses:
         addresses = tuple(_address(reservation, blocks, pool, family, choices) for family in pool.usable)
         if addresses != earlier:
             if (written := reservation.with_addresses(addresses).write(self._cluster)) is None:
-                raise Busy(f"AddressReservation {reservation.name} is being changed; the kubelet will retry")
+                raise AddressUnavailable(
+                    f"AddressReservation {reservation.name} is being changed; the kubelet will retry"
+                )
             stored = written
         for block in list(blocks.blocks.values()):
             if block.network.start not in addresses or block.state is State.RETURNING:
@@ -278,7 +287,7 @@ def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: i
             f"address; remove it there, or exclude it from {pool.title} to get another"
         )
     if address not in usable:
-        raise Busy(f"whereabouts has assigned the requested address {ipset.ip(address)}; ask for another")
+        raise AddressUnavailable(f"whereabouts has assigned the requested address {ipset.ip(address)}; ask for another")
     obtain(blocks, address)
     return address
 

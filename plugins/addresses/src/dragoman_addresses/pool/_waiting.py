@@ -23,11 +23,11 @@ _FAST_QUEUES = 4
 """With more queues than this, the pauses grow so that the node sends no more requests."""
 
 
-class Busy(DeviceError):
+class AddressUnavailable(DeviceError):
     """An address is not available now, but may be in a moment."""
 
 
-class Exhausted(Busy):
+class Exhausted(AddressUnavailable):
     """No address is free. ``candidates`` would do, if the nodes whose blocks they are in returned them."""
 
     def __init__(self, pool: Pool, family: int, candidates: IpSet) -> None:
@@ -65,11 +65,11 @@ class Waiters:
         self._turns: dict[str, threading.Lock] = {}
 
     def retry(self, attempt: Callable[[], _T], timeout: float) -> _T:
-        """Call ``attempt`` until it no longer raises ``Busy``, for up to ``timeout`` seconds."""
+        """Call ``attempt`` until it no longer raises ``AddressUnavailable``, for up to ``timeout`` seconds."""
         deadline = time.monotonic() + timeout
         try:
             return attempt()
-        except Busy as busy:
+        except AddressUnavailable as busy:
             with self._turn(str(busy), deadline) as is_first:
                 if not is_first:
                     raise
@@ -80,7 +80,7 @@ class Waiters:
         while True:
             try:
                 return attempt()
-            except Busy:
+            except AddressUnavailable:
                 if (left := deadline - time.monotonic()) <= 0:
                     raise
             self._closed.wait(min(pause * max(1, len(self._turns) / _FAST_QUEUES), left))

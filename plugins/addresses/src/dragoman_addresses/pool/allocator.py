@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._requested import obtain
-from dragoman_addresses.pool._waiting import Busy, Exhausted
+from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted
 from dragoman_addresses.pool.blocks import Block, NodeBlocks, State
 from dragoman_addresses.spec import Pool
 
@@ -82,7 +82,7 @@ class NodeAllocator:
 
     def _requested(self, pool: Pool, address: int) -> int:
         if address in self.used(pool.network) or address not in pool.usable[ipset.family(address)]:
-            raise Busy(
+            raise AddressUnavailable(
                 f"the requested address {ipset.ip(address)} is in use; end the pod that has it, or ask for another"
             )
         obtain(self.node, address)

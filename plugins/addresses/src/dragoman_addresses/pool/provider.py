@@ -16,7 +16,7 @@ from dragoman_addresses.pool._identity import Identity, identify
 from dragoman_addresses.pool._requested import requested
 from dragoman_addresses.pool._reservations import STATE_KEY
 from dragoman_addresses.pool._stable import Choices, StableAddresses
-from dragoman_addresses.pool._waiting import Busy, Exhausted, Waiters
+from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
 from dragoman_addresses.pool._whereabouts import Watches, Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
@@ -125,7 +125,7 @@ class _Session:
             self._cache.refresh()
             pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace)
         if pool.renamed:
-            raise Busy(
+            raise AddressUnavailable(
                 f"the network of {pool.title} was changed, and the addresses that it assigned before are "
                 "not reserved yet; check that dragoman controller runs"
             )

@@ -1,4 +1,4 @@
-"""Adds to ``dragoman explain`` the slips in its definitions that keep a running pod from its peers."""
+"""Adds to ``dragoman explain`` the mistakes in its definitions that keep a running pod from its peers."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ def explain_routes(request: ExplainSubject) -> Iterator[Cause]:
             continue
         if definition := find_definition(request.objects, name):
             needs_address = device.status.is_link and (not is_exempt or "members" in device.parameters)
-            yield from _slips(definition, device, needs_address=needs_address)
+            yield from _route_warnings(definition, device, needs_address=needs_address)
 
 
-def _slips(definition: JsonObject, device: ReportedDevice, *, needs_address: bool) -> Iterator[Cause]:
+def _route_warnings(definition: JsonObject, device: ReportedDevice, *, needs_address: bool) -> Iterator[Cause]:
     try:
         network = translate(definition)
     except InvalidConfig as error:

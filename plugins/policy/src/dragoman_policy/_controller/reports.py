@@ -9,7 +9,7 @@ from typing import Final
 
 from dragoman_hookspecs import Cluster, Context, Problem
 from dragoman_kit.controllers import Notice, Notices
-from dragoman_policy._findings import ADVICE, NOT_SERVED, Finding
+from dragoman_policy._findings import ADVICE, NOT_SERVED, PolicyFinding
 from dragoman_policy._names import API_VERSION, KIND
 from dragoman_policy._policy import Policy
 
@@ -23,17 +23,17 @@ class Reports:
     def __init__(self, cluster: Cluster, context: Context) -> None:
         self._context = context
         self._notices = Notices[str](cluster, settle_seconds=_SETTLE_SECONDS)
-        self._summaries: dict[str, dict[str, Finding]] = {}
+        self._summaries: dict[str, dict[str, PolicyFinding]] = {}
         self._lock = threading.Lock()
 
-    def report(self, key: str, policy: Policy | None, findings: Sequence[Finding]) -> float | None:
+    def report(self, key: str, policy: Policy | None, findings: Sequence[PolicyFinding]) -> float | None:
         """Replace a policy's findings. Return the seconds after which to call again. Raises ``DragomanError``."""
         summaries = _summaries(findings)
         # While Multus runs, its networks' policies are not our operator's problem.
         self._update_problems(key, {reason: each for reason, each in summaries.items() if reason != NOT_SERVED})
         return self._notices.report(key, _notices(policy, summaries, findings) if policy else ())
 
-    def _update_problems(self, key: str, summaries: dict[str, Finding]) -> None:
+    def _update_problems(self, key: str, summaries: dict[str, PolicyFinding]) -> None:
         with self._lock:
             previous = self._summaries.pop(key, {})
             if summaries:
@@ -50,9 +50,9 @@ class Reports:
                 yield Problem(reason=reason, message=message.encode(errors="replace").decode(), advice=summary.advice)
 
 
-def _summaries(findings: Sequence[Finding]) -> dict[str, Finding]:
+def _summaries(findings: Sequence[PolicyFinding]) -> dict[str, PolicyFinding]:
     """Return one finding for each reason. It names one pod and no count, or a Deployment would flood the events."""
-    grouped: defaultdict[str, list[Finding]] = defaultdict(list)
+    grouped: defaultdict[str, list[PolicyFinding]] = defaultdict(list)
     for each in findings:
         grouped[each.reason].append(each)
     found = {}
@@ -60,13 +60,15 @@ def _summaries(findings: Sequence[Finding]) -> dict[str, Finding]:
         if pods := {each.pod.name: each for each in group if each.pod}:
             first = pods[min(pods)]
             message = f"pod {min(pods)}{', among others' if len(pods) > 1 else ''}: {first.message}"
-            found[reason] = Finding(reason, message, own_advice=first.own_advice)
+            found[reason] = PolicyFinding(reason, message, own_advice=first.own_advice)
         else:
-            found[reason] = Finding(reason, "; ".join(each.message for each in group[:5]))
+            found[reason] = PolicyFinding(reason, "; ".join(each.message for each in group[:5]))
     return found
 
 
-def _notices(policy: Policy, summaries: dict[str, Finding], findings: Sequence[Finding]) -> Iterator[Notice]:
+def _notices(
+    policy: Policy, summaries: dict[str, PolicyFinding], findings: Sequence[PolicyFinding]
+) -> Iterator[Notice]:
     for reason, summary in summaries.items():
         text = f"{summary.message}; {summary.advice}"
         yield Notice(API_VERSION, KIND, policy.namespace, policy.name, policy.uid, reason, text)

@@ -50,7 +50,7 @@ class _Named(Struct):
 
 
 @dataclass(frozen=True)
-class World:
+class ClusterState:
     """What the scheduler sees. ``admin`` tells for each known namespace whether it allows admin access,
     ``extended`` which classes provide extended resources of pods. ``planned`` maps the claims that were
     allocated only in this run to the report of the subject that took them."""
@@ -70,7 +70,7 @@ class World:
     planned: dict[str, Report] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, store: Store, features: Features, now: datetime) -> World:
+    def of(cls, store: Store, features: Features, now: datetime) -> ClusterState:
         """Read the objects. Raises ``Unusable``, naming the manifest."""
         slices = list(_read(store, ResourceSlice).values())
         rules = list(_read(store, DeviceTaintRule).values())

@@ -1,4 +1,4 @@
-"""Names the ordinary slips in JSON that people write into YAML, where no editor checks it."""
+"""Names the ordinary mistakes in JSON that people write into YAML, where no editor checks it."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _UNCLOSED_STRING: Final = "lacks the closing quote of a string"
 
 
 @dataclass(frozen=True, slots=True)
-class Slip(Fault):
+class SyntaxFault(Fault):
     """An error with which a definition fails under Multus too."""
 
 
@@ -36,7 +36,7 @@ def unrendered(value: object) -> str:
     return _render_it(found[0]) if found else ""
 
 
-def of_syntax(error: json.JSONDecodeError, path: str) -> Slip:
+def of_syntax(error: json.JSONDecodeError, path: str) -> SyntaxFault:
     """Return the cause of an error. It quotes a key and no value, which may be a password."""
     text = error.doc
     offset, cause = next(_causes(error), (error.pos, f"is not valid JSON: {error.msg.removesuffix(' at').lower()}"))
@@ -45,7 +45,7 @@ def of_syntax(error: json.JSONDecodeError, path: str) -> Slip:
     if "\n" in text.strip():
         line = text.count("\n", 0, offset) + 1
         where.append(f"in line {line} of the JSON")
-    return Slip(path, f"{cause} ({', '.join(where)})" if where else cause, location=f"{path}@{offset}")
+    return SyntaxFault(path, f"{cause} ({', '.join(where)})" if where else cause, location=f"{path}@{offset}")
 
 
 def _render_it(variable: str) -> str:
