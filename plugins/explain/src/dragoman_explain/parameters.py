@@ -30,7 +30,8 @@ class ParameterCheck:
 
     def of(self, world: ClusterState, subject: Subject, nodes: Sequence[NodeReport]) -> tuple[list[Reason], list[str]]:
         """Return what the node would refuse, and notes. ``nodes`` are those that were tried, the best first."""
-        errors, notes = [], []
+        errors: list[Reason] = []
+        notes: list[str] = []
         running = subject.pod is not None and subject.pod.status.phase == "Running"
         for claim in subject.claims:
             name = claim_name(claim)
