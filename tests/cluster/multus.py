@@ -79,10 +79,10 @@ def wait_for_policies(api: Api, *, convert: bool = True) -> None:
     until(lambda: ("longer than" in outcome("a" * 10_000)) is convert, "the validating policy is loaded")
 
 
-def is_allowed(api: Api, verb: str, resource: str, subresource: str) -> bool:
+def is_allowed(api: Api, verb: str, resource: str, subresource: str, group: str = "") -> bool:
     """Return whether the holder of this token has a right in the namespace."""
     asked = {"namespace": api.namespace, "verb": verb, "resource": resource, "subresource": subresource}
-    review = {"spec": {"resourceAttributes": asked}}
+    review = {"spec": {"resourceAttributes": asked | {"group": group}}}
     return bool(
         api.request("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review)["status"]["allowed"]
     )

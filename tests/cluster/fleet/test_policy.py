@@ -142,6 +142,38 @@ def test_rules_hold_through_a_rollout_without_a_controller(cluster, case):
 
 
 @pytest.mark.usefixtures("upgraded")
+def test_rules_hold_while_agents_may_not_read_policies_and_discovery_lacks_them(cluster, case):
+    """An API server that has just started lacks a CRD in its discovery. Here, that moment is made to last."""
+    define(case)
+    server = start(case, "server", cluster.nodes[0], SERVER)
+    case.running("server")
+    rules = cluster.api.get("ClusterRole", "dragoman-agent")["rules"]
+    versions = cluster.api.get("CustomResourceDefinition", flows.POLICY_CRD)["spec"]["versions"]
+
+    def change(rules, versions):
+        cluster.api.patch("ClusterRole", "dragoman-agent", {"rules": rules})
+        token = cluster.kubectl("create", "token", "dragoman-agent", f"--namespace={helm.NAME}").strip()
+        right = (cluster.api.bearing(token), "list", "multi-networkpolicies", "", "k8s.cni.cncf.io")
+        until(lambda: multus.is_allowed(*right) == any(map(is_for_policies, rules)), "the role is in force")
+        cluster.api.patch("CustomResourceDefinition", flows.POLICY_CRD, {"spec": {"versions": versions}})
+
+    def is_for_policies(rule):
+        return "multi-networkpolicies" in rule.get("resources", [])
+
+    def is_reported():
+        return "PoliciesUnreadable" in cluster.kubectl("get", "nodereport", cluster.nodes[0].name, "--output=json")
+
+    try:
+        change([each for each in rules if not is_for_policies(each)], [each | {"served": False} for each in versions])
+        until(is_reported, "the agent reports the refusal")
+        assert not flows.passes(cluster.switch, server, CLOSED, 3)
+        assert flows.passes(cluster.switch, server, OPEN, 5)
+    finally:
+        change(rules, versions)
+    until(lambda: not is_reported(), "the agent reads policies again")
+
+
+@pytest.mark.usefixtures("upgraded")
 def test_a_tenant_with_every_right_in_its_namespace_cannot_write_peers(cluster, case):
     account = f"{case.namespace}:default"
     options = [f"--namespace={case.namespace}", "--clusterrole=cluster-admin", f"--serviceaccount={account}"]
