@@ -110,15 +110,21 @@ def test_the_policy_and_config_check_agree(node, agent, tmp_path):
     agent.upgrade({"admission.unknownParameters": "Deny", "admission.extraParameters": ["wavelength"]})
     until(lambda: refusal(node.api, KINDS["claim"]({"colour": 1})), "unknown keys are refused")
     until(lambda: not refusal(node.api, KINDS["claim"]({"wavelength": 1})), "a listed key passes")
-    file, wrong = tmp_path / "object.json", []
+    cases = {}
     for kind, make in KINDS.items():
-        for cases, valid in ((GOOD, True), (BAD, False), (ONLY_IN_CLASSES, kind == "class")):
-            for parameters in ({key: value} for key, values in cases.items() for value in values):
-                file.write_text(json.dumps(make(parameters)))
-                checked = CliRunner().invoke(main, ["config", "check", str(file)], catch_exceptions=False)
-                refused = refusal(node.api, make(parameters))
-                if (checked.exit_code == 0, not refused) != (valid, valid):
-                    wrong.append((kind, parameters, checked.output, refused))
+        for table, valid in ((GOOD, True), (BAD, False), (ONLY_IN_CLASSES, kind == "class")):
+            for parameters in ({key: value} for key, values in table.items() for value in values):
+                manifest = make(parameters)
+                manifest["metadata"]["name"] = name = f"case-{len(cases)}"
+                (tmp_path / f"{name}.json").write_text(json.dumps(manifest))
+                cases[f"{name}.json"] = manifest, valid
+    checked = CliRunner().invoke(main, ["config", "check", str(tmp_path)], catch_exceptions=False)
+    wrong = []
+    for file, (manifest, valid) in cases.items():
+        errors = [line for line in checked.stdout.splitlines() if file in line]
+        refused = refusal(node.api, manifest)
+        if (not errors, not refused) != (valid, valid):
+            wrong.append((manifest, errors, refused))
     agent.upgrade({})
     assert wrong == []
 
