@@ -228,6 +228,7 @@ def used_labels(query, text):
         yield name, common | set(re.findall(r"(\w+)[=!]", selector)), dict(re.findall(r'(\w+)=~?"([^"$]*)"', selector))
 
 
+@pytest.mark.extended
 def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, tmp_path):
     case.agent.settings["monitoring"] = {"trafficCounters": True}
     case.agent.settings["pools"].append({"name": "empty", "filter": {"ifNames": ["none"]}})

@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from tests.cluster import helm, multus
 from tests.cluster.cluster import run_helm
 from tests.cluster.waiting import until
@@ -10,6 +12,7 @@ pytestmark = multus.NEEDS_MUTATING_POLICIES
 PAGE = (helm.DEPLOY.parent / "docs" / "multus.md").read_text()
 
 
+@pytest.mark.extended
 def test_the_documented_command_removes_a_rule_and_then_the_policies_and_rights(node):
     flag = re.search(r"helm upgrade .* (--\S+) --set multus.namespaces=null", PAGE)[1]
     # No pod runs, and nothing concerns the agent of the other tests.

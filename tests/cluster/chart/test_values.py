@@ -95,6 +95,7 @@ def test_every_text_and_number_reaches_the_output():
     assert {path for path, each in leaves(SCHEMA) if each.get("type") != "boolean" and "enum" not in each} == set(words)
 
 
+@pytest.mark.extended
 def test_every_switch_changes_the_output_or_is_refused():
     base = MONITORED | {"plugins.sriov.writableSysfs": False, "plugins.x": {"enabled": True, "writableSysfs": False}}
     base |= {"multus.namespaces": ["a"]}

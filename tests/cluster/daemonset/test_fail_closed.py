@@ -74,6 +74,7 @@ def test_what_starts_while_the_agent_is_away_waits_and_heals(stand: Case, leave:
     _heals(stand)
 
 
+@pytest.mark.extended
 def test_an_attach_that_fails_at_first_is_made_up_for(stand: Case, odd: Script) -> None:
     odd.play(attach_device="refuse")
     _start(stand, "odd")
@@ -196,6 +197,7 @@ def test_pods_run_on_when_the_runtime_is_restarted(stand: Case) -> None:
     witness.saw(stand, "before", "never", "job", "ending", "after")
 
 
+@pytest.mark.extended
 def test_without_the_nri_socket_pods_wait_until_the_runtime_has_remade_it(stand: Case) -> None:
     stand.create(witness.pod(stand, "before"))
     stand.running("before")
@@ -221,6 +223,7 @@ def _no_nri_socket(case: Case) -> Iterator[None]:
         case.node.parts[RUNTIME].start(case.node.spaces)
 
 
+@pytest.mark.extended
 def test_a_runtime_that_dropped_the_agent_without_a_word_is_met_again(stand: Case, relay: Relay) -> None:
     stand.create(witness.pod(stand, "before"))
     stand.running("before")

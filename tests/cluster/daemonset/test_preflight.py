@@ -15,6 +15,7 @@ def reported(case, reason, text):
     assert text in events[-1]["message"]
 
 
+@pytest.mark.extended
 def test_an_agent_without_the_netns_mount_names_it_and_changes_nothing(case):
     case.create(witness.nic(), witness.pod(case, "holder"))
     case.running("holder")

@@ -113,6 +113,7 @@ def test_connectivity_finds_no_fault_in_a_healthy_definition_that_was_just_creat
     assert (code, [each["state"] for each in report["paths"]]) == (0, ["ok"] * 6)
 
 
+@pytest.mark.extended
 def test_replicas_spread_and_a_waiting_pod_follows_its_corrected_definition(cluster, case):
     def routed(master, destination):
         ipam = LAN["ipam"] | {"routes": [{"dst": destination, "gw": "198.18.0.1"}]}

@@ -287,7 +287,9 @@ async def running(folder: Path, *, inline: bool) -> AsyncIterator[Node]:
 
 @pytest.mark.soak
 @pytest.mark.timeout(1800)
-@pytest.mark.parametrize(("inline", "first", "claims"), [(True, 960, 9_040), (False, 960, 800)])
+@pytest.mark.parametrize(
+    ("inline", "first", "claims"), [pytest.param(True, 960, 9_040, marks=pytest.mark.extended), (False, 960, 800)]
+)
 async def test_after_ten_thousand_claims_descriptors_threads_and_memory_are_as_after_the_first_ones(
     folder: Path, *, inline: bool, first: int, claims: int
 ) -> None:

@@ -38,6 +38,7 @@ SCENARIOS = {
     "handover-give-up": "an agent gives up the lock in the midst of calls",
     "handover-take": "an agent takes the lock over, and the one that gave it up takes it back",
 }
+IN_CI = {"prepare", "attach", "detach", "free", "recovery", "handover-give-up", "handover-take"}
 UNTOUCHED = {
     "handover-take": {"commit", "netlink"},
     "vlan-cleared": {"commit", "netlink"},
@@ -63,7 +64,9 @@ def run(*arguments: str) -> Any:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("scenario", SCENARIOS)
+@pytest.mark.parametrize(
+    "scenario", [pytest.param(name, marks=() if name in IN_CI else pytest.mark.extended) for name in SCENARIOS]
+)
 def test_wherever_the_agent_dies_nothing_is_left_wrong_and_no_guard_is_open_without_its_device(
     scenario: str, folder: Path
 ) -> None:
