@@ -116,7 +116,7 @@ def test_a_pod_is_applied_inspected_and_deleted_and_ctrl_c_removes_everything(te
     with pytest.raises(DragomanError, match="the agent does not run"):
         run("agent", "stop")
     assert run("agent", "start").startswith("the agent runs")
-    assert run(*advice) == "pod/example deleted"
+    assert run(*advice) == "pods/example deleted"
     assert run("get", "claims") == "there are no resourceclaims"
 
     assert run("apply", "-f", "-", given=LAB) == "deviceclass/lab changed"

@@ -59,7 +59,7 @@ class Requests:
             await self._node.until(
                 lambda: all(pod["metadata"]["uid"] != uid for pod in self._objects(plural, name)), f"pod {name} is gone"
             )
-        return f"{kind.kind.lower()}/{name} deleted"
+        return f"{plural}/{name} deleted"
 
     async def _get(self, call: Call) -> JsonObject:
         kind, name = by_name(call.params["kind"]), call.params.get("name")
