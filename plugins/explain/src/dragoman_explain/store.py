@@ -10,6 +10,7 @@ from dragoman_allocator.validation.manifests import header_problem
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.wording import some
 
 GROUP: Final = "resource.k8s.io"
 CLUSTER: Final = "the cluster"
@@ -122,7 +123,7 @@ class Store:
             case [namespace]:
                 return f"{key} does not exist, but namespace {namespace} has one of that name: use -n {namespace}"
             case several:
-                names = ", ".join(several[:5]) + (f" and {len(several) - 5} more" if len(several) > 5 else "")
+                names = some(several, 5)
                 return f"{key} does not exist, but namespaces {names} have one of that name: choose with -n"
 
     def suggestion(self, key: Key, also: Collection[Key] = ()) -> str:

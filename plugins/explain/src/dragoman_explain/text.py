@@ -15,6 +15,7 @@ from dragoman_explain.scope import allocation_text
 from dragoman_explain.store import Key
 from dragoman_kit.commands.terminal import node_names, printable
 from dragoman_kit.timestamps import format_time
+from dragoman_kit.wording import some
 
 _VALUES = 8
 
@@ -116,12 +117,8 @@ def _node(node: NodeReport) -> Iterator[str]:
 def _rejection(found: Rejection) -> str:
     outcome = f"fails ({found.error})" if found.error else "is false"
     devices = "1 device" if found.devices == 1 else f"{found.devices} devices"
-    values = "; ".join(f"{name} = {_some(each)}" for name, each in found.values.items())
+    values = "; ".join(f"{name} = {some(each, _VALUES)}" for name, each in found.values.items())
     return f"in {found.selector}, {found.part} {outcome} for {devices}" + (f" with {values}" if values else "")
-
-
-def _some(values: Sequence[str]) -> str:
-    return ", ".join(values[:_VALUES]) + (f" and {len(values) - _VALUES} more" if len(values) > _VALUES else "")
 
 
 def _brief(node: NodeReport) -> str:

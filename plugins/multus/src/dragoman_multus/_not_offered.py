@@ -69,7 +69,8 @@ def _parent_key(network: Network) -> str:
 
 
 def _missing(network: Network, key: str, nodes: Sequence[NodeCauses], names: Sequence[str]) -> Cause:
-    parent, links = network.link.parent, Counter(link for node in nodes for link in node.links or () if link != "lo")
+    parent = network.link.parent
+    links = Counter(sorted(link for node in nodes for link in node.links or () if link != "lo"))
     who = f"{node_names(names)} {'lack' if names[1:] else 'lacks'}" if names else "no node has"
     advice = f'correct "{key}" in {definition(network)}, or create the link on the nodes'
     base, _, vlan = parent.rpartition(".")

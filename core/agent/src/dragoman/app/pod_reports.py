@@ -16,9 +16,10 @@ from dragoman.model.allocations.descriptions import is_available, metadata_devic
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.errors import Failure
-from dragoman.model.problems import Problem, some
+from dragoman.model.problems import Problem
 from dragoman.reconcile.engine import CurrentEngine
 from dragoman_hookspecs import Cluster, PodDevice, ReportPod
+from dragoman_kit.wording import some
 
 FIRST_RETRY, LAST_RETRY = 0.5, 5.0
 """Seconds until a failed report is repeated."""

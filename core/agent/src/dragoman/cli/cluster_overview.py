@@ -18,7 +18,6 @@ from dragoman.cli.cluster_objects import ClusterObjects, decode, decode_claims, 
 from dragoman.config.spelling import suggestion
 from dragoman.model.causes import NO_FACTS, OptionalFacts
 from dragoman.model.claims.claim import Claim
-from dragoman.model.problems import some
 from dragoman.reporting.api_objects import (
     AgentReport,
     Config,
@@ -32,6 +31,7 @@ from dragoman.reporting.api_objects import (
 from dragoman.reporting.usage import pool_usage
 from dragoman.reporting.views import ClusterOverview, DeviceView, OneNodeOverview, ProblemView
 from dragoman_hookspecs import DragomanError, Health
+from dragoman_kit.wording import some
 
 _CONFIG_ADVICE: Final = {
     "Invalid": "correct it; its nodes keep their settings meanwhile",

@@ -20,12 +20,13 @@ from dragoman.model.claims.claim import Claim, NodeClaimsRead
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Refused, Unavailable
-from dragoman.model.problems import Problem, some
+from dragoman.model.problems import Problem
 from dragoman.reconcile.decide import Goal
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.rebuild import CALL_TIMEOUT
 from dragoman.reconcile.worker import Request
 from dragoman_hookspecs import DragomanError
+from dragoman_kit.wording import some
 
 ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]
 """Reads the claims of the node's pods, except those with the given namespaces and names."""

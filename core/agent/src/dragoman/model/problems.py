@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 
 from dragoman.model.causes import NO_FACTS, OptionalFacts
@@ -27,8 +26,3 @@ class Problem:
 
     def __str__(self) -> str:
         return f"{self.message}; {self.advice}" if self.advice else self.message
-
-
-def some(names: Sequence[str], limit: int = 3) -> str:
-    """List the first few names and count the rest, so that a message stays one line."""
-    return ", ".join(names[:limit]) + (f" and {len(names) - limit} more" if len(names) > limit else "")

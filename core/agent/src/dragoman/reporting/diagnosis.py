@@ -14,7 +14,7 @@ from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
 from dragoman.model.devices.publication import Intended
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART
 from dragoman.model.packages import package_note
-from dragoman.model.problems import Problem, some
+from dragoman.model.problems import Problem
 from dragoman.model.sections import is_disabled
 from dragoman.model.slices.limits import SliceWarning, WarningKind
 from dragoman.plugins import LoadedPlugin, PluginState, PluginStatus
@@ -22,6 +22,7 @@ from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Device, Health
 from dragoman_kit import schema
 from dragoman_kit.redaction import redact_text, secrets_in
+from dragoman_kit.wording import some
 
 Known = Sequence[tuple[Device, str]]
 """Devices, each with the type of its manager."""

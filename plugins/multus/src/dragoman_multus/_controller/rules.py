@@ -11,6 +11,7 @@ from ipaddress import ip_network
 from typing import Final, NamedTuple, get_args
 
 from dragoman_hookspecs import values
+from dragoman_kit.wording import some
 from dragoman_multus import _node_access, _spans
 from dragoman_multus._controller.rule_advice import how_to_allow
 from dragoman_multus._controller.settings import ALL, MultusSettings, NamespaceRule, Privilege
@@ -85,8 +86,7 @@ def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[_Violation
             cause = " and which preserveDefaultVlan keeps the pod in"
         yield _Violation(f"the untagged network, which is VLAN 0{cause}", "vlans", [0])
     if tagged := sorted(refused - {0}):
-        more = f" and {len(tagged) - 1} more" if tagged[1:] else ""
-        yield _Violation(f"VLAN {tagged[0]}{more}", "vlans", _as_ranges(set(tagged)))
+        yield _Violation(f"VLAN {some(list(map(str, tagged)), 1)}", "vlans", _as_ranges(set(tagged)))
 
 
 def _as_ranges(vlans: set[int]) -> list[int | str]:

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import contextlib
-import difflib
 from collections.abc import Iterator, Sequence
 
 from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands.kinds import NODE_REPORTS, RESOURCE_SLICES
 from dragoman_kit.commands.terminal import node_names
-from dragoman_kit.wording import some
+from dragoman_kit.wording import similar_names, some
 from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._explain.origins import classes
 from dragoman_multus._names import NODE_SELECTOR_ANNOTATION, RESOURCE_ANNOTATION, resource_attributes, tag_class_name
@@ -95,7 +94,7 @@ def _without_resource(request: ExplainSubject, network: Network, names: Sequence
     if resource in offered or name in offered:
         text = f"{start}, which {node_names(names)} {'do' if names[1:] else 'does'} not offer"
         return Cause(text=text, advice=f"dragoman status {names[0]} shows devices that are held back", nodes=names)
-    close = difflib.get_close_matches(resource, sorted(offered), n=1, cutoff=0.4)
+    close = similar_names(resource, sorted(offered), cutoff=0.4)
     return Cause(
         text=f"{start}, which no node offers" + (f" (did you mean {close[0]}?)" if close else ""),
         advice=f"correct the annotation {RESOURCE_ANNOTATION} of {definition(network)}, or add the resource to the "

@@ -12,9 +12,10 @@ from dragoman.model.claims.claim import Claim, ClaimRef, Consumer, base_request
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Failure
 from dragoman.model.packages import package_note
-from dragoman.model.problems import Problem, some
+from dragoman.model.problems import Problem
 from dragoman.model.spelling import near_miss
 from dragoman.reconcile.engine import Engine
+from dragoman_kit.wording import some
 
 FAILURE_LIFETIME = 180.0
 """Seconds after which a failed prepare is forgotten. While a pod needs the claim, the kubelet retries within 90 s."""

@@ -12,10 +12,10 @@ from dragoman.builtin.fragments.fragment import KIND, Entry, Fragment, as_added,
 from dragoman.config import Settings
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.installed import MANAGER_PART
-from dragoman.model.problems import some
 from dragoman.model.sections import decode_section, is_disabled
 from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig
 from dragoman_kit import schema
+from dragoman_kit.wording import some
 
 EntryKey = tuple[str, str]
 """The type of a manager and the name of an entry."""

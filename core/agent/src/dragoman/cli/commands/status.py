@@ -19,7 +19,6 @@ from dragoman.cli.options import Options
 from dragoman.cli.scope import Scope, scope_options
 from dragoman.cli.status_plugins import StatusPlugins
 from dragoman.config.kinds import FRAGMENTS_POOL
-from dragoman.model.problems import some
 from dragoman.reporting.views import (
     ClusterOverview,
     DeviceView,
@@ -32,6 +31,7 @@ from dragoman.reporting.views import (
 from dragoman_hookspecs import Cluster, DragomanError, rules
 from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.commands.terminal import printable, table
+from dragoman_kit.wording import some
 
 PROBLEMS_FOUND = 3
 """Exit code, as that of ``dragoman explain`` for a stuck pod; 1 means that the command itself failed."""

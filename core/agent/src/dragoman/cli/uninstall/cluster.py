@@ -18,6 +18,7 @@ from dragoman.reporting.api_objects import SPEC_BEFORE_UNINSTALL
 from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader
+from dragoman_kit.wording import some
 
 _REPORTS = f"/apis/{API_VERSION}/nodereports"
 _CLEANER = "uninstall"
@@ -107,10 +108,9 @@ class Uninstaller:
 
         names = list(filter(None, await asyncio.to_thread(self.reader.decoded, kinds.RESOURCE_CLAIMS, name_if_ours)))
         if names:
-            more = f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else ""
             raise DragomanError(
                 f"not uninstalled: these claims hold devices of {' or '.join(drivers)}: "
-                f"{', '.join(names[:_SHOWN])}{more}. Delete their pods and uninstall again"
+                f"{some(names, _SHOWN)}. Delete their pods and uninstall again"
             )
 
     async def _wait(self, nodes: set[str], seconds: float, stopped: asyncio.Event) -> list[str]:
