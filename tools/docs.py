@@ -31,6 +31,7 @@ import dragoman_hookspecs
 from dragoman.builtin.monitoring import metrics
 from dragoman.model.allocations import states
 from dragoman.reconcile import decide
+from dragoman.reporting import blocked
 from dragoman_hookspecs import hooks
 
 WORKSPACE = Path(__file__).resolve().parent.parent
@@ -170,6 +171,12 @@ def meanings_of(kind: type[enum.StrEnum]) -> Iterator[tuple[str, str]]:
                 yield name, one_line(meaning)
 
 
+def blocked_builtins() -> str:
+    """List what stops working without each built-in."""
+    rows = [f"| `{name}` | {effect} |" for name, effect in blocked.EFFECTS.items()]
+    return "\n".join(["| built-in | when it is blocked |", "|---|---|", *rows, ""])
+
+
 def agent_metrics() -> str:
     """List the agent's metrics."""
     rows = ["| metric | type | labels | meaning |", "|---|---|---|---|"]
@@ -191,6 +198,7 @@ PARTS: Mapping[str, Callable[[], str]] = {
     "distributions": workspace_files.table,
     "plugins": workspace_files.plugin_table,
     "metrics": agent_metrics,
+    "blocked": blocked_builtins,
     "hooks": hook_chapters,
     "values": values,
     "steps": steps,

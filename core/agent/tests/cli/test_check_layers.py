@@ -1,10 +1,13 @@
 """``config check`` judges the merged layers, and finds near misses."""
 
+import pkgutil
 from dataclasses import dataclass
+from importlib.metadata import entry_points
 
 import pytest
 import yaml
 
+from dragoman import builtin
 from dragoman.cli.check import files
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import DeviceManager
@@ -180,6 +183,11 @@ def test_a_class_is_checked_without_a_claim(check, content, path):
         ("builtins", "did you mean builtin?"),
         ("builtin.metrics", "builtin.monitoring"),
         ("builtin.check", "only commands"),
+        ("builtin.controller", "only commands"),
+        ("builtin.gather", "only commands"),
+        ("builtin.plugin_commands", "only commands"),
+        ("builtin.uninstall", "only commands"),
+        ("builtin.cluster_networks", "part of the core"),
         ("builtin.api_access", "part of the core"),
         ("builtin.Ledger-Check", "part of the core"),
         ("builtin.pod_reports", "part of the core"),
@@ -194,6 +202,16 @@ def test_a_blocked_name_without_effect_is_a_warning(check, name, words):
     assert results.faults == []
     assert f"{name!r} has no effect" in warning
     assert words in warning
+
+
+def test_every_name_that_can_be_blocked_gets_a_note_on_what_stops_working(check):
+    built_in = [f"builtin.{each.name}" for each in pkgutil.iter_modules(builtin.__path__) if each.ispkg]
+    names = [*built_in, *entry_points(group="dragoman.plugins").names]
+    notes = check({"settings.yaml": {"blockedPlugins": names}}).notes
+    effects = dict(note.removeprefix("plugin ").split(": it is listed in blockedPlugins, so ") for note in notes)
+    assert sorted(effects) == sorted(names)
+    assert "not tainted" in effects["builtin.health"]
+    assert "macvlan links" in effects["macvlan"]
 
 
 @pytest.mark.parametrize(("name", "words"), [("eth1\xa0", "no-break space (U+00A0)"), ("eth1 ", "ends with a space")])

@@ -117,6 +117,10 @@ spec:
                           podUIDs: {type: array, items: {type: string}}
                           addresses: {type: array, items: {type: string}}
                       entries: {type: array, maxItems: 256, items: {type: string}}
+                notes:
+                  description: What does not work on this node because of blockedPlugins.
+                  type: array
+                  items: {type: string}
                 candidate:
                   description: The same of an agent that fails or waits to become the active one.
                   type: object

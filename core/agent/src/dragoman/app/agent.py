@@ -26,7 +26,7 @@ from dragoman.model.installed import Installed
 from dragoman.plugins import PluginSet
 from dragoman.plugins.sections import section_path
 from dragoman.reconcile.engine import Engine
-from dragoman.reporting.blocked import block_effects, ineffective_blocks
+from dragoman.reporting.blocked import ineffective_blocks
 from dragoman_hookspecs import DragomanError
 
 NRI_SYNC_TIMEOUT = 5.0
@@ -45,8 +45,7 @@ class Agent:
         self._serving = False
         parts.hooks.on_late_start(lambda type_: self._while_active.start(lambda: parts.recover_manager(type_)))
         live.on_change.append(self._settings_changed)
-        blocked = live.now.blocked_plugins
-        for warning in (*block_effects(blocked), *ineffective_blocks(blocked, plugins.installed)):
+        for warning in (*parts.block_effects, *ineffective_blocks(live.now.blocked_plugins, plugins.installed)):
             logger.warning("{}", warning)
 
     async def run(self, stopped: asyncio.Event) -> None:

@@ -41,6 +41,7 @@ from dragoman.model.problems import Problem
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet
 from dragoman.reconcile.engine import CurrentEngine, Engine
+from dragoman.reporting.blocked import block_effects
 from dragoman_hookspecs import Fault, InvalidConfig
 
 
@@ -59,6 +60,7 @@ class Components:
         self.plugins = plugins
         self.side_client = side_client
         self.builtins = builtins = load_builtins(live.now)
+        self.block_effects = tuple(block_effects(live.now.blocked_plugins))
         self.clock = SystemClock()
         self.clients = wiring.Clients.build(live.now, live.now.node, self.clock)
         loop = asyncio.get_running_loop()

@@ -78,6 +78,7 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
         unreported_nodes=tuple(sorted(name for name, node in nodes.items() if node.is_unreported)),
         pools=pool_usage((), devices.values()),
         problems=tuple(problems),
+        notes=_node_notes(nodes),
     )
 
 
@@ -97,6 +98,7 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
         nodes=int(bool(devices)),
         claims=len(claims),
         unreported_nodes=(name,) if node.is_unreported else (),
+        notes=_node_notes({name: node}),
         pools=pool_usage((), devices.values()),
         problems=(
             *([_forbidden(found)] if found.unreadable else []),
@@ -123,7 +125,7 @@ class _Node:
     devices: list[DeviceView] = field(default_factory=list)
 
     @property
-    def active(self) -> AgentReport | None:
+    def active(self) -> ReportStatus | None:
         """The active agent's report, unless its pod was replaced by one that writes none, as after a rollback."""
         if self.report is None or self.report.renew_time is None:
             return None
@@ -150,6 +152,16 @@ def _nodes(
     for key, device in devices.items():
         nodes[key.node].devices.append(device)
     return nodes
+
+
+def _node_notes(nodes: Mapping[str, _Node]) -> tuple[str, ...]:
+    """Equal notes of many nodes become one."""
+    names: dict[str, list[str]] = defaultdict(list)
+    for name, node in sorted(nodes.items()):
+        if report := node.active:
+            for note in report.notes:
+                names[note].append(name)
+    return tuple(f"node {some(affected)}: {note}" for note, affected in names.items())
 
 
 def _node_problems(nodes: Mapping[str, _Node], found: ClusterObjects, pods: Sequence[Pod]) -> _ByNode:

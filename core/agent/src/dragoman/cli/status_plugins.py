@@ -45,7 +45,7 @@ class StatusPlugins:
         self, overview: Overview, reader: ClusterReader, devices: Mapping[DeviceId, DeviceView], request: ExplainStatus
     ) -> Overview:
         reported, denied = {each.reason for each in overview.problems}, set(reader.denied)
-        networks, problems, notes = [], list(overview.problems), []
+        networks, problems, notes = [], list(overview.problems), list(overview.notes)
         for record in self._records(request):
             match record:
                 case NetworkSummary():

@@ -96,6 +96,7 @@ class ReportStatus(AgentReport, frozen=True, kw_only=True):
     """The report of the active agent. ``candidate`` is that of an agent that fails or waits to become active."""
 
     conditions: tuple[Condition, ...] = ()
+    notes: tuple[str, ...] = ()
     candidate: AgentReport | msgspec.UnsetType | None = msgspec.UNSET
 
 

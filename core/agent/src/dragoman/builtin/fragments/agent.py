@@ -126,9 +126,10 @@ class Fragments:
         }
 
     async def _change(self, wanted: Sequence[Fragment], apply: ApplyExtension) -> None:
-        if self._agent.live.extension is None:
-            # A scan may list the first fragments' devices before they are in force. Keep them out of the node's pools.
-            await apply(self._extension(()))
+        if self._in_force is self._empty or self._in_force.installed != self._agent.plugins.installed:
+            # A scan may list new devices before their fragments are in force. Only a placement that knows their
+            # manager keeps them out of the node's own pools.
+            await apply(self._extension(self._in_force.fragments))
         faults = await apply(self._extension(wanted))
         if faults:
             await self._add_one_by_one(wanted, apply)

@@ -16,7 +16,7 @@ class FragmentExtension:
 
     def __init__(self, fragments: Sequence[Fragment], installed: Installed) -> None:
         self.fragments = fragments
-        self._installed = installed
+        self.installed = installed
         self._composed: tuple[Settings, Composition] | None = None
         self._placed: tuple[Settings, Placement] | None = None
 
@@ -34,5 +34,5 @@ class FragmentExtension:
     def placement(self, settings: Settings) -> Placement:
         """Return the pools and the precedence of the fragments' devices."""
         if self._placed is None or self._placed[0] is not settings:
-            self._placed = settings, Placement(settings, self.compose(settings), self._installed)
+            self._placed = settings, Placement(settings, self.compose(settings), self.installed)
         return self._placed[1]

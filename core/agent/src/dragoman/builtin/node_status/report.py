@@ -43,10 +43,13 @@ _NO_CAUSES: Final = DeviceCauses()
 class NodeReportWriter:
     """Call it as often as you like. ``problem`` is set while writes fail, unless the CRD or the right is missing."""
 
-    def __init__(self, client: NodeReportClient, clock: Clock, settings: Callable[[], Settings]) -> None:
+    def __init__(
+        self, client: NodeReportClient, clock: Clock, settings: Callable[[], Settings], notes: tuple[str, ...] = ()
+    ) -> None:
         self._client = client
         self._clock = clock
         self._settings = settings
+        self._notes = notes
         self._written: tuple[ProblemView, ...] | None = None
         self._written_at = self._retry_at = -math.inf
         self._conditions: tuple[Condition, ...] = ()
@@ -66,7 +69,10 @@ class NodeReportWriter:
             conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
             # Only a new agent removes the candidate: for one that took the node back, it shows why the update failed.
             status = ReportStatus(
-                **msgspec.structs.asdict(report), conditions=conditions, candidate=None if first else msgspec.UNSET
+                **msgspec.structs.asdict(report),
+                conditions=conditions,
+                notes=self._notes,
+                candidate=None if first else msgspec.UNSET,
             )
             if await self._send(msgspec.to_builtins(status) | msgspec.to_builtins(causes), report):
                 self._conditions, self._causes = conditions, causes

@@ -55,7 +55,7 @@ class NodeStatusWriter:
         self._clock = clock = agent.clock
         settings = agent.live.now
         client = NodeReportClient(agent.side_client, node=settings.node, driver=settings.driver_name)
-        self.report = NodeReportWriter(client, clock, lambda: agent.live.now)
+        self.report = NodeReportWriter(client, clock, lambda: agent.live.now, agent.block_effects)
         self.events = ProblemEvents(node_subject(settings.node), agent.enqueue, clock)
         self.node_config: JsonObject | None = None
         """As last read, with its status."""

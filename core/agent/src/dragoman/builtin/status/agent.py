@@ -71,6 +71,7 @@ class _Status:
             claims=len({row.claim.uid for row in self._agent.ledger.rows()}),
             node_config_generation=live.node_config["metadata"]["generation"] if live.node_config else None,
             pools=state.pools,
+            notes=self._agent.block_effects,
             problems=tuple(map(ProblemView.of, state.problems)),
         )
 

@@ -87,7 +87,7 @@ def _of_agent(plugins: StatusPlugins, scope: Scope) -> Overview:
         with scope.connect(_OPTIONAL_TIMEOUT) as cluster:
             return plugins.of_agent(overview, devices, ClusterReader(cluster))
     except DragomanError as error:
-        return msgspec.structs.replace(overview, notes=(f"networks are not listed: {error}",))
+        return msgspec.structs.replace(overview, notes=(*overview.notes, f"networks are not listed: {error}"))
 
 
 def _of_cluster(plugins: StatusPlugins, driver: str, cluster: Cluster, node: str | None) -> Overview:
