@@ -13,7 +13,7 @@ from dragoman.plugins import PluginState, PluginStatus, entrypoints
 from dragoman.plugins.catalog import is_named
 
 EFFECTS = {
-    "builtin.address_holders": "dragoman connectivity does not find other hosts that have a probe's address",
+    "builtin.address_holders": "connectivity tests do not find other hosts that have a probe's address",
     "builtin.claim_problems": "status and metrics omit failed prepares, waiting pods and ignored parameters",
     "builtin.events": "the agent writes no events on pods, claims and the node, so explain and connectivity know less",
     "builtin.fragments": "ConfigFragments are ignored, and Multus networks that need them get no devices",
@@ -26,13 +26,13 @@ EFFECTS = {
     "builtin.node_config": "the node's NodeConfig, and any ClusterConfig behind it, is ignored and gets no status",
     "builtin.node_status": "the node's problems do not reach status --cluster, explain, its events or its NodeConfig",
     "builtin.preflight": "wrong mounts, and a runtime that starts containers without their devices, are not reported",
-    "builtin.release": "dragoman allocations release does not work",
+    "builtin.release": "the command allocations release does not work",
     "builtin.status": (
-        "dragoman status does not work on the node, DevicesNotOffered is not reported, "
+        "the command status does not work on the node, DevicesNotOffered is not reported, "
         "and a new agent cannot compare its problems with this one's"
     ),
     "builtin.upgrade": "this agent takes the node over unchecked, and does not give it back if it cannot serve",
-    "builtin.verify": "dragoman allocations --verify does not work",
+    "builtin.verify": "the command allocations --verify does not work",
 }
 """What stops working without each built-in."""
 
