@@ -176,3 +176,21 @@ def test_an_event_is_repeated_unless_the_definition_disproves_it(reported, defin
 def test_advice_does_not_depend_on_the_words_of_a_refusal(objects, advice):
     [cause] = explained(admit(pod(), ()), objects, stuck=True)
     assert cause.advice.startswith(advice)
+
+
+@pytest.mark.parametrize(
+    ("written", "routed", "is_named"),
+    [("10.111.0.1", ["10.111.0.1"], True), ("10.11.0.1", ["10.111.0.1"], False), ("10.111.0.1", [], False)],
+)
+def test_a_gateway_outside_the_subnet_is_the_cause_if_a_route_uses_it(written, routed, is_named):
+    lan = definition(master="eth1", ipam={"type": "whereabouts", "range": "10.11.0.0/24", "gateway": written})
+    device = {"driver": DRIVER, "pool": "a", "device": "mv"}
+    routes = [{"destination": "10.99.0.0/16", "gateway": each} for each in routed]
+    config = [{"source": "FromClass", "opaque": {"driver": DRIVER, "parameters": {"routes": routes}}}]
+    status = {
+        "allocation": {"devices": {"results": [device | {"request": "net1"}], "config": config}},
+        "devices": [device | {"data": {"apiVersion": "status.dragoman.dev/v1"}}],
+    }
+    spec = {"devices": {"requests": [{"name": "net1", "exactly": {"deviceClassName": CLASS}}]}}
+    causes = explained(admit(pod(), ()), [lan], stuck=True, claims=[CLAIM | {"spec": spec, "status": status}])
+    assert any("10.111.0.1 of network shop/lan is outside" in each.text for each in causes) is is_named

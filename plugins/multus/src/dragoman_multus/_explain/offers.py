@@ -2,27 +2,25 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Iterator, Sequence
 
-from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig
+from dragoman_hookspecs import Cause, ExplainSubject
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.commands.kinds import NODE_REPORTS, RESOURCE_SLICES
 from dragoman_kit.commands.terminal import node_names
 from dragoman_kit.wording import similar_names, some
-from dragoman_multus._explain.objects import find_definition
+from dragoman_multus._explain.objects import find_network
 from dragoman_multus._explain.origins import classes
 from dragoman_multus._names import NODE_SELECTOR_ANNOTATION, RESOURCE_ANNOTATION, resource_attributes, tag_class_name
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._not_offered import definition, why_not_offered
-from dragoman_multus._translate import translate
 from dragoman_multus._workloads import objects, part
 
 
 def explain_offers(request: ExplainSubject) -> Iterator[Cause]:
     """Yield the causes for the nodes on which a class of a definition selects no device."""
     for device_class, name in classes(request).items() if request.unmatched else ():
-        if network := _network(request, name):
+        if network := find_network(request.objects, name):
             unlabelled = request.unmatched.get(tag_class_name(name), ())
             others = [each for each in request.unmatched.get(device_class, ()) if each not in set(unlabelled)]
             yield from _without_device(request, network, others) if others else ()
@@ -31,16 +29,9 @@ def explain_offers(request: ExplainSubject) -> Iterator[Cause]:
 
 def missing_everywhere(request: ExplainSubject, name: NetworkName) -> list[Cause]:
     """Return the cause for which no node can offer a network, if they report one."""
-    network = _network(request, name)
+    network = find_network(request.objects, name)
     causes = why_not_offered(network, _nodes(request), are_all=True) if network else ()
     return [each for each in causes if not each.nodes]
-
-
-def _network(request: ExplainSubject, name: NetworkName) -> Network | None:
-    with contextlib.suppress(InvalidConfig):
-        if body := find_definition(request.objects, name):
-            return translate(body)
-    return None
 
 
 def _nodes(request: ExplainSubject) -> list[NodeCauses]:

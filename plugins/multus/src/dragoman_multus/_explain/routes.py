@@ -1,13 +1,14 @@
-"""Adds to ``dragoman explain`` the mistakes in its definitions that keep a running pod from its peers."""
+"""Adds to ``dragoman explain`` the mistakes in its definitions that keep a pod from starting, or from its peers."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from ipaddress import ip_address
 
 from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig, JsonObject
 from dragoman_kit.claims import ReportedDevice, reported_devices
 from dragoman_multus import _addressing, _cluster_routes
-from dragoman_multus._explain.objects import find_definition
+from dragoman_multus._explain.objects import find_definition, find_network
 from dragoman_multus._names import KEEP_ROUTES_ANNOTATION, network_of
 from dragoman_multus._network import Network
 from dragoman_multus._persistent_ips import is_virtual_machine
@@ -27,6 +28,26 @@ def explain_routes(request: ExplainSubject) -> Iterator[Cause]:
         if definition := find_definition(request.objects, name):
             needs_address = device.status.is_link and (not is_exempt or "members" in device.parameters)
             yield from _route_warnings(definition, device, needs_address=needs_address)
+
+
+def explain_refused_gateways(request: ExplainSubject) -> Iterator[Cause]:
+    """Yield the gateways over which the kernel refuses a stuck pod's routes."""
+    for claim in request.claims if request.stuck else ():
+        for device in reported_devices(claim, request.driver):
+            name = network_of(device.device_class)
+            if name and not device.interface and (network := find_network(request.objects, name)):
+                yield from _refused_gateways(network, device)
+
+
+def _refused_gateways(network: Network, device: ReportedDevice) -> Iterator[Cause]:
+    used = {ip_address(route.gateway) for route in device.routes if route.gateway}
+    for subnet, gateway in _addressing.gateways_outside(network):
+        if gateway in used:
+            yield Cause(
+                text=f"the gateway {gateway} of network {network.name} is outside its subnet {subnet}, so the routes "
+                "over it cannot be added",
+                advice="correct the gateway or the prefix length in the definition, and recreate the pod",
+            )
 
 
 def _route_warnings(definition: JsonObject, device: ReportedDevice, *, needs_address: bool) -> Iterator[Cause]:
