@@ -3,7 +3,7 @@
 import pytest
 
 from dragoman_addresses import ipset
-from dragoman_addresses.controller._conflicts import Conflicts
+from dragoman_addresses.controller._conflicts import Conflicts, problems
 from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.ipset import IpSet
@@ -177,3 +177,11 @@ def test_the_parameters_of_a_request_for_admin_access_do_not_apply_to_the_device
     allocated["config"].append({"source": "FromClaim", "requests": ["watch"], "opaque": opaque})
 
     assert [each.link.vlan for each in usages(body)] == [5]
+
+
+def test_a_problem_counts_all_holders_on_one_wire_and_its_advice_fits_their_source():
+    elsewhere = [static(name, parent="eth9") for name in "ab"]
+    (found,) = problems(conflicts(*map(static, "vwxyz"), *elsewhere).duplicates())
+    assert (found.message.count("pod default/"), found.message.endswith("and 2 more")) == (3, True)
+    assert "from a pool" not in found.advice
+    assert "from a pool" in problems(conflicts(static("x"), pooled("y")).duplicates())[0].advice

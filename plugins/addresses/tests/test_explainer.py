@@ -1,6 +1,6 @@
-"""Duplicates in ``dragoman explain``."""
+"""Duplicates and misspelt pools in ``dragoman explain``."""
 
-from dragoman_addresses._explainer import explain_duplicates, explain_holders
+from dragoman_addresses._explainer import explain_duplicates, explain_holders, explain_pool_names
 from dragoman_hookspecs import ExplainSubject
 from tests.addresses.objects import claim
 
@@ -8,13 +8,15 @@ OWN = claim("web", "192.0.2.10/24")
 
 
 class Tenant:
-    """May list only the objects of one namespace."""
+    """May list only the objects of one namespace, and those without one."""
 
     def __init__(self, objects):
         self.objects = objects
 
     def list(self, kind, namespace=""):
-        return [each for each in self.objects if each["kind"] == kind.kind] if namespace else None
+        return (
+            [each for each in self.objects if each["kind"] == kind.kind] if namespace or not kind.namespaced else None
+        )
 
 
 def causes(*others, own=OWN, stuck=False):
@@ -22,7 +24,9 @@ def causes(*others, own=OWN, stuck=False):
     request = ExplainSubject(
         subject=subject, claims=[own], driver="net.dragoman.dev", objects=Tenant([own, *others]), stuck=stuck
     )
-    return [each.text for each in (*explain_duplicates(request), *explain_holders(request))]
+    return [
+        each.text for each in (*explain_duplicates(request), *explain_holders(request), *explain_pool_names(request))
+    ]
 
 
 def test_it_names_the_pod_that_has_the_address_on_the_same_wire():
@@ -57,3 +61,12 @@ def test_the_holder_of_a_requested_address_is_named():
     del own["status"]["devices"]
     assert causes(claim("db", "192.0.2.10/24", pool="lan", node="b"), own=own, stuck=True) == TAKEN
     assert causes(claim("db", "192.0.2.10/24", pool="wan", network="red"), own=own, stuck=True) == []
+
+
+def test_a_missing_pool_is_compared_with_the_existing_ones():
+    def waiting(*names):
+        pools = [{"kind": "AddressPool", "metadata": {"name": name}} for name in names]
+        return causes(*pools, own=claim("web", "192.0.2.10/24", pool="backnd", attached=False), stuck=True)
+
+    assert waiting("backend") == ["AddressPool backnd does not exist (did you mean backend?)"]
+    assert waiting("backend", "backnd") == waiting() == []

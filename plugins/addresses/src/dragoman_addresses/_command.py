@@ -52,6 +52,7 @@ class AddressCommands:
 
         request.add(_explainer.explain_duplicates)
         request.add(_explainer.explain_holders)
+        request.add(_explainer.explain_pool_names)
         request.add_status(_explainer.explain_status)
 
 

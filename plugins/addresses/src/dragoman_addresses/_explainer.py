@@ -1,4 +1,4 @@
-"""Adds to ``dragoman explain`` and ``status`` that somebody else has a pod's address."""
+"""Adds to ``dragoman explain`` and ``status`` that somebody else has a pod's address, or that its pool is misspelt."""
 
 from __future__ import annotations
 
@@ -7,12 +7,21 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from dragoman_addresses import ipset
-from dragoman_addresses.controller._conflicts import REASON, SEPARATE_RANGES, Conflicts, Duplicate, problems, source_of
+from dragoman_addresses.controller._conflicts import (
+    ONE_RANGE,
+    REASON,
+    SEPARATE_RANGES,
+    Conflicts,
+    Duplicate,
+    problems,
+    source_of,
+)
 from dragoman_addresses.controller._watches import node_addresses
 from dragoman_addresses.controller.claims import Usage, allocated_config, usages
 from dragoman_addresses.spec import network_named
 from dragoman_hookspecs import Cause, ExplainStatus, ExplainSubject, JsonObject, ObjectReader, Problem, values
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, EVENTS, NODES, RESOURCE_CLAIMS
+from dragoman_kit.wording import similar_names
 
 
 def explain_duplicates(request: ExplainSubject) -> Iterator[Cause]:
@@ -37,6 +46,25 @@ def explain_holders(request: ExplainSubject) -> Iterator[Cause]:
                 yield from map(_holder_cause, _holders_of_requested(request, parameters))
             if values.BOOLEAN.normalise(parameters.get("detectConflicts")) is True:
                 yield from map(_holder_cause, _holders_of_static(request, parameters.get("addresses") or ()))
+
+
+def explain_pool_names(request: ExplainSubject) -> Iterator[Cause]:
+    """Yield the pools that a stuck subject waits for, and that nearly have the name of an existing one."""
+    if not request.stuck:
+        return
+    wanted = set()
+    for parameters in _parameters(request):
+        match parameters:
+            # The pool of a definition has a generated name.
+            case {"addressFrom": {"pool": str(name)}} if "reportAs" not in parameters:
+                wanted.add(name)
+    for name in sorted(wanted):
+        known = sorted(each["metadata"]["name"] for each in request.objects.list(ADDRESS_POOLS) or ())
+        if name not in known and (similar := similar_names(name, known)):
+            yield Cause(
+                text=f"AddressPool {name} does not exist (did you mean {similar[0]}?)",
+                advice="create it, or correct addressFrom in the class, claim or template and recreate the pod",
+            )
 
 
 def explain_status(request: ExplainStatus) -> Sequence[Problem]:
@@ -119,7 +147,7 @@ def _duplicate_cause(duplicate: Duplicate) -> Cause:
         "pool": "delete this pod to get another address",
         "static": "every pod gets the same static address: write a different one for each, or take them from a range",
     }
-    return Cause(text=text, advice=advice.get(usage.source, "have the addresses assigned from one range for all nodes"))
+    return Cause(text=text, advice=advice.get(usage.source, ONE_RANGE))
 
 
 def _name(holder: Usage | str) -> str:

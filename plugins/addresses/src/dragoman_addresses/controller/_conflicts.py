@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import itertools
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator, Mapping
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from dragoman_addresses import ipset
@@ -17,9 +17,11 @@ from dragoman_addresses.controller.claims import Link, Usage
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import Problem
+from dragoman_kit.wording import some
 
 REASON = "DuplicateAddress"
 _PROBLEMS = 5
+ONE_RANGE = "have the addresses assigned from one range for all nodes"
 SEPARATE_RANGES = "give the two networks separate ranges, then recreate the pods of the one that you changed"
 
 
@@ -51,9 +53,13 @@ class Duplicate:
             advice = SEPARATE_RANGES
         return f"{what} is also used by {who}; {advice}"
 
+    @property
+    def label(self) -> str:
+        """The address, with its network if both have the same."""
+        return str(ipset.ip(self.usage.address)) if self.spans_networks else ipset.label(self.usage.address)
+
     def __str__(self) -> str:
-        address = ipset.ip(self.usage.address) if self.spans_networks else ipset.label(self.usage.address)
-        return f"address {address} is used by {_holder(self.usage)} and {_holder(self.other)}"
+        return f"address {self.label} is used by {_holder(self.usage)} and {_holder(self.other)}"
 
 
 class Conflicts:
@@ -183,7 +189,9 @@ def source_of(usage: Usage) -> str:
 
 def problems(duplicates: Iterable[Duplicate]) -> list[Problem]:
     """Return one problem for each IP address, but few enough to leave room in ``status`` for other kinds."""
-    by_address = {ipset.on_network(each.usage.address, ""): each for each in sorted(duplicates, key=str)}
+    by_address: defaultdict[int, list[Duplicate]] = defaultdict(list)
+    for each in sorted(duplicates, key=str):
+        by_address[ipset.on_network(each.usage.address, "")].append(each)
     found = [_problem(by_address[address]) for address in sorted(by_address)]
     if len(found) > _PROBLEMS:
         rest = found[_PROBLEMS - 1 :]
@@ -191,8 +199,24 @@ def problems(duplicates: Iterable[Duplicate]) -> list[Problem]:
     return found
 
 
-def _problem(duplicate: Duplicate) -> Problem:
-    advice = "delete the pod that has it from a pool, or change a static address"
-    if duplicate.spans_networks:
+def _problem(duplicates: Sequence[Duplicate]) -> Problem:
+    """Describe the last of the duplicates of one IP address. Others may be on another wire."""
+    last = duplicates[-1]
+    pair = {last.usage, last.other}
+    holders = set(pair)
+    for each in duplicates:
+        if pair & {each.usage, each.other}:
+            holders |= {each.usage, each.other}
+    message = str(last)
+    if holders != pair:
+        message = f"address {last.label} is used by {some(sorted(map(_holder, holders)))}"
+    sources = {each.source for each in holders if isinstance(each, Usage)}
+    if last.spans_networks:
         advice = SEPARATE_RANGES
-    return Problem(reason=REASON, message=str(duplicate), advice=f"{advice}; `dragoman addresses` lists them")
+    elif "pool" in sources:
+        advice = "delete the pod that has it from a pool, or change a static address"
+    elif "static" in sources:
+        advice = "write a different static address for each pod, or take them from a range, then recreate the pods"
+    else:
+        advice = ONE_RANGE
+    return Problem(reason=REASON, message=message, advice=f"{advice}; `dragoman addresses` lists them")
