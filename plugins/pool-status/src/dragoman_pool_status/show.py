@@ -13,7 +13,9 @@ import msgspec
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.eviction import Cause, Taints, causes
 from dragoman_allocator.objects import PoolStatus
+from dragoman_allocator.objects.requests import ShareableSummary
 from dragoman_allocator.pool_status import Holder, Selection, describe, holders
+from dragoman_allocator.pool_status.gather import PoolKey
 from dragoman_allocator.quantity import ratio_text
 from dragoman_hookspecs import Connect, DragomanError
 from dragoman_kit.commands.manifests import or_files
@@ -21,6 +23,7 @@ from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
 from dragoman_kit.timestamps import format_time
 from dragoman_pool_status import live, manifests
+from dragoman_pool_status._usable_shares import usable_shares
 from dragoman_pool_status.objects import Objects
 
 Evictions: TypeAlias = Mapping[tuple[str, str, str, str], Cause]
@@ -50,6 +53,7 @@ class Report:
     """Pools sorted by driver and name, with holders and evictions if requested.
 
     ``note`` explains an empty result. ``stale`` maps a claim to the states of its inactive pods.
+    ``usable`` has the table's shares for the pools with tainted devices.
     """
 
     pools: Sequence[PoolStatus]
@@ -57,6 +61,7 @@ class Report:
     evictions: Evictions = field(default_factory=dict)
     note: str = ""
     stale: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    usable: Mapping[PoolKey, ShareableSummary | None] = field(default_factory=dict)
 
     def json(self) -> str:
         """Return the pools in the form of a request's ``status.pools``, with ``holders`` if requested."""
@@ -72,8 +77,9 @@ class Report:
     def table(self) -> str:
         """Return a table of pools, followed by one of holders."""
         columns = ("driver", "pool", "node", "devices", "allocated", "available", "unavailable", "partitions", "shares")
-        lines = list(table((*columns, "fault"), map(_row, self.pools), omit_empty=True))
-        if any(map(_has_shared_room, self.pools)):
+        shares = [self.usable.get((each.driver, each.pool_name), each.shareable_summary) for each in self.pools]
+        lines = list(table((*columns, "fault"), map(_row, self.pools, shares), omit_empty=True))
+        if any(map(_has_shared_room, shares)):
             lines += ["", "AVAILABLE counts only unused devices. Shared devices still have room: see SHARES."]
         if self.holders is None:
             return "\n".join(lines)
@@ -117,8 +123,9 @@ def report(question: Question, connect: Connect) -> Report:
     if not pools:
         drivers = {part.spec.driver for part in objects.slices}
         return Report((), () if question.holders else None, note=_note(question, drivers))
+    usable = usable_shares(objects, pools)
     if not question.holders:
-        return Report(pools, None)
+        return Report(pools, None, usable=usable)
     held = holders(objects.whole_claims)
     try:
         evictions = _evictions(objects)
@@ -128,7 +135,9 @@ def report(question: Question, connect: Connect) -> Report:
         f"{each.metadata.namespace}/{each.metadata.name}": objects.stale_consumers(each)
         for each in objects.whole_claims
     }
-    return Report(pools, [held.get((pool.driver, pool.pool_name), []) for pool in pools], evictions, stale=stale)
+    return Report(
+        pools, [held.get((pool.driver, pool.pool_name), []) for pool in pools], evictions, stale=stale, usable=usable
+    )
 
 
 def _evictions(objects: Objects) -> Evictions:
@@ -169,7 +178,7 @@ def _note(question: Question, drivers: Collection[str]) -> str:
     return printable(f"there is no pool{which}{of}; there are {there}")
 
 
-def _row(pool: PoolStatus) -> Sequence[Any]:
+def _row(pool: PoolStatus, usable: ShareableSummary | None) -> Sequence[Any]:
     counts = (pool.total_devices, pool.allocated_devices, pool.available_devices, pool.unavailable_devices)
     return (
         pool.driver,
@@ -177,7 +186,7 @@ def _row(pool: PoolStatus) -> Sequence[Any]:
         pool.node_name,
         *counts,
         _partitions(pool),
-        _shares(pool),
+        _shares(pool, usable),
         pool.validation_error,
     )
 
@@ -186,22 +195,25 @@ def _partitions(pool: PoolStatus) -> str:
     return ", ".join(f"{each.type} {each.allocatable}/{each.total}" for each in pool.partition_summary or ())
 
 
-def _has_shared_room(pool: PoolStatus) -> bool:
+def _has_shared_room(shared: ShareableSummary | None) -> bool:
     """Return whether a shared device counts as allocated, although no capacity of the pool has run out."""
-    shared = pool.shareable_summary
     if shared is None or not shared.partially_available_devices:
         return False
     return all(each.available != "0" for each in shared.capacity or ())
 
 
-def _shares(pool: PoolStatus) -> str:
-    if pool.shareable_summary is None:
-        return ""
-    full, partial = pool.shareable_summary.fully_available_devices, pool.shareable_summary.partially_available_devices
-    amounts = [
-        f"{each.name} {ratio_text(each.available, each.total)} free" for each in pool.shareable_summary.capacity or ()
-    ]
-    return ", ".join([f"unused {full}/{full + partial}", *amounts])
+def _shares(pool: PoolStatus, usable: ShareableSummary | None) -> str:
+    cells = []
+    if usable:
+        cells.append(f"unused {usable.fully_available_devices}/{_shared_devices(usable)}")
+        cells += [f"{each.name} {ratio_text(each.available, each.total)} free" for each in usable.capacity or ()]
+    if tainted := _shared_devices(pool.shareable_summary) - _shared_devices(usable):
+        cells.append(f"{tainted} tainted not counted")
+    return ", ".join(cells)
+
+
+def _shared_devices(shared: ShareableSummary | None) -> int:
+    return shared.fully_available_devices + shared.partially_available_devices if shared else 0
 
 
 def _details(held: Holder, states: Mapping[str, str]) -> Sequence[str]:

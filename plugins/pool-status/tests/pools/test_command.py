@@ -63,6 +63,14 @@ class TestTable:
             "AVAILABLE counts only unused devices. Shared devices still have room: see SHARES.",
         ]
 
+    def test_shares_of_a_tainted_device_are_free_only_in_json(self, tmp_path: Path) -> None:
+        tainted = SHARED | {"name": "d2", "taints": [{"key": "unhealthy", "effect": "NoSchedule"}]}
+        held = claim("a", "d2", consumedCapacity={"bw": "4Gi"})
+        path = manifest(tmp_path, slice_() | {"spec": {**slice_()["spec"], "devices": [SHARED, tainted]}}, held)
+
+        assert run("-f", path).endswith("unused 1/1, bw 10Gi/10Gi free, 1 tainted not counted\n")
+        assert json.loads(run("-f", path, "-o", "json"))[0]["shareableSummary"]["capacity"][0]["available"] == "16Gi"
+
     def test_promises_no_room_on_a_full_device(self, tmp_path: Path) -> None:
         held = claim("a", "d1", consumedCapacity={"bw": "10Gi"})
         path = manifest(tmp_path, slice_() | {"spec": {**slice_()["spec"], "devices": [SHARED]}}, held)

@@ -23,8 +23,10 @@ class PoolUsage:
     consumed: defaultdict[str, list[RawQuantity]] = field(default_factory=lambda: defaultdict(list))
 
 
-def usage(claims: Iterable[AnyClaim], pools: Container[PoolKey]) -> defaultdict[PoolKey, PoolUsage]:
-    """Return the usage of these pools by claims of all namespaces."""
+def usage(
+    claims: Iterable[AnyClaim], pools: Container[PoolKey], *, without: Container[tuple[PoolKey, str]] = ()
+) -> defaultdict[PoolKey, PoolUsage]:
+    """Return the usage of these pools by claims of all namespaces, ``without`` that of some devices."""
     found: defaultdict[PoolKey, PoolUsage] = defaultdict(PoolUsage)
     for claim in claims:
         allocation = claim.status.allocation
@@ -32,7 +34,7 @@ def usage(claims: Iterable[AnyClaim], pools: Container[PoolKey]) -> defaultdict[
             continue
         for result in allocation.devices.results or ():
             key = (result.driver, result.pool)
-            if key not in pools:
+            if key not in pools or (key, result.device) in without:
                 continue
             used = found[key]
             used.results += 1

@@ -1,0 +1,39 @@
+"""What is free on the shared devices that have no taint. Kubernetes' summary also counts those that have one."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Sequence
+from dataclasses import replace
+
+import msgspec
+
+from dragoman_allocator.objects import PoolStatus
+from dragoman_allocator.objects.requests import ShareableSummary
+from dragoman_allocator.pool_status.gather import PoolKey, PoolSlices, gather
+from dragoman_allocator.pool_status.shareable import shareable_summary
+from dragoman_allocator.pool_status.taints import effective_selectors, unavailable_names
+from dragoman_allocator.pool_status.usage import usage
+from dragoman_pool_status.objects import Objects
+
+
+def usable_shares(objects: Objects, statuses: Sequence[PoolStatus]) -> dict[PoolKey, ShareableSummary | None]:
+    """Return the summary of each pool that has shared and tainted devices, or None if no shared one is left."""
+    pools = gather(objects.slices, None, None)
+    selectors = effective_selectors(objects.rules) if objects.features.on("DRADeviceTaintRules") else []
+    shared = [(each.driver, each.pool_name) for each in statuses if each.shareable_summary]
+    tainted = {(key, name) for key in shared for name in unavailable_names(pools[key], selectors)}
+    affected = {key for key, _ in tainted}
+    used = usage(objects.claims, affected, without=tainted)
+    either_spelling = objects.features.since("1.38")
+    return {
+        key: shareable_summary(_without(pools[key], tainted), used[key], either_spelling=either_spelling)
+        for key in affected
+    }
+
+
+def _without(pool: PoolSlices, devices: Container[tuple[PoolKey, str]]) -> PoolSlices:
+    key, slices = (pool.driver, pool.name), []
+    for part in pool.slices:
+        kept = [each for each in part.spec.devices or () if (key, each.name) not in devices]
+        slices.append(msgspec.structs.replace(part, spec=msgspec.structs.replace(part.spec, devices=kept)))
+    return replace(pool, slices=slices)
