@@ -223,3 +223,9 @@ def test_an_invisible_character_in_quotes_is_a_warning(check, name, words):
     assert of_object.startswith("n.yaml: NodeConfig n: deviceManagerConfigs.acme.site: ")
     assert warning.startswith("settings.yaml: pools[0].filter.ifNames[1]: ")
     assert words in warning
+
+
+@pytest.mark.parametrize(("domain", "count"), [("net.dragoman.io", 1), ("net.dragoman.dev", 0), ("k8s.io", 0)])
+def test_a_misspelt_domain_in_a_selector_is_a_warning(check, domain, count):
+    found = check({"c.yaml": device_class(f'device.attributes["{domain}"].pool == "a"')})
+    assert (found.faults, sum("did you mean net.dragoman.dev?" in each for each in found.warnings)) == ([], count)

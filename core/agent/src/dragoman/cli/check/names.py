@@ -11,9 +11,10 @@ from dragoman.config.spelling import misspelt_manager
 from dragoman.model.installed import Installed
 from dragoman.model.spelling import near_miss
 from dragoman_allocator.objects import DeviceSelector
-from dragoman_hookspecs import Fault
+from dragoman_hookspecs import ConfigWarning, Fault
 
 _DRIVER: Final = re.compile(r"""device\.driver\s*[=!]=\s*["']([^"']*)["']""")
+_DOMAIN: Final = re.compile(r"""device\.(?:attributes|capacity)\[\??\s*["']([^"']*)["']""")
 _MANAGER: Final = re.compile(r"""attributes\[["']([^"']*)["']\]\.deviceManager\s*[=!]=\s*["']([^"']*)["']""")
 
 
@@ -24,10 +25,15 @@ def misspelt_driver(name: str, drivers: Sequence[str]) -> str | None:
 
 
 def selector_errors(selectors: Sequence[DeviceSelector], drivers: Sequence[str], plugins: Plugins) -> Iterator[Fault]:
-    """Yield an error for each comparison with a near miss of the driver or of a manager's type."""
+    """Yield a fault for each near miss of the driver or of a manager's type."""
     installed = Installed(list(plugins.managers.values()))
     for index, selector in enumerate(selectors):
         text = selector.cel.expression if selector.cel else ""
         messages = [misspelt_driver(name, drivers) for name in _DRIVER.findall(text)]
         messages += [misspelt_manager(name, installed) for domain, name in _MANAGER.findall(text) if domain in drivers]
-        yield from (Fault(f"selectors[{index}].cel.expression", message) for message in messages if message)
+        path = f"selectors[{index}].cel.expression"
+        yield from (Fault(path, message) for message in messages if message)
+        # Only a warning, because a device may have attributes in any domain.
+        for domain in sorted(set(_DOMAIN.findall(text)) - set(_DRIVER.findall(text))):
+            if message := misspelt_driver(domain, drivers):
+                yield ConfigWarning(path, message)
