@@ -54,6 +54,8 @@ spec:
                           evidence: {type: string}
                           advice: {type: string}
                           claimUID: {type: string}
+                          pool: {type: string}
+                          missingManagers: {type: array, items: {type: string}}
                           podUIDs: {type: array, items: {type: string}}
                           addresses: {type: array, items: {type: string}}
                 conditions:
@@ -92,6 +94,8 @@ spec:
                           evidence: {type: string}
                           advice: {type: string}
                           claimUID: {type: string}
+                          pool: {type: string}
+                          missingManagers: {type: array, items: {type: string}}
                           podUIDs: {type: array, items: {type: string}}
                           addresses: {type: array, items: {type: string}}
                       devices: {type: array, maxItems: 256, items: {type: string}}
@@ -114,6 +118,8 @@ spec:
                           evidence: {type: string}
                           advice: {type: string}
                           claimUID: {type: string}
+                          pool: {type: string}
+                          missingManagers: {type: array, items: {type: string}}
                           podUIDs: {type: array, items: {type: string}}
                           addresses: {type: array, items: {type: string}}
                       entries: {type: array, maxItems: 256, items: {type: string}}
@@ -148,5 +154,7 @@ spec:
                               evidence: {type: string}
                               advice: {type: string}
                               claimUID: {type: string}
+                              pool: {type: string}
+                              missingManagers: {type: array, items: {type: string}}
                               podUIDs: {type: array, items: {type: string}}
                               addresses: {type: array, items: {type: string}}

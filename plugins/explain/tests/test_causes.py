@@ -133,3 +133,27 @@ def test_stopped_agents_are_the_cause_only_for_their_own_devices(explain, stoppe
 def test_admin_access_in_an_unknown_namespace_gets_a_note_about_its_label(explain, admin):
     shown = explain(device_class(), claim("mine", request(adminAccess=admin)), *offering("a", device("d1")))
     assert ("admin access needs the label" in shown) is admin
+
+
+def test_a_stuck_pod_is_to_be_recreated_once_its_class_has_changed(explain):
+    web = pod("web", {"name": "a", "resourceClaimName": "mine"}, nodeName="node-a")
+    mine = held("mine", "d1", users=[{"resource": "pods", "name": "web", "uid": "uid-web"}])
+    nic = device_class()
+    world = node(), nic, slice_(device("d1")), web, mine, event("DeviceNotAttached", "xyzzy")
+    assert "recreate" not in explain(*world, subject="pod/web")
+    nic["spec"]["config"] = [{"opaque": {"driver": DRIVER, "parameters": {"mtu": 1400}}}]
+    first, change, advice = explain(*world, records=GENERATED, subject="pod/web").splitlines()
+    assert ("xyzzy" in first, "network lan has changed" in change, "recreate the pod" in advice) == (True, True, True)
+
+
+@pytest.mark.parametrize("others", [0, 1])
+@pytest.mark.parametrize(
+    ("test", "is_reported"), [('pool == "iv"', True), ('deviceManager == "ipvlan"', True), ('pool == "vi"', False)]
+)
+def test_a_node_that_reports_why_it_lacks_the_selected_devices_is_believed(explain, test, is_reported, others):
+    facts = {"pool": "iv", "missingManagers": ["ipvlan"]}
+    problem = {"reason": "EmptyPool", "message": "xyzzy", "advice": "plugh", "facts": facts}
+    other = device("d1", attributes={"pool": {"string": "mv"}, "deviceManager": {"string": "macvlan"}})
+    world = device_class("nic", f'device.attributes["{DRIVER}"].{test}'), claim(), *offering("a", *[other] * others)
+    first, *rest = explain(*world, node_report("a", "") | {"status": {"problems": [problem]}}).splitlines()
+    assert (first.endswith("on node a, xyzzy"), rest == ["  would help: plugh"]) == (is_reported, is_reported)

@@ -87,3 +87,11 @@ def test_what_is_not_misspelt_keeps_its_reason(explain, selector, words):
 def test_json_keeps_the_schedulers_error(tmp_path):
     report, code = explained(tmp_path, "claim/mine", node(), NIC, device_class("nic", f"{A}.ifname == ''"), claim())
     assert (code, "no such key: ifname. consider using" in report["nodes"][0]["reasons"]["error"]) == (3, True)
+
+
+@pytest.mark.parametrize(("written", "hint"), [("eth7", 'mean "eth1"?)'), ("wan", 'its class have "eth1")')])
+def test_only_values_in_the_class_are_suggested_to_a_request(explain, written, hint):
+    foreign = device("d2", attributes={"pool": {"string": "lan"}, "ifName": {"string": "eth4"}})
+    wanted = claim("mine", request(selectors=[{"cel": {"expression": f'{A}.ifName == "{written}"'}}]))
+    devices = slice_(device("d1", attributes=ATTRIBUTES), foreign)
+    assert explain(devices, device_class("nic", f'{A}.pool == "storage"'), wanted)[0].endswith(hint)

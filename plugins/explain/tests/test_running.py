@@ -223,3 +223,13 @@ def test_an_older_agents_warning_is_a_cause_only_while_its_node_reports_that_rea
     assert explain([*objects, event, node_report()]) == explain(objects)
     first, *_, last = explain([*objects, node_report(FULL)])
     assert (first, "reports TableFull, which may not concern it" in last) == (RUNS, True)
+
+
+def test_an_unhealthy_link_gets_the_advice_of_its_cause(explain):
+    objects = world(link("192.0.2.7/24"), taints=[{"key": f"{DRIVER}/unhealthy", "effect": "NoSchedule"}])
+    assert "a recreated pod would wait" in explain(objects)[1]
+    unhealthy = [{"cause": "xyzzy", "devices": ["mv-net1"], "facts": {"reason": "NoCarrier", "advice": "plugh"}}]
+    report = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeReport", "metadata": {"name": "p"}}
+    report |= {"spec": {"nodeName": "p", "driver": DRIVER}, "status": {"unhealthy": unhealthy}}
+    first, advice, *_ = explain([*objects, report])
+    assert (first.endswith("net1 is unhealthy: xyzzy"), advice) == (True, "  would help: plugh")

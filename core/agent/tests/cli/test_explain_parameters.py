@@ -23,7 +23,7 @@ def config(parameters, driver=DRIVER):
 
 @pytest.fixture
 def explain(tmp_path):
-    def run(parameters, *, of_class=None, manager="macvlan", driver=DRIVER, allocated_with=None):
+    def run(parameters, *, of_class=None, manager="macvlan", driver=DRIVER, allocated_with=None, event=None):
         devices = [{"name": "d", "attributes": {"deviceManager": {"string": manager}}}]
         pool = {"name": "n", "generation": 1, "resourceSliceCount": 1}
         requests = [{"name": "r", "exactly": {"deviceClassName": "a"}}]
@@ -32,9 +32,17 @@ def explain(tmp_path):
             results = [{"request": "r", "driver": DRIVER, "pool": "n", "device": "d"}]
             copies = [each | {"source": "FromClass"} for each in config(allocated_with)]
             claim["status"] = {"allocation": {"devices": {"results": results, "config": copies}}}
+        others = []
+        if event:
+            claim["status"]["reservedFor"] = [{"resource": "pods", "name": "a", "uid": "u"}]
+            head = {"apiVersion": "v1", "metadata": {"name": "a", "namespace": "default", "uid": "u"}}
+            others.append(head | {"kind": "Pod", "spec": {"containers": [{"name": "c"}], "nodeName": "n"}})
+            others.append(head | {"kind": "Event", "involvedObject": {"kind": "Pod", **head["metadata"]}, **event})
         part = manifest("ResourceSlice", {"driver": DRIVER, "nodeName": "n", "pool": pool, "devices": devices})
         world = tmp_path / "world.yaml"
-        world.write_text(yaml.safe_dump_all([part, manifest("DeviceClass", {"config": config(of_class)}), claim]))
+        world.write_text(
+            yaml.safe_dump_all([part, manifest("DeviceClass", {"config": config(of_class)}), claim, *others])
+        )
         result = CliRunner().invoke(main, ["explain", "claim/a", "-f", str(world), "-o", "json"])
         assert result.stdout, result.stderr
         (report,) = json.loads(result.stdout)["subjects"]
@@ -81,3 +89,12 @@ def test_a_key_of_a_manager_that_is_not_installed_here_is_no_error(explain):
 def test_a_misspelt_driver_is_noted(explain, driver, noted):
     code, _, notes = explain({"mtu": "large"}, driver=driver)
     assert (code, f"did you mean {DRIVER}?" in notes) == (0, noted)
+
+
+@pytest.mark.parametrize("is_same", [True, False])
+def test_an_error_that_the_node_has_reported_is_shown_once(explain, is_same):
+    parameters = {"addresses": ["10.13.0.5/24"], "routes": [{"destination": "10.99.0.0/16", "gateway": "10.113.0.1"}]}
+    error = explain(parameters)[1].partition("gateway: ")[2].partition("; once")[0]
+    event = {"reason": "FailedPrepareDynamicResources", "message": f"xyzzy: {error if is_same else 'no cable'}"}
+    _, text, _ = explain(parameters, allocated_with={"mtu": 1400}, event=event)
+    assert (text.count("is in no subnet"), "xyzzy" in text) == (1, True)

@@ -47,6 +47,7 @@ class NodeCauses:
     ``unhealthy``: causes by device. ``withheld``: causes by entry of the settings. One that came as text alone, from a
     plugin, an older agent or through an older CRD, has the reason ``Unknown``.
     ``warnings``: managers' warnings that came as text alone, so that it is unknown which entry they concern.
+    ``absent``: why no device has a value of the attribute ``pool`` or ``deviceManager``, by attribute and value.
     """
 
     name: str
@@ -54,6 +55,7 @@ class NodeCauses:
     unhealthy: Mapping[str, Problem]
     withheld: Mapping[str, Problem]
     warnings: tuple[str, ...]
+    absent: Mapping[tuple[str, str], Problem]
 
     @classmethod
     def of(cls, report: JsonObject, driver: str) -> NodeCauses | None:
@@ -67,6 +69,7 @@ class NodeCauses:
                     unhealthy=_by_name(status.get("unhealthy"), "devices"),
                     withheld=_by_name(status.get("withheld"), "entries"),
                     warnings=_text_only_warnings(status.get("problems")),
+                    absent=_absent(status.get("problems")),
                 )
         return None
 
@@ -96,6 +99,19 @@ def _with_facts(message: str, facts: object) -> Problem:
         )
     except ValueError:
         return text_only
+
+
+def _absent(problems: object) -> dict[tuple[str, str], Problem]:
+    found: dict[tuple[str, str], Problem] = {}
+    for problem in _items(problems):
+        match problem:
+            case {"reason": reason, "message": str(message), "facts": dict(facts)} if message:
+                cause = _with_facts(_encodable(message), {"reason": reason, "advice": problem.get("advice", "")})
+                if reason == "EmptyPool" and "pool" in facts:
+                    found["pool", str(facts["pool"])] = cause
+                for manager in _items(facts.get("missingManagers")):
+                    found.setdefault(("deviceManager", str(manager)), cause)
+    return found
 
 
 def _text_only_warnings(problems: object) -> tuple[str, ...]:

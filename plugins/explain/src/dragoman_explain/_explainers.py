@@ -8,7 +8,9 @@ from dataclasses import dataclass, replace
 
 from dragoman_allocator.decode import to_json
 from dragoman_allocator.objects import ResourceClaim
+from dragoman_explain._absent_devices import absent_devices
 from dragoman_explain._agents import with_agents
+from dragoman_explain._changed_classes import with_changed_classes
 from dragoman_explain._health import with_health
 from dragoman_explain._misspellings import Misspellings
 from dragoman_explain._wording import with_cause_first
@@ -61,8 +63,11 @@ class Explainers:
             facts=[each for each in found if isinstance(each, Fact)],
         )
         report = with_health(report, self.objects, self.driver)
-        report = self.misspellings.extend(report)
-        return with_cause_first(with_agents(report, request))
+        absent = absent_devices(cluster, report, self.objects, self.driver)
+        report = self.misspellings.extend(report, correct=absent.values)
+        report = replace(report, causes=[*report.causes, *absent.causes])
+        report = with_cause_first(with_agents(report, request))
+        return with_changed_classes(cluster, report, self.driver)
 
 
 def _claim(cluster: ClusterState, claim: ResourceClaim) -> JsonObject:

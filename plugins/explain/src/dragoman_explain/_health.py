@@ -23,7 +23,7 @@ def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
     tainted = {node.node: [each for one in node.short for each in _tainted(one, key)] for node in report.nodes}
     if not any(tainted.values()):
         return report
-    known = dict(_reported(objects, driver))
+    known = dict(unhealthy_devices(objects, driver))
     nodes = [_repaired(node, tainted[node.node], known, key) for node in report.nodes]
     groups: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
     for node in nodes:
@@ -57,15 +57,20 @@ def _only_unhealthy(request: RequestReasons, key: str) -> bool:
     return only_taints and len(wanted) == len(list(_tainted(request, key))) > 0
 
 
-def _reported(objects: ObjectReader, driver: str) -> Iterator[tuple[DeviceId, Problem]]:
+def node_causes(objects: ObjectReader, driver: str) -> list[NodeCauses]:
+    """Return what the driver's agents report, as far as it can be read."""
     try:
         reports = objects.list(NODE_REPORTS)
     except DragomanError:
-        return  # the advice then names the command that has the cause
-    for report in reports or ():
-        if node := NodeCauses.of(report, driver):
-            for device, cause in node.unhealthy.items():
-                yield (driver, node.name, device), cause
+        return []  # the answer is useful without them
+    return [node for each in reports or () if (node := NodeCauses.of(each, driver))]
+
+
+def unhealthy_devices(objects: ObjectReader, driver: str) -> Iterator[tuple[DeviceId, Problem]]:
+    """Yield the devices that their nodes report as unhealthy, each with its cause."""
+    for node in node_causes(objects, driver):
+        for device, cause in node.unhealthy.items():
+            yield (driver, node.name, device), cause
 
 
 def _repaired(node: NodeReport, tainted: Sequence[DeviceId], known: Mapping[DeviceId, Problem], key: str) -> NodeReport:

@@ -9,15 +9,15 @@ from dataclasses import replace
 from dragoman_allocator.decode import to_json
 from dragoman_allocator.objects import Device, DeviceResult, ResourceClaim
 from dragoman_allocator.reasons.survey import parts
+from dragoman_explain._changed_classes import changed_parameters
 from dragoman_explain._pod_network import Link, LinkWarning
 from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.pods import DeviceHealth, PodDetails
 from dragoman_explain.store import Key
-from dragoman_hookspecs import JsonObject, merge_parameters, select_parameters, values
+from dragoman_hookspecs import JsonObject, values
 from dragoman_kit.claims import ReportedDevice, reported_devices
 
 HEALTHY, UNHEALTHY = "healthy", "unhealthy"
-_RESTRICTIONS = ("locked", "allowed", "namespaces")
 
 
 def links_of(cluster: ClusterState, pod: PodDetails, claims: Sequence[ResourceClaim], driver: str) -> list[Link]:
@@ -45,7 +45,7 @@ def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driv
             link = _with_own_data(link, own[0], reported)
             link = replace(
                 link,
-                changed=_changed(cluster, link.device_class, configs, result),
+                changed=changed_parameters(cluster, link.device_class, configs, result),
                 lacks_uplink=_lacks_uplink(cluster, result) and not own[0].parameters.get("gatewayAddresses"),
             )
         yield link
@@ -87,19 +87,6 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
         source_routing=values.BOOLEAN.normalise(parameters.get("sourceRouting")) is True,
         keeps_cluster_routes=values.BOOLEAN.normalise(parameters.get("keepClusterRoutes")) is True,
     )
-
-
-def _changed(
-    cluster: ClusterState, device_class: str, allocated: Sequence[JsonObject], result: DeviceResult
-) -> list[str]:
-    found = next((each for each in cluster.classes if each.metadata.name == device_class), None)
-    if found is None:
-        return []
-    current = [{"source": "FromClass", **to_json(each)} for each in found.spec.config or ()]
-    old, new = (
-        merge_parameters(select_parameters(each, result.driver, result.request)[0]) for each in (allocated, current)
-    )
-    return sorted(key for key in {*old, *new}.difference(_RESTRICTIONS) if old.get(key) != new.get(key))
 
 
 def _with_health(

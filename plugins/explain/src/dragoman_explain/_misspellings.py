@@ -64,8 +64,8 @@ class Misspellings:
         self._slices = cluster.slices
         self._by_driver: dict[str, dict[_Name, _Published]] = {}
 
-    def extend(self, report: Report) -> Report:
-        """Add the causes for a subject that fits on no node."""
+    def extend(self, report: Report, correct: Collection[tuple[str, str]]) -> Report:
+        """Add the causes for a subject that fits on no node. ``correct``: attributes and values that nodes know."""
         if report.state is State.FITS or report.blocked or not report.nodes:
             return report
         node = next((each for each in report.nodes if each.fatal), report.nodes[0])
@@ -74,13 +74,14 @@ class Misspellings:
         for rejection in _decisive_rejections(node):
             if rejection.device_class not in generated:
                 for read in reads(rejection.program):
-                    found += self._of_selector(rejection, read)
+                    if not any((read.path[-1], value) in correct for value in read.expected):
+                        found += self._of_selector(rejection, read, _values_in_class(report, rejection))
         for request in node.short:
             if not request.fits and request.device_class not in generated:
                 found += self._of_request(request)
         return replace(report, causes=[*report.causes, *dict.fromkeys(found)])
 
-    def _of_selector(self, rejection: Rejection, read: Read) -> Iterator[Cause]:
+    def _of_selector(self, rejection: Rejection, read: Read, in_class: Collection[str]) -> Iterator[Cause]:
         match read.path:
             case ["driver"]:
                 drivers = {each.spec.driver for each in self._slices}
@@ -90,7 +91,7 @@ class Misspellings:
             case [section, domain, identifier] if section in _NOUNS:
                 name, published = _Name(section, domain, identifier), self._published({*rejection.drivers, domain})
                 if name in published:
-                    yield from _unknown_values(rejection, identifier, read.expected, published[name].values)
+                    yield from _unknown_values(rejection, identifier, read.expected, published[name].values, in_class)
                 elif meant := _nearest(name, published):
                     yield _unknown_name(rejection, name, meant)
 
@@ -156,6 +157,16 @@ def _decisive_rejections(node: NodeReport) -> list[Rejection]:
     return [each for each in node.rejections if node.doubtful or (each.claim, each.request) in short]
 
 
+def _values_in_class(report: Report, rejection: Rejection) -> set[str]:
+    """Return the literals that a request's own selector has read on any node. It sees only devices of its class."""
+    found: set[str] = set()
+    for node in () if rejection.device_class else report.nodes:
+        for each in node.rejections:
+            if (each.claim, each.selector, each.part) == (rejection.claim, rejection.selector, rejection.part):
+                found.update(*each.values.values())
+    return found
+
+
 def _nearest(name: _Name, known: Collection[_Name]) -> _Name | None:
     """Return the name with the most similar identifier, if possible in the same section and domain."""
     similar = similar_names(name.identifier, sorted({each.identifier for each in known}), cutoff=_CUTOFF)
@@ -179,16 +190,22 @@ def _unknown_name(rejection: Rejection, name: _Name, meant: _Name) -> Cause:
 
 
 def _unknown_values(
-    rejection: Rejection, what: str, expected: Collection[str], known: Collection[str | int]
+    rejection: Rejection,
+    what: str,
+    expected: Collection[str],
+    known: Collection[str | int],
+    in_class: Collection[str] = (),
 ) -> Iterator[Cause]:
     if not known or any(each in known for each in expected):
         return
-    literals = {str(each): _literal(each) for each in known}
+    candidates = [each for each in known if _literal(each) in in_class] or known
+    owners = "they" if len(candidates) == len(known) else "those of its class"
+    literals = {str(each): _literal(each) for each in candidates}
     for value in expected:
         if similar := similar_names(value, sorted(literals), cutoff=_CUTOFF):
             hint = f"did you mean {literals[similar[0]]}?"
         else:
-            hint = f"they have {some(sorted(literals.values()))}"
+            hint = f"{owners} have {some(sorted(literals.values()))}"
         yield Misspelling(
             text=f"{_owner(rejection)} selects {what} {_literal(value)}, which no device has ({hint})",
             advice=f"correct {_place(rejection)}; if it is right, check why no node publishes such a device",

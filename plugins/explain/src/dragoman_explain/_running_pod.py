@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from dragoman_explain import _routing
+from dragoman_explain._health import unhealthy_devices
 from dragoman_explain._links import UNHEALTHY, links_of
 from dragoman_explain._node_problems import node_findings
 from dragoman_explain._node_routes import diverted_replies
@@ -30,7 +31,7 @@ def extend(cluster: ClusterState, report: Report, objects: ObjectReader, driver:
         return replace(report, causes=[*report.causes, *of_node.causes])
     generated = {each.name for each in report.origins if each.kind == "DeviceClass"}
     causes = [
-        *_unhealthy(links, node, driver),
+        *_unhealthy(links, node, objects, driver),
         *of_node.causes,
         *_outdated(links),
         *diverted_replies(cluster, pod, links),
@@ -47,16 +48,18 @@ def extend(cluster: ClusterState, report: Report, objects: ObjectReader, driver:
     return replace(report, text=text, causes=causes, main_cause=causes[0] if causes else None)
 
 
-def _unhealthy(links: Sequence[Link], node: str, driver: str) -> Iterator[Cause]:
-    for link in links:
-        if link.health == UNHEALTHY:
-            is_ours = link.device.startswith(f"{driver}/")
-            repair = f"have {link.parent or 'the device'} on node {node} repaired"
-            where = "" if link.health_message or not is_ours else "; 'dragoman status' shows the cause"
-            yield Cause(
-                text=f"{link.name} is unhealthy" + (f": {link.health_message}" if link.health_message else ""),
-                advice=f"{repair}, or recreate the pod to get another device{where}",
-            )
+def _unhealthy(links: Sequence[Link], node: str, objects: ObjectReader, driver: str) -> Iterator[Cause]:
+    unhealthy = [link for link in links if link.health == UNHEALTHY]
+    reported = {"/".join(device): cause for device, cause in unhealthy_devices(objects, driver)} if unhealthy else {}
+    for link in unhealthy:
+        cause = reported.get(link.device)
+        why = link.health_message or (cause.message if cause else "")
+        advice = f"have that repaired on node {node}; a recreated pod would wait unless a healthy device is free"
+        if cause and cause.advice:
+            advice = cause.advice
+        elif not why and link.device.startswith(f"{driver}/"):
+            advice += "; 'dragoman status' shows the cause"
+        yield Cause(text=f"{link.name} is unhealthy" + (f": {why}" if why else ""), advice=advice)
 
 
 def _outdated(links: Sequence[Link]) -> Iterator[Cause]:

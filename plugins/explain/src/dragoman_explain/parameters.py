@@ -16,9 +16,10 @@ from dragoman_explain._phrases import (
     claim_mention,
 )
 from dragoman_explain.cluster_state import ClusterState
+from dragoman_explain.node_failures import NodeFailure
 from dragoman_explain.report import NodeReport
 from dragoman_explain.subjects import Subject
-from dragoman_hookspecs import CheckParameters
+from dragoman_hookspecs import CheckParameters, Fault
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +53,8 @@ class ParameterCheck:
             notes += [Phrase(claim_mention(name), f": {each}") for each in found.warnings]
             # The node has given its own verdict then, and its plugins may be newer than those installed here.
             if not running and not any(each.driver == self.driver for each in claim.status.devices or ()):
-                errors += [Reason(f"the node refuses its parameters: {each}", name) for each in found.errors]
+                unreported = [each for each in found.errors if not _is_reported(each, subject)]
+                errors += [Reason(f"the node refuses its parameters: {each}", name) for each in unreported]
         return errors, notes
 
     def _managers(
@@ -73,3 +75,7 @@ class ParameterCheck:
         names = "deviceManager", f"{self.driver}/deviceManager"
         found = ((each.attributes or {}).get(name) for each in devices for name in names)
         return {each.string for each in found if each is not None and each.string}
+
+
+def _is_reported(fault: Fault, subject: Subject) -> bool:
+    return any(isinstance(each, NodeFailure) and each.quotes_any([fault.message]) for each in subject.blocked)

@@ -53,13 +53,16 @@ def rejections(
         return [
             each
             for request in requests
-            for each in _of(cluster.cel, request, _selectors(cluster, claims, request), devices)
+            for each in _of(cluster.cel, request, selectors_of(cluster, claims, request), devices)
         ]
     except AllocatorError:
         return []  # an invalid selector or slice, which the reasons name
 
 
-def _selectors(cluster: ClusterState, claims: Sequence[ResourceClaim], request: RequestReasons) -> Sequence[_Selector]:
+def selectors_of(
+    cluster: ClusterState, claims: Sequence[ResourceClaim], request: RequestReasons
+) -> Sequence[_Selector]:
+    """Return the selectors of a request's class, then its own."""
     claim = next(each for each in claims if claim_name(each) == request.claim)
     own = dict(part for whole in claim.spec.devices.requests or () for part in parts(whole))[request.request]
     of_class = next(

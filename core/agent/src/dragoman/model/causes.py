@@ -15,7 +15,7 @@ _MAX_PODS = 256
 
 
 class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The fields of a plugin's ``Problem``, and the UID of a claim. Its JSON is the key ``facts`` beside a message.
+    """The fields of a plugin's ``Problem``, and the agent's own. Its JSON is the key ``facts`` beside a message.
 
     Plugins and older agents may send none, and an older CRD prunes them, so their absence proves nothing.
     """
@@ -28,6 +28,8 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     claim_uid: str = msgspec.field(default="", name="claimUID")
     pod_uids: tuple[str, ...] = msgspec.field(default=(), name="podUIDs")
     addresses: tuple[str, ...] = ()
+    pool: str = ""
+    missing_managers: tuple[str, ...] = msgspec.field(default=(), name="missingManagers")
 
     @classmethod
     def of(cls, cause: Problem, secrets: Sequence[str] = ()) -> Facts:

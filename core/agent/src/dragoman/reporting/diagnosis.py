@@ -7,16 +7,17 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import fields
 
 from dragoman.config import Settings
-from dragoman.config.spelling import suggestion
+from dragoman.config.spelling import filtered_managers, suggestion
 from dragoman.model.causes import NO_FACTS, Explanation, Facts
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
 from dragoman.model.devices.publication import Intended
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART
-from dragoman.model.packages import package_note
+from dragoman.model.packages import INSTALL_OR_UNBLOCK, no_plugin_for, package_note
 from dragoman.model.problems import Problem
 from dragoman.model.sections import is_disabled
 from dragoman.model.slices.limits import SliceWarning, WarningKind
+from dragoman.model.standard_plugins import MANAGER_TYPES
 from dragoman.plugins import LoadedPlugin, PluginState, PluginStatus
 from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Device, Health
@@ -41,20 +42,24 @@ _PLUGIN_PROBLEMS: Mapping[PluginState, tuple[str, str]] = {
 }
 
 
-def pool_problems(pools: Sequence[PoolConfig], known: Known) -> Iterator[Problem]:
-    """Find filters that match nothing, and devices that match several."""
+def missing_managers(plugins: Sequence[PluginStatus], settings: Settings) -> list[str]:
+    """Return the types of the managers that a section or a pool's filter names, and that no plugin provides."""
+    named = {name for _, name in filtered_managers(settings.pools)}
+    for key, section in settings.device_manager_configs.items():
+        if key in MANAGER_TYPES and not is_disabled(section):
+            named.add(MANAGER_TYPES[key])
+    return sorted(named - {each.type for each in plugins})
+
+
+def pool_problems(pools: Sequence[PoolConfig], known: Known, missing: Sequence[str] = ()) -> Iterator[Problem]:
+    """Find filters that match nothing, and devices that match several. ``missing`` are types of managers."""
     by_pools: dict[tuple[str, ...], list[str]] = defaultdict(list)
     for device, manager in known:
         names = tuple(sorted(pool.name for pool in pools if matches(pool.filter, device, manager)))
         by_pools[names].append(device.name)
     for pool in pools:
         if not any(pool.name in names for names in by_pools):
-            yield Problem(
-                reason="EmptyPool",
-                message=f"pool {pool.name} matches no device: {_why_empty(pool.filter, known)}",
-                advice="compare its filter with dragoman devices",
-                pool=pool.name,
-            )
+            yield _empty_pool(pool, known, missing)
     for names, devices in by_pools.items():
         if len(names) > 1:
             yield Problem(
@@ -62,6 +67,24 @@ def pool_problems(pools: Sequence[PoolConfig], known: Known) -> Iterator[Problem
                 message=f"pools {' and '.join(names)} match the same devices: {some(devices)}",
                 advice=f"narrow a filter; until then free devices go to {names[0]}",
             )
+
+
+def _empty_pool(pool: PoolConfig, known: Known, missing: Sequence[str]) -> Problem:
+    allowed = (pool.filter.device_managers or missing) if pool.filter else ()
+    suspects = tuple(each for each in allowed if each in missing)
+    findings = [no_plugin_for("deviceManager", each) for each in suspects]
+    steps = [INSTALL_OR_UNBLOCK] if suspects else []
+    needs_plugin = suspects and pool.filter and len(suspects) == len(pool.filter.device_managers)
+    if not needs_plugin:
+        findings.insert(0, _why_empty(pool.filter, known))
+        steps.insert(0, "compare its filter with dragoman devices")
+    return Problem(
+        reason="EmptyPool",
+        message=f"pool {pool.name} matches no device: {', and '.join(findings)}",
+        advice=", or ".join(steps),
+        pool=pool.name,
+        facts=Facts(pool=pool.name, missing_managers=suspects),
+    )
 
 
 def _why_empty(pool_filter: PoolFilter | None, known: Known) -> str:
@@ -126,7 +149,8 @@ def _unread_sections(
         if unimported and not is_standard_manager:
             advice += f", unless it belongs to a plugin that is blocked or failed: {some(unimported)}"
         message = f"no plugin on this node reads {part}.{key}{package or suggestion(key, read)}"
-        yield Problem(reason="PluginMissing", message=message, advice=advice)
+        facts = Facts(missing_managers=(MANAGER_TYPES[key],)) if is_standard_manager else NO_FACTS
+        yield Problem(reason="PluginMissing", message=message, advice=advice, facts=facts)
 
 
 def device_problems(devices: Sequence[DeviceView], origins: Mapping[str, str] | None = None) -> Iterator[Problem]:

@@ -21,7 +21,7 @@ from dragoman.builtin_registry import hookimpl
 from dragoman.config import Loaded, Settings
 from dragoman.model.causes import Explanation, Facts
 from dragoman.model.installed import MANAGER_PART, Installed
-from dragoman.model.packages import package_note
+from dragoman.model.packages import INSTALL_OR_UNBLOCK, no_plugin_for, package_note
 from dragoman.model.problems import Problem
 from dragoman_hookspecs import Fault, JsonObject
 
@@ -173,9 +173,7 @@ class Fragments:
 
 
 def _plugin_missing(key: str) -> Explanation:
-    message = f"the node has no plugin for {key}, or blocks it{package_note(MANAGER_PART, key)}"
-    advice = "install the plugin where the agent runs, or remove it from blockedPlugins"
-    return Explanation(message, Facts(reason="PluginMissing", advice=advice))
+    return Explanation(no_plugin_for(MANAGER_PART, key), Facts(reason="PluginMissing", advice=INSTALL_OR_UNBLOCK))
 
 
 def _why(fragment: Fragment, faults: Sequence[Fault]) -> str:

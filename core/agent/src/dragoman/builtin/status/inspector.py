@@ -99,9 +99,10 @@ class Inspector:
         }
         if placement := self.agent.live.placement():
             known = [each for each in known if not placement.pools(*each)]
+        missing = diagnosis.missing_managers(self.plugins(), self.agent.live.now)
         return [
             *diagnosis.device_problems(devices, origins),
-            *diagnosis.pool_problems(self.agent.live.now.pools, known),
+            *diagnosis.pool_problems(self.agent.live.now.pools, known, missing),
         ]
 
     def claim_problems(self) -> list[Problem]:
