@@ -21,6 +21,7 @@ from dragoman_testkit import netns
 pytestmark = pytest.mark.kernel
 
 GATEWAYS = ["192.0.2.254", "2001:db8::fe"]
+SECONDS = 6
 WITHOUT_CAPABILITIES = ["setpriv", "--bounding-set=-all", "--inh-caps=-all"]
 
 
@@ -32,7 +33,7 @@ def shell(namespace, script):
 class Lan:
     def __init__(self, stack, folder):
         self.switch, self.pods, self.probes, self._round = stack.enter_context(netns.pod()), {}, {}, 0
-        self._folder = folder
+        self._folder, self._seconds = folder, SECONDS
         shell(self.switch, "ip link add name lan up address 02:00:00:00:00:fe type bridge mcast_snooping 0")
         # Otherwise a port that has left the bridge still answers for the gateway.
         shell(self.switch, "echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore")
@@ -74,7 +75,7 @@ class Lan:
     def ask(self, targets, **more):
         self._round += 1
         for name, own in targets.items():
-            order = Order(round=self._round, interface="net1", targets=tuple(own), seconds=6, **more)
+            order = Order(round=self._round, interface="net1", targets=tuple(own), seconds=self._seconds, **more)
             (self._folder / "new").write_bytes(msgspec.json.encode(order))
             (self._folder / "new").replace(self._folder / name)
         replies = {
@@ -85,6 +86,11 @@ class Lan:
     def test(self):
         rounds = Rounds(self.nodes, self.ask)
         rounds.measure(_plan.first_round(self.nodes, GATEWAYS[1:]))
+        # On a busy machine a probe runs out of time, and says so. The command then has a further round too.
+        if unfinished := [each for each in rounds.paths if each.lacks_size or each.lacks_count]:
+            self._seconds = 5 * SECONDS
+            rounds.measure(unfinished)
+            self._seconds = SECONDS
         self.paths = rounds.paths
         return _diagnosis.diagnose(self.nodes, self.paths, lambda *_: [])
 
