@@ -161,7 +161,10 @@ def test_rules_hold_while_agents_may_not_read_policies_and_discovery_lacks_them(
         return "multi-networkpolicies" in rule.get("resources", [])
 
     def is_reported():
-        return "PoliciesUnreadable" in cluster.kubectl("get", "nodereport", cluster.nodes[0].name, "--output=json")
+        (report,) = (
+            each for each in cluster.api.list("NodeReport") if each["spec"]["nodeName"] == cluster.nodes[0].name
+        )
+        return any(each["reason"] == "PoliciesUnreadable" for each in report["status"].get("problems", ()))
 
     try:
         change([each for each in rules if not is_for_policies(each)], [each | {"served": False} for each in versions])
