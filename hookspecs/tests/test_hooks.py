@@ -65,7 +65,8 @@ def test_every_request_belongs_to_a_hook() -> None:
     modules |= {_link_plugins.__name__, _explainers.__name__}
     own = {each.__name__ for each in classes if dataclasses.is_dataclass(each) and each.__module__ in modules}
     parts = {"MetadataClaim", "MetadataDevice", "PodDevice", "Attachment", "Pod"}
-    assert own - parts - {"ObjectKind", "ExplainSubject", "Cause", "Origin", "Fact"} == {
+    of_explainers = {"ObjectKind", "ExplainSubject", "ExplainStatus", "NetworkSummary", "Cause", "Origin", "Fact"}
+    assert own - parts - of_explainers == {
         request_of(name) for name, spec in SPECS.items() if inspect.signature(spec).parameters
     }
 

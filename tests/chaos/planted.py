@@ -37,14 +37,14 @@ BUGS = {
     # Harmless until a sandbox starts while its agent is away.
     "no-guard": Bug(
         "core/agent/src/dragoman",
-        "host/cdi.py",
+        "linux/cdi.py",
         'cdi.qualified(self._driver, "guard", device_name(key))',
         "self.device_id(key)",
         {"container without device"},
     ),
     "keep-specs": Bug(
         "core/agent/src/dragoman",
-        "host/cdi.py",
+        "linux/cdi.py",
         "files.remove(path, durable=False)",
         '"-guard_" in path.name and path.unlink(missing_ok=True)',
         {"left behind"},
