@@ -155,6 +155,7 @@ async def test_the_commands_say_that_a_link_is_open_while_its_rules_cannot_be_lo
 
     await trial.until(lambda: check(site, "web", "db", 80)[0] == 4, "the command warns for a dump")
     assert await outcomes(site, web, db, 80) == {packets.OPEN}
+    await trial.until(lambda: "PolicyNotLoaded" in str(trial.api.list("nodereports")), "the node reports it")
     commands = ("policy check web db 80", "explain pod/db", "status --cluster")
     checked, explained, status = await asyncio.gather(*(trial.run(*each.split()) for each in commands))
     assert (checked.code, "denied, but see the warning" in checked.out) == (4, True), checked
