@@ -17,6 +17,7 @@ from dragoman.model.packages import INSTALL_OR_UNBLOCK, no_plugin_for, package_n
 from dragoman.model.problems import Problem
 from dragoman.model.sections import is_disabled
 from dragoman.model.slices.limits import SliceWarning, WarningKind
+from dragoman.model.spelling import near_miss
 from dragoman.model.standard_plugins import MANAGER_TYPES
 from dragoman.plugins import LoadedPlugin, PluginState, PluginStatus
 from dragoman.reporting.views import DeviceView
@@ -48,7 +49,10 @@ def missing_managers(plugins: Sequence[PluginStatus], settings: Settings) -> lis
     for key, section in settings.device_manager_configs.items():
         if key in MANAGER_TYPES and not is_disabled(section):
             named.add(MANAGER_TYPES[key])
-    return sorted(named - {each.type for each in plugins})
+    provided = {each.type for each in plugins if each.type}
+    known = {*provided, *MANAGER_TYPES.values()}
+    # Installing something does not help with a misspelt name.
+    return sorted(name for name in named - provided if not near_miss(name, known))
 
 
 def pool_problems(pools: Sequence[PoolConfig], known: Known, missing: Sequence[str] = ()) -> Iterator[Problem]:
