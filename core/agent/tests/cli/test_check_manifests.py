@@ -195,6 +195,17 @@ def replicas(count):
     return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec}
 
 
+def daemon_set():
+    workload = replicas(1) | {"kind": "DaemonSet"}
+    del workload["spec"]["replicas"]
+    return workload
+
+
+def class_of(manager):
+    return device_class(test=f'deviceManager == "{manager}"')
+
+
+SERVICE = template(entry(addresses=["192.0.2.5/32", "2001:db8::5/128"]))
 STORAGE = address_pool("storage", "192.0.2.0/24")
 STATIC = template(entry(addresses=["192.0.2.5/24"]))
 
@@ -204,6 +215,11 @@ STATIC = template(entry(addresses=["192.0.2.5/24"]))
     [
         ([STATIC, replicas(2)], "the same static address 192.0.2.5/24 for all replicas"),
         ([STATIC, replicas(1)], ""),
+        ([STATIC, class_of("dummy"), replicas(2)], ""),
+        ([STATIC, class_of("bridge"), daemon_set()], ""),
+        ([STATIC, class_of("bridge"), replicas(2)], "the same static address"),
+        ([SERVICE, replicas(2)], ""),
+        ([SERVICE, class_of("macvlan"), daemon_set()], "the same static address"),
         ([template(entry(addressFrom={"pool": "stroage"})), STORAGE], "did you mean storage?"),
         ([device_class(entry(addressFrom={"pool": "storage-net"})), STORAGE], "did you mean storage?"),
         ([template(entry(addressFrom={"pool": "storage"})), STORAGE, replicas(2)], ""),
@@ -214,3 +230,11 @@ def test_a_probable_mistake_with_addresses_is_a_warning(objects, warning):
     result = CliRunner().invoke(main, ["config", "check", "-"], input=yaml.safe_dump_all(objects))
     assert (result.exit_code, result.stderr.count("Warning:")) == (0, bool(warning)), result.output
     assert warning in result.stderr
+
+
+@pytest.mark.parametrize("key", ["addresses", "requestedAddresses"])
+@pytest.mark.parametrize("value", [5, [5], {"a": 1}])
+def test_malformed_addresses_of_replicas_are_a_fault(key, value):
+    objects = [template(entry(**{key: value})), replicas(2)]
+    result = CliRunner().invoke(main, ["config", "check", "-"], input=yaml.safe_dump_all(objects))
+    assert (result.exit_code, f"parameters.{key}" in result.output) == (1, True), result.output

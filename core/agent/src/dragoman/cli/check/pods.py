@@ -51,7 +51,7 @@ def check(pods: Iterable[Manifest], claims: Mapping[Key, Claim], results: Result
             else:
                 results.note(place, f"hostNetwork: {text}")
         if runs_several_pods(body):
-            faults += _repeated_addresses(keys, claims)
+            faults += _repeated_addresses(keys, claims, one_per_node=body["kind"] == "DaemonSet")
         results.add(place, faults, f"{prefix}spec")
         for key in sorted({each for each in keys.values() if each[0] == "ResourceClaim" and claims[each].ours}):
             users[key] += 1
@@ -79,15 +79,36 @@ def _unknown_requests(spec: PodSpec, keys: Mapping[str, Key], claims: Mapping[Ke
                     yield Fault(path, f"claim {use.name} has no request {use.request}, only {', '.join(names)}")
 
 
-def _repeated_addresses(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
+def _repeated_addresses(keys: Mapping[str, Key], claims: Mapping[Key, Claim], *, one_per_node: bool) -> Iterator[Fault]:
     for name, key in keys.items():
         if key[0] != "ResourceClaimTemplate":
             continue
-        for request, parameter in itertools.product(claims[key].ours, ("addresses", "requestedAddresses")):
-            if addresses := request.values.get(parameter):
-                text = f"claim {name} asks for the same static address {addresses[0]} for all replicas"
-                advice = f"to give each its own, use addressFrom without {parameter}"
-                yield ConfigWarning("resourceClaims", f"{text}; {advice}")
+        for request in claims[key].ours:
+            if static := _clashing_addresses(request, one_per_node=one_per_node):
+                yield _repeated(name, "addresses", static[0])
+            # A provider gives an address to one pod only, whatever its link.
+            if requested := request.values.get("requestedAddresses"):
+                yield _repeated(name, "requestedAddresses", requested[0])
+
+
+def _clashing_addresses(request: Request, *, one_per_node: bool) -> Sequence[str]:
+    """Return the static addresses that replicas would have on one wire.
+
+    A dummy link has no wire, and a bridge may end at its node. If the manifests leave the manager open, an address
+    without a subnet is taken for a service address on a dummy link.
+    """
+    addresses: Sequence[str] = request.values.get("addresses") or ()
+    managers = {kind.type for kind in request.kinds}
+    if managers == {"dummy"} or (managers == {"bridge"} and one_per_node):
+        return ()
+    if "dummy" in managers:
+        return [each for each in addresses if not each.endswith("/128" if ":" in each else "/32")]
+    return addresses
+
+
+def _repeated(claim: str, parameter: str, address: str) -> Fault:
+    text = f"claim {claim} asks for the same static address {address} for all replicas"
+    return ConfigWarning("resourceClaims", f"{text}; to give each its own, use addressFrom without {parameter}")
 
 
 def _name_clashes(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
