@@ -181,3 +181,9 @@ def test_a_failing_claim_is_added_unless_its_node_is_known_to_report_it(reported
     reports = [report(said(), problems=[{"reason": "ClaimFailing", **reported}])]
     found = overview(ClusterObjects(claims=[claim], reports=reports, read_at=NOW), "d")
     assert [each.reason for each in found.problems] == ["ClaimFailing"] * count
+
+
+@pytest.mark.parametrize(("age", "shown"), [(0, ("node n: blocked",)), (30, ())])
+def test_notes_end_when_an_agent_renews_the_report_without_them(age, shown):
+    found = ClusterObjects(reports=[report(said(), notes=["blocked"], notesTime=ago(age))], read_at=NOW)
+    assert overview(found, "d").notes == shown

@@ -127,6 +127,10 @@ spec:
                   description: What does not work on this node because of blockedPlugins.
                   type: array
                   items: {type: string}
+                notesTime:
+                  description: The notes hold only while this equals renewTime, because earlier agents do not remove them.
+                  type: string
+                  format: date-time
                 candidate:
                   description: The same of an agent that fails or waits to become the active one.
                   type: object

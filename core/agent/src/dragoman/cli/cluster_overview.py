@@ -159,7 +159,7 @@ def _node_notes(nodes: Mapping[str, _Node]) -> tuple[str, ...]:
     names: dict[str, list[str]] = defaultdict(list)
     for name, node in sorted(nodes.items()):
         if report := node.active:
-            for note in report.notes:
+            for note in report.current_notes:
                 names[note].append(name)
     return tuple(f"node {some(affected)}: {note}" for note, affected in names.items())
 

@@ -97,7 +97,13 @@ class ReportStatus(AgentReport, frozen=True, kw_only=True):
 
     conditions: tuple[Condition, ...] = ()
     notes: tuple[str, ...] = ()
+    notes_time: dt.datetime | None = None
     candidate: AgentReport | msgspec.UnsetType | None = msgspec.UNSET
+
+    @property
+    def current_notes(self) -> tuple[str, ...]:
+        """The notes, unless an agent of an earlier release has renewed the report since, which leaves them in it."""
+        return self.notes if self.notes_time == self.renew_time else ()
 
 
 class UnhealthyDevices(Record, frozen=True, kw_only=True):

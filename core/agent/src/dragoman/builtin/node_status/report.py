@@ -72,6 +72,7 @@ class NodeReportWriter:
                 **msgspec.structs.asdict(report),
                 conditions=conditions,
                 notes=self._notes,
+                notes_time=report.renew_time if self._notes else None,
                 candidate=None if first else msgspec.UNSET,
             )
             if await self._send(msgspec.to_builtins(status) | msgspec.to_builtins(causes), report):
