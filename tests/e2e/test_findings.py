@@ -62,3 +62,5 @@ async def test_a_copied_definition_is_a_note_until_two_pods_have_one_address(mak
     trial.api.faults.forbid("network-attachment-definitions")
     status = await trial.run("status", "--cluster")
     assert (status.code, "you may not list network-attachment-definitions" in status.out) == (0, True), status
+    status = await trial.run("status")
+    assert f"run dragoman status {trial.node.name} on your workstation" in status.out, status

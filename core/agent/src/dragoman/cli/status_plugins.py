@@ -51,11 +51,15 @@ class StatusPlugins:
                 case NetworkSummary():
                     networks.append(_usage(record, devices, knows_claims=RESOURCE_CLAIMS not in denied))
                 case Problem() if record.reason not in reported:
-                    problems.append(ProblemView(reason=record.reason, message=record.message, advice=record.advice))
+                    message, advice = redact_text(record.message), redact_text(record.advice)
+                    problems.append(ProblemView(reason=record.reason, message=message, advice=advice))
                 case Cause():
                     notes.append(f"{record.text}; {record.advice}" if record.advice else record.text)
         if unread := [kind.plural for kind in reader.denied if kind not in denied]:
-            notes.insert(0, f"the view of networks is incomplete: you may not list {', '.join(unread)}")
+            note = f"the view of networks is incomplete: you may not list {', '.join(unread)}"
+            if request.is_local:
+                note += f"; an agent's pod lacks this right, so run dragoman status {request.node} on your workstation"
+            notes.insert(0, note)
         return msgspec.structs.replace(
             overview,
             networks=tuple(sorted(networks, key=lambda each: each.name)),
