@@ -21,12 +21,12 @@ CAUSE = Problem(reason="Odd", message="xyzzy", advice="plugh", links=("eth7",), 
 BROKEN = device("d0").with_cause(CAUSE)
 
 
-async def status_for(inventory):
+async def status_for(inventory, links=()):
     node = Node(health=False)
     node.manager.inventory = inventory
     async with node.running():
         views, warnings = node.views(), node.inventory.warnings()
-        causes = device_causes([], node.advertised.publication().decisions, views, warnings, {})
+        causes = device_causes(links, node.advertised.publication().decisions, views, warnings, {})
     problems = summary([*device_problems(views), *inventory_problems(warnings)], 20)
     return msgspec.json.decode(msgspec.json.encode(msgspec.to_builtins(causes) | {"problems": problems}))
 
@@ -89,3 +89,10 @@ def test_the_crd_prunes_no_fact():
         status["candidate"]["properties"]["problems"],
     ):
         assert field["items"]["properties"]["facts"]["properties"].keys() == keys
+
+
+async def test_a_link_that_a_manager_names_is_listed_although_its_name_looks_like_a_pods():
+    inventory = Inventory(devices=(device("d0", depends_on=("vxlan1000100",)),))
+    inventory = inventory.with_causes([replace(CAUSE, links=("br-100200", "absent"))])
+    status = await status_for(inventory, ["br-100200", "vxlan1000100", "veth12ab34cd"])
+    assert read(status).links == {"br-100200", "vxlan1000100"}

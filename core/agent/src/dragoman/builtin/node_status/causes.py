@@ -38,7 +38,7 @@ def device_causes(
     }
     withheld = _withheld_entries(decisions, warnings, left_out)
     return DeviceCauses(
-        links=None if links is None else _own_links(links, decisions),
+        links=None if links is None else _own_links(links, decisions, warnings),
         unhealthy=tuple(
             UnhealthyDevices(cause=why, facts=facts, devices=names) for why, facts, names in _grouped(unhealthy)
         ),
@@ -48,10 +48,16 @@ def device_causes(
     )
 
 
-def _own_links(links: Sequence[str], decisions: Sequence[Decision]) -> tuple[str, ...] | None:
+def _own_links(
+    links: Sequence[str], decisions: Sequence[Decision], warnings: Sequence[Explanation]
+) -> tuple[str, ...] | None:
     created = {each.device.attributes.get("kernelIfName") for each in decisions}
     names = {each for each in links if each not in created and not _OF_A_POD.fullmatch(each)}
     names |= {link for each in decisions if (link := moved_link(each.device))}
+    # A link that a manager names is the node's own, even if its name ends like a hash, as br-100200 does.
+    parents = {link for each in decisions for link in each.device.depends_on}
+    at_fault = {link for _, facts in warnings if facts for link in facts.links}
+    names |= (parents | at_fault).intersection(links)
     return tuple(sorted(names)) if len(names) <= _MAX_LINKS else None
 
 
