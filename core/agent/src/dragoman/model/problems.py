@@ -13,7 +13,7 @@ class Problem:
 
     ``reason`` is a CamelCase constant: it becomes a metric label and an event reason, so it never holds a name.
     ``claim`` is the UID for a problem of one claim, whose events go to its pods and not to the Node.
-    ``pool`` is the name for a problem of one pool. ``facts`` are those of its cause.
+    ``facts`` are those of its cause.
     """
 
     reason: str
@@ -21,7 +21,6 @@ class Problem:
     advice: str = ""
     blocks_readiness: bool = False
     claim: str = ""
-    pool: str = ""
     facts: OptionalFacts = NO_FACTS
 
     def __str__(self) -> str:

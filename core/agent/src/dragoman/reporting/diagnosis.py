@@ -86,7 +86,6 @@ def _empty_pool(pool: PoolConfig, known: Known, missing: Sequence[str]) -> Probl
         reason="EmptyPool",
         message=f"pool {pool.name} matches no device: {', and '.join(findings)}",
         advice=", or ".join(steps),
-        pool=pool.name,
         facts=Facts(pool=pool.name, missing_managers=suspects),
     )
 

@@ -92,7 +92,7 @@ class Persistence:
 def _transient_key(problem: Problem) -> tuple[str, str] | None:
     if problem.reason == "EmptyPool":
         # A new pool is empty until its manager has been scanned. The cause may change while it lasts.
-        return problem.reason, problem.pool
+        return problem.reason, problem.facts.pool if problem.facts else ""
     return (problem.reason, problem.claim) if problem.blocks_readiness or problem.claim else None
 
 

@@ -61,9 +61,8 @@ class OpenPod:
 
     def delete(self, link: Link, parameters: Parameters | None) -> None:
         """Delete the link, also one that is not tagged yet, and undo what its parameters changed besides."""
-        created_links.find(
-            self.netlink.links(), _tag(link)
-        )  # raises if the pod has copied the tag to a link of its own
+        # This raises if the pod has copied the tag to a link of its own.
+        created_links.find(self.netlink.links(), _tag(link))
         with netns.entered(self.handle):
             created_links.remove(_tag(link))
         if parameters:
