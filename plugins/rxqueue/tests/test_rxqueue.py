@@ -33,7 +33,10 @@ def test_the_highest_free_queue_of_the_reservation_is_chosen():
     ],
 )
 def test_health_and_prepare_report_the_same_reason(nic, count, reason, tmp_path):
-    assert reason in nic.device(Iface(if_name="ens1", count=count), tmp_path).unhealthy
+    device = nic.device(Iface(if_name="ens1", count=count), tmp_path)
+    assert reason in device.unhealthy
+    assert device.cause.links == (("ens1",) if nic.can_lease else ())
+    assert ("ens1" if nic.can_lease else "kernel") in device.cause.advice
     with pytest.raises(DeviceError, match=reason):
         nic.choose_queue(count, [])
 
@@ -71,3 +74,4 @@ def test_a_missing_link_is_reported_and_a_virtual_one_is_unhealthy(tmp_path):
         inventory = bench.scan()
     assert [(device.name, bool(device.unhealthy)) for device in inventory.devices] == [("v0", True)]
     assert "absent are not offered" in inventory.warnings[0]
+    assert [(each.reason, each.links) for each in inventory.causes] == [("NoParent", ("absent",))]

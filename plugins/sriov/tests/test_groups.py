@@ -53,8 +53,9 @@ def test_a_pf_gets_the_highest_count_of_its_groups_and_a_group_without_a_pf_is_r
     absent = [{"drivers": ["ice"]}]
     groups = [{"name": f"g{count}", "pfs": FIRST, "vfCount": count} for count in (2, 6, 4)]
     groups += [{"name": "absent", "pfs": absent}, {"name": "quiet", "pfs": absent, "optional": True}]
-    problems = Provisioner(tree.root, schema.decode(SriovSettings, {"groups": groups}), Holdings()).run()
-    assert (int((pf / "sriov_numvfs").read_text()), problems) == (6, ["group absent: it matches no card with SR-IOV"])
+    [problem] = Provisioner(tree.root, schema.decode(SriovSettings, {"groups": groups}), Holdings()).run()
+    assert int((pf / "sriov_numvfs").read_text()) == 6
+    assert (problem.message, problem.entries) == ("group absent: it matches no card with SR-IOV", ("absent",))
 
 
 @pytest.mark.parametrize(

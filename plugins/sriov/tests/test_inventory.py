@@ -88,7 +88,8 @@ def test_the_settings_select_among_ethernet_pfs(tree, settings, offered):
 def test_a_representor_is_not_taken_for_the_pf(tree, port_name):
     tree.add_link(tree.add_pf("uplink", bus=3, vfs=1, port_name="p0"), "rep0", port_name)
     assert scan(tree)["uplinkv0"].attributes["pfName"] == "uplink"
-    assert provisioner(tree, rep0=4).run() == ["PF rep0: it is a representor; name the PF's own interface, uplink"]
+    [problem] = provisioner(tree, rep0=4).run()
+    assert problem.message == "PF rep0: it is a representor; name the PF's own interface, uplink"
 
 
 def test_a_pf_of_which_only_a_representor_is_left_makes_only_its_own_vfs_unhealthy(tree):
@@ -96,6 +97,7 @@ def test_a_pf_of_which_only_a_representor_is_left_makes_only_its_own_vfs_unhealt
     tree.add_pf("ens2", bus=2, vfs=1)
     devices = scan(tree)
     assert "PF 0000:01:00.0" in devices["repv0"].unhealthy
+    assert "PF 0000:01:00.0" in devices["repv0"].cause.advice
     assert not devices["ens2v0"].unhealthy
 
 
@@ -112,6 +114,7 @@ def test_broken_vfs_are_reported_and_do_not_affect_the_others(tree):
     assert [line.partition(":")[0] for line in inventory(tree).warnings] == [
         f"VF {n} of ens1 cannot be read" for n in (0, 1)
     ]
+    assert [each.reason for each in inventory(tree).causes] == ["VfUnreadable"] * 2
 
 
 def test_an_rdma_device_is_found_by_the_pci_address_of_its_vf(tree):
@@ -129,18 +132,19 @@ def test_pfs_that_cannot_get_their_vfs_do_not_keep_the_others_from_it(tree):
     problems = provisioner(tree, missing=1, ens1=129, ens2=1, ens3=1, ens4=8).run()
     reasons = ("no PCI network interface", "at most 128", "does not support SR-IOV", "cannot set its VF count to 1")
     for reason, problem in zip(reasons, problems, strict=True):
-        assert reason in problem
+        assert reason in problem.message
+    assert [each.links for each in problems] == [("missing",), ("ens1",), ("ens2",), ("ens3",)]
     assert (vf_count(small), vf_count(good)) == (0, 8)
 
 
 def test_a_count_changes_only_if_asked_after_recovery_and_while_the_host_uses_no_vf(tree):
     pf = tree.add_pf("ens1", bus=3, vfs=2)
-    assert "keeps its 2 VFs although vfCount is 4" in provisioner(tree, ens1=4).run()[0]
+    assert "keeps its 2 VFs although vfCount is 4" in provisioner(tree, ens1=4).run()[0].message
     reconciler = provisioner(tree, reconcile=True, ens1=4)
-    assert "not recovered yet" in reconciler.run()[0]
+    assert "not recovered yet" in reconciler.run()[0].message
     reconciler.holdings_complete = True
     (pf / "virtfn1/net/ens1v1/flags").write_text("0x1003\n")
-    assert "its interface ens1v1 is up" in reconciler.run()[0]
+    assert "its interface ens1v1 is up" in reconciler.run()[0].message
     assert vf_count(pf) == 2
     (pf / "virtfn1/net/ens1v1/flags").write_text("0x1002\n")
     assert reconciler.run() == []

@@ -51,6 +51,10 @@ def node(tmp_path):
         yield Node(tmp_path)
 
 
+def messages(problems):
+    return [each.message for each in problems]
+
+
 def mtu(name):
     with Netlink() as netlink:
         return netlink.link(name).mtu
@@ -68,7 +72,7 @@ def test_a_name_wins_over_selectors_and_the_first_selectors_over_later_ones(node
         Iface(selectors=(Selector(if_names=("ens4",)),), vf_count=9),
     ).run()
     assert sorted(node.writes) == [("0000:01:00.0", 1), ("0000:02:00.0", 2), ("0000:03:00.0", 3)]
-    assert problems == [
+    assert messages(problems) == [
         "PF ifaces[3]: it means PF 0000:01:00.0, which belongs to ifaces[2]",
         "PF ifaces[4]: its selectors match no card with SR-IOV",
     ]
@@ -96,7 +100,7 @@ def test_the_pf_of_the_default_route_is_provisioned_once_the_route_exists(node):
     node.add("ens1", 1)
     node.add("ens2", 2)
     provisioner = node.provisioner(Iface(selectors=(Selector(default_route=True),), vf_count=2))
-    assert provisioner.run() == ["PF ifaces[0]: the node has no default route"]
+    assert messages(provisioner.run()) == ["PF ifaces[0]: the node has no default route"]
     sh("ip route add default dev ens2")
     assert (provisioner.run(), node.writes) == ([], [("0000:02:00.0", 2)])
 
@@ -113,7 +117,7 @@ def test_an_mtu_that_the_card_refuses_is_reported_and_the_vfs_are_still_created(
     sh("ip link add lower type veth; ip link add ens1 link lower type macvlan")  # It cannot exceed 1500.
     node.tree.add_pf("ens1", bus=1, vfs=0)
     [problem] = node.provisioner(Iface(if_name="ens1", mtu=9000, vf_count=2)).run()
-    assert problem.startswith("PF ens1: cannot raise its MTU from 1500 to 9000")
+    assert problem.message.startswith("PF ens1: cannot raise its MTU from 1500 to 9000")
     assert node.writes == [("0000:01:00.0", 2)]
 
 
@@ -121,7 +125,7 @@ def test_a_count_that_a_pf_ignores_while_down_is_written_again_as_soon_as_it_is_
     pf, node.limit = node.add("ens1", 1), 0
     provisioner = node.provisioner(Iface(if_name="ens1", vf_count=4))
     expected = ["PF ens1: its driver accepted a count of 4 VFs, but it has 0; bring the PF up"]
-    assert provisioner.run() == provisioner.run() == expected
+    assert messages(provisioner.run()) == messages(provisioner.run()) == expected
     assert len(node.writes) == 1
     node.limit = 128
     (pf / "net/ens1/flags").write_text("0x1003\n")
@@ -132,7 +136,7 @@ def test_retries_become_rarer_up_to_five_minutes(node):
     (node.add("ens1", 1) / "net/ens1/flags").write_text("0x1003\n")
     node.limit, times = 0, []
     provisioner = node.provisioner(Iface(if_name="ens1", vf_count=4))
-    assert "see the kernel's log" in provisioner.run()[0]
+    assert "see the kernel's log" in provisioner.run()[0].message
     for node.now in range(1000):
         if provisioner.is_due():
             provisioner.run()
@@ -145,7 +149,7 @@ def test_fewer_vfs_than_asked_for_are_reported_and_kept(node):
     pf, node.limit = node.add("ens1", 1, vfs=2), 3
     provisioner = node.provisioner(Iface(if_name="ens1", vf_count=8), reconcile_vfs=True)
     provisioner.holdings_complete = True
-    assert "accepted a count of 8 VFs, but it has 3" in provisioner.run()[0]
+    assert "accepted a count of 8 VFs, but it has 3" in provisioner.run()[0].message
     assert (pf / "sriov_numvfs").read_text() == "3"
 
 

@@ -59,7 +59,7 @@ def lease_problem(nic: Nic, queue: int, virtual: int, pod: Netns | None) -> str:
 def ensure_lease(nic: Nic, queue: int, pod: int, interface: LinkInfo) -> int:
     """Lease the queue unless the interface has it already; return its id there. Raises ``DeviceError``, ``OSError``."""
     if problem := nic.problem(count=0):
-        raise DeviceError(problem)
+        raise DeviceError(problem.message)
     held = nic.lease_of(queue)
     if held and (held.index, held.netns_id) == (interface.index, queues.netns_id(pod)):
         return held.queue

@@ -34,6 +34,7 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_kit import netns
+from dragoman_kit.causes import not_offered
 from dragoman_kit.host import host_links, parents
 from dragoman_kit.netlink import Netlink, step, sysctl, watch_links
 from dragoman_rxqueue.leasing import ensure_lease, lease_problem, pod_interface
@@ -66,15 +67,18 @@ class RxQueues:
         with step("look for the NICs of RX queues"), Netlink() as netlink:
             found = self._resolver.resolve(netlink, host_links(netlink))
         self._offered = [chosen.link.name for chosen in found.chosen]
-        devices = []
-        problems = [(parents.label(entry, self._ifaces[entry].choice), why) for entry, why in found.problems.items()]
+        devices, causes = [], []
+        for entry, why in found.problems.items():
+            iface = self._ifaces[entry]
+            headline = f"RX queues of {parents.label(entry, iface.choice)} are not offered"
+            causes.append(not_offered("NoParent", headline, why, link=iface.if_name))
         for chosen in found.chosen:
             try:
                 devices.append(Nic.read(chosen.link).device(self._ifaces[chosen.entry], self._sys))
             except (OSError, DeviceError) as error:
-                problems.append((chosen.link.name, str(error)))
-        warnings = tuple(f"RX queues of {name} are not offered: {why}" for name, why in problems)
-        return Inventory(devices=tuple(devices), warnings=warnings)
+                headline = f"RX queues of {chosen.link.name} are not offered"
+                causes.append(not_offered("LinkUnusable", headline, str(error), link=chosen.link.name))
+        return Inventory(devices=tuple(devices)).with_causes(causes)
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:

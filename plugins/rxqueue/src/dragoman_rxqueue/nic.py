@@ -14,8 +14,10 @@ from dragoman_hookspecs import (
     ForeignLink,
     LinkMissing,
     LinkSource,
+    Problem,
     RequestPolicy,
 )
+from dragoman_kit.causes import link_outage
 from dragoman_kit.hardware import pci, queues
 from dragoman_kit.host import host_links, identity, parents, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
@@ -45,32 +47,47 @@ class Nic:
         with step(f"look for the NIC of device {device.name}"), Netlink() as netlink:
             return cls.read(_find(netlink, device, sys))
 
-    def problem(self, count: int) -> str:
-        """Return why ``count`` queues cannot be reserved, or ""."""
-        name, active = self.link.name, len(self.rx_queues)
+    def problem(self, count: int) -> Problem | None:
+        """Return why ``count`` queues cannot be reserved."""
+        name = self.link.name.encode(errors="replace").decode()  # the kernel allows bytes that are not UTF-8
+        active = len(self.rx_queues)
         if not self.can_lease:
-            return "this kernel cannot lease RX queues; Linux 7.1 or later is needed"
-        if self.link.parent_device is None:
-            return f"{name} is a virtual link; only a physical interface can lease RX queues"
-        if not self.link.up:
-            return f"{name} is down; bring it up"
-        if active <= count:
-            return (
-                f"{name} needs {count + 1} active RX queues to reserve {count} but has {active}; "
-                "lower count or add queues with ethtool -L"
+            return Problem(
+                reason="KernelUnsupported",
+                message="this kernel cannot lease RX queues; Linux 7.1 or later is needed",
+                advice="upgrade the node's kernel",
             )
-        return ""
+        if self.link.parent_device is None:
+            return Problem(
+                reason="LinkUnusable",
+                message=f"{name} is a virtual link; only a physical interface can lease RX queues",
+                advice=f"choose a physical interface instead of {name} in the manager's ifaces",
+                links=(name,),
+            )
+        if not self.link.up:
+            return link_outage(f"{name} is down; bring it up", down=[name])
+        if active <= count:
+            return Problem(
+                reason="TooFewQueues",
+                message=f"{name} needs {count + 1} active RX queues to reserve {count} but has {active}; "
+                "lower count or add queues with ethtool -L",
+                advice=f"lower count for {name}, or give it more queues, which may interrupt its traffic",
+                links=(name,),
+            )
+        return None
 
     def missing_queue(self, queue: int) -> str:
         """Return why a reserved queue no longer exists, or "". A link that is down shows none, but keeps them."""
         if not self.link.up or queue in self.rx_queues:
             return ""
-        return self.problem(count=0) or f"{self.link.name} no longer has RX queue {queue}"
+        if problem := self.problem(count=0):
+            return problem.message
+        return f"{self.link.name} no longer has RX queue {queue}"
 
     def choose_queue(self, count: int, taken: Collection[int]) -> int:
         """Return the highest of the top ``count`` queues that is neither taken nor busy. Raises ``DeviceError``."""
         if problem := self.problem(count):
-            raise DeviceError(problem)
+            raise DeviceError(problem.message)
         reserved = sorted(self.rx_queues, reverse=True)[:count]
         for queue in reserved:
             if queue not in taken and not self.rx_queues[queue].busy:
@@ -111,8 +128,7 @@ class Nic:
             attributes={"ifName": iface.if_name or link.name, **self.attributes(sys)},
             filter_values={"ifNames": frozenset({link.name, *(link.altnames if iface.selectors else [name])})},
             private=private | ({"stableName": name} if iface.selectors else {}),
-            unhealthy=self.problem(iface.count),
-        )
+        ).with_cause(self.problem(iface.count))
 
 
 def _find(netlink: Netlink, device: Device, sys: Path) -> LinkInfo:

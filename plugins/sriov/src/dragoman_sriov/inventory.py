@@ -8,8 +8,9 @@ from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 
-from dragoman_hookspecs import AttributeValue, Device, FilterValue, LinkSource, Match
+from dragoman_hookspecs import AttributeValue, Device, FilterValue, LinkSource, Match, Problem
 from dragoman_kit import entries
+from dragoman_kit.causes import not_offered
 from dragoman_kit.hardware import pci, rdma
 from dragoman_kit.hardware.pci_drivers import is_vfio
 from dragoman_kit.hardware.rdma_only import Facts
@@ -32,7 +33,7 @@ class Scan:
         ifaces: Mapping[str, Iface],
         groups: Mapping[str, Sequence[Group]] | None = None,
     ) -> None:
-        self.warnings: list[str] = []
+        self.warnings: list[Problem] = []
         self._settings = settings
         self._ifaces = ifaces
         self._groups = groups or {}
@@ -51,7 +52,7 @@ class Scan:
         for held in self._settled:
             if loss := _loss(held, present.get(held.plan.address)):
                 device = held.allocation.device
-                found[device.name] = replace(found.get(device.name, device), unhealthy=loss)
+                found[device.name] = found.get(device.name, device).with_cause(Problem(reason="VfLost", message=loss))
         return tuple(found.values())
 
     def _devices_of(self, pf: Pf, vfs: Sequence[Vf]) -> Iterator[Device]:
@@ -68,19 +69,21 @@ class Scan:
         self, pf: Pf, vfs: Sequence[Vf], groups: Sequence[Group], *, offers_all: bool
     ) -> Iterator[Device]:
         attributes = _pf_attributes(pf)
-        problem = pf.problem or self._port_problem(pf)
+        problem = self._pf_problem(pf)
         for vf in self._before_claims(vfs, shared=False):
             group = self._group_of(vf, groups)
             if group or offers_all:
-                yield _in_group(self._dedicated(pf, vf, attributes, problem), group)
+                yield _in_group(self._dedicated(pf, vf, attributes), group).with_cause(problem or _vf_problem(vf))
 
     def _shared_devices(self, pf: Pf, vfs: Sequence[Vf], groups: Sequence[Group], total: str) -> Iterator[Device]:
         """Yield the one device of a PF with ``bandwidth``, if it has a VF to offer."""
         if pf.is_infiniband:
-            self.warnings.append(f"PF {pf.label}: InfiniBand cannot limit a VF's rate; remove bandwidth from its entry")
+            why = "InfiniBand cannot limit a VF's rate; remove bandwidth from its entry"
+            self.warnings.append(not_offered("BandwidthUnsupported", f"PF {pf.label}", why, link=pf.name or ""))
             return
         if named := [group.name for group in groups if group.pfs]:
-            self.warnings.append(f"PF {pf.label}: it has bandwidth, so group {named[0]} gets none of its VFs")
+            why = f"it has bandwidth, so group {named[0]} gets none of its VFs"
+            self.warnings.append(not_offered("PfShared", f"PF {pf.label}", why, link=pf.name or "", entries=named))
         candidates = self._before_claims(vfs, shared=True)
         if usable := [vf for vf in candidates if not vf.unavailable and vf.link not in self._used]:
             yield self._shared(pf, usable, total, _pf_attributes(pf))
@@ -97,10 +100,16 @@ class Scan:
         with step("find out which links the host uses"):
             return sysfs.host_use().keys()
 
-    def _port_problem(self, pf: Pf) -> str:
+    def _pf_problem(self, pf: Pf) -> Problem | None:
         """The agent follows the carrier of a PF's link, but an InfiniBand PF may have none."""
+        if pf.problem:
+            advice = f"check that PF {pf.address} has its network driver, and that its interface is on the host"
+            return Problem(reason="NoParent", message=pf.problem, advice=advice)
         name = None if pf.name else self._rdma.get(pf.address)
-        return Facts.read(pf.sys, name).unhealthy if name else ""
+        if name and (outage := Facts.read(pf.sys, name).unhealthy):
+            advice = f"check the cable, the switch port and the subnet manager of {name}"
+            return Problem(reason="RdmaPortInactive", message=outage, advice=advice)
+        return None
 
     def _before_claims(self, vfs: Sequence[Vf], *, shared: bool) -> Iterator[Vf]:
         """Yield held VFs as they will be once freed, except those claimed before ``bandwidth`` was set or removed."""
@@ -111,7 +120,7 @@ class Scan:
                 function = replace(vf.function, driver=held.plan.binding.driver)
                 yield replace(vf, function=function, link=(held.plan.link or {}).get("name"), unavailable="")
 
-    def _dedicated(self, pf: Pf, vf: Vf, attributes: dict[str, AttributeValue], pf_problem: str) -> Device:
+    def _dedicated(self, pf: Pf, vf: Vf, attributes: dict[str, AttributeValue]) -> Device:
         function = vf.function
         own: dict[str, AttributeValue] = {
             "vfID": vf.index,
@@ -127,7 +136,6 @@ class Scan:
             link=vf.link,
             link_source=LinkSource.HOST if vf.link else LinkSource.NONE,
             depends_on=(pf.name,) if pf.name else (),
-            unhealthy=pf_problem or vf.unavailable,
             private={"pf": pf.address, "vf": vf.index},
         )
 
@@ -156,6 +164,11 @@ def _in_group(device: Device, group: Group | None) -> Device:
         return device
     attributes = {**device.attributes, entries.ATTRIBUTE: group.name}
     return replace(device, attributes=attributes, private={**device.private, DEFAULTS: group.defaults})
+
+
+def _vf_problem(vf: Vf) -> Problem | None:
+    """It names no VF, so that all with one cause take up one place in the node's report."""
+    return Problem(reason="VfUnavailable", message=vf.unavailable) if vf.unavailable else None
 
 
 def _loss(held: Holding, vf: Vf | None) -> str:

@@ -26,6 +26,7 @@ from dragoman_hookspecs import (
     Metadata,
     PlanDevice,
     Prepared,
+    Problem,
     Record,
     RecoverDevices,
     Recovered,
@@ -70,7 +71,7 @@ class Sriov(NetdevManager[SriovSettings]):
         self._holdings = Holdings()
         self._provisioner = Provisioner(context.host.sys, settings, self._holdings, self._kernel.write)
         self._rescan = threading.Event()
-        self._provisioning_problems: Sequence[str] = ()
+        self._provisioning_problems: Sequence[Problem] = ()
 
     @hookimpl
     def start(self, request: Start) -> None:
@@ -85,7 +86,7 @@ class Sriov(NetdevManager[SriovSettings]):
             return Inventory(devices=())
         selection = self._provisioner.resolver.resolve()
         scan = Scan(self._kernel.sys, self.settings, self._holdings, selection.ifaces, selection.groups)
-        return Inventory(devices=scan.devices(), warnings=(*self._provisioning_problems, *scan.warnings))
+        return Inventory(devices=scan.devices()).with_causes([*self._provisioning_problems, *scan.warnings])
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:

@@ -9,7 +9,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
-from dragoman_hookspecs import DeviceError
+from dragoman_hookspecs import DeviceError, Problem
+from dragoman_kit.causes import not_offered
 from dragoman_kit.netlink import Netlink, step
 from dragoman_sriov import sysfs
 from dragoman_sriov._groups import Group
@@ -62,13 +63,13 @@ class Provisioner:
         self._failures: dict[tuple[_Instance, str], _Failure] = {}
         self._last_run = clock()
 
-    def run(self) -> list[str]:
+    def run(self) -> list[Problem]:
         """Do what is possible now, and return why PFs differ from their settings."""
         self._last_run = self._clock()
         try:
             selection = self.resolver.resolve()
         except DeviceError as error:
-            return [str(error)]
+            return [Problem(reason="PfNotProvisioned", message=str(error))]
         problems = []
         for entry, iface in enumerate(self._settings.ifaces):
             if entry in selection.problems:
@@ -80,7 +81,7 @@ class Provisioner:
                 problems += self._provision(address, groups)
         matched = {group.name for groups in selection.groups.values() for group in groups}
         return problems + [
-            f"group {group.name}: it matches no card with SR-IOV"
+            not_offered("NoParent", f"group {group.name}", "it matches no card with SR-IOV", entries=[group.name])
             for group in self._settings.groups
             if not group.optional and group.name not in matched
         ]
@@ -89,7 +90,7 @@ class Provisioner:
         """Return whether the time to retry a failed change has come since the last ``run``."""
         return any(self._last_run < failure.retry_at <= self._clock() for failure in self._failures.values())
 
-    def _provision(self, address: str, entries: Sequence[Iface | Group]) -> Iterator[str]:
+    def _provision(self, address: str, entries: Sequence[Iface | Group]) -> Iterator[Problem]:
         pf, entries = Pf.at(self._sys, address), [each for each in entries if isinstance(each, Iface) or each.pfs]
         mtu = max((each.mtu for each in entries if each.mtu is not None), default=None)
         count = max((each.vf_count for each in entries if each.vf_count is not None), default=None)
@@ -100,7 +101,7 @@ class Provisioner:
                     with step("read its state"):
                         provide(pf, wanted)
             except (DeviceError, ValueError) as error:
-                yield f"PF {pf.name or pf.address}: {error}"
+                yield not_offered("PfNotProvisioned", f"PF {pf.label}", str(error), link=pf.name or "")
 
     def _raise_mtu(self, pf: Pf, wanted: int) -> None:
         if pf.name is None:

@@ -9,7 +9,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from dragoman_hookspecs import DeviceError
+from dragoman_hookspecs import DeviceError, Problem
+from dragoman_kit.causes import not_offered
 from dragoman_kit.hardware import pci
 from dragoman_kit.hardware.pci_drivers import is_vfio
 from dragoman_kit.host import Selector, host_links, parents
@@ -29,7 +30,7 @@ class Selection:
     """
 
     ifaces: Mapping[str, Iface]
-    problems: Mapping[int, str]
+    problems: Mapping[int, Problem]
     groups: Mapping[str, Sequence[Group]] = field(default_factory=dict)
 
 
@@ -61,7 +62,7 @@ class PfResolver:
 
     def resolve(self) -> Selection:
         """Read the node. Raises ``DeviceError`` if its links cannot be listed."""
-        owners, problems = dict[str, int](), dict[int, str]()
+        owners, problems = dict[str, int](), dict[int, Problem]()
         candidates = self._candidates() if self._groups or any(iface.selectors for iface in self._ifaces) else []
         for entry, iface in sorted(enumerate(self._ifaces), key=lambda item: bool(item[1].selectors)):
             try:
@@ -70,7 +71,8 @@ class PfResolver:
                 if entry not in owned:
                     raise DeviceError(f"it means PF {matches[0]}, which belongs to ifaces[{owned[0]}]")
             except DeviceError as error:
-                problems[entry] = f"PF {parents.label(entry, iface.choice)}: {error}"
+                headline = f"PF {parents.label(entry, iface.choice)}"
+                problems[entry] = not_offered("NoParent", headline, str(error), link=iface.if_name)
         ifaces = {address: self._ifaces[entry] for address, entry in owners.items()}
         groups = {each.function.address: found for each in candidates if (found := self._groups_of(each))}
         return Selection(ifaces=ifaces, problems=problems, groups=groups)

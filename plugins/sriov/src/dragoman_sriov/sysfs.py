@@ -8,7 +8,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
+from dragoman_hookspecs import Problem
 from dragoman_kit import hardware, host
+from dragoman_kit.causes import not_offered
 from dragoman_kit.hardware import pci, pci_drivers
 from dragoman_kit.host import HostUse
 from dragoman_kit.netlink import Netlink
@@ -95,14 +97,14 @@ class Pf:
         """Return the numbers of its VFs. Unlike reading ``sriov_numvfs``, this does not block during a change."""
         return sorted(int(link.name.removeprefix("virtfn")) for link in self.path.glob("virtfn*"))
 
-    def vfs(self, warn: Callable[[str], None]) -> list[Vf]:
+    def vfs(self, warn: Callable[[Problem], None]) -> list[Vf]:
         """Return its VFs; one that cannot be read is left out with a warning."""
         found = []
         for index in self.vf_indexes():
             try:
                 found.append(self.vf(index))
             except (OSError, ValueError) as error:
-                warn(f"VF {index} of {self.label} cannot be read: {error}")
+                warn(not_offered("VfUnreadable", f"VF {index} of {self.label} cannot be read", str(error)))
         return found
 
     def vf(self, index: int) -> Vf:
