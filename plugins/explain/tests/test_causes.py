@@ -157,3 +157,22 @@ def test_a_node_that_reports_why_it_lacks_the_selected_devices_is_believed(expla
     world = device_class("nic", f'device.attributes["{DRIVER}"].{test}'), claim(), *offering("a", *[other] * others)
     first, *rest = explain(*world, node_report("a", "") | {"status": {"problems": [problem]}}).splitlines()
     assert (first.endswith("on node a, xyzzy"), rest == ["  would help: plugh"]) == (is_reported, is_reported)
+
+
+def test_a_pod_with_an_extended_resource_learns_why_the_pool_of_its_class_is_empty(explain):
+    nic = device_class("nic", f'device.attributes["{DRIVER}"].pool == "iv"')
+    nic["spec"]["extendedResourceName"] = "example.com/nic"
+    app = pod("app") | {"spec": {"containers": [{"name": "c", "resources": {"limits": {"example.com/nic": "1"}}}]}}
+    problem = {"reason": "EmptyPool", "message": "xyzzy", "facts": {"pool": "iv"}}
+    report = node_report("a", "") | {"status": {"problems": [problem]}}
+    assert "on node a, xyzzy" in explain(nic, app, *offering("a"), report, subject="pod/app")
+
+
+@pytest.mark.parametrize("opaque", [{}, {"parameters": "mtu: 1400"}, {"parameters": [1400]}])
+def test_a_malformed_class_in_a_file_does_not_hide_why_a_pod_is_stuck(explain, opaque):
+    web = pod("web", {"name": "a", "resourceClaimName": "mine"}, nodeName="node-a")
+    mine = held("mine", "d1", users=[{"resource": "pods", "name": "web", "uid": "uid-web"}])
+    nic = device_class()
+    nic["spec"]["config"] = [{"opaque": {"driver": DRIVER, **opaque}}]
+    world = node(), nic, slice_(device("d1")), web, mine, event("DeviceNotAttached", "xyzzy")
+    assert "xyzzy" in explain(*world, subject="pod/web")

@@ -51,7 +51,16 @@ def changed_parameters(
     if found is None:
         return []
     current = [{"source": "FromClass", **to_json(each)} for each in found.spec.config or ()]
-    old, new = (
-        merge_parameters(select_parameters(each, result.driver, result.request)[0]) for each in (allocated, current)
-    )
+    old, new = _class_parameters(allocated, result), _class_parameters(current, result)
+    if old is None or new is None:
+        return []
     return sorted(key for key in {*old, *new}.difference(_RESTRICTIONS) if old.get(key) != new.get(key))
+
+
+def _class_parameters(config: Sequence[JsonObject], result: DeviceResult) -> JsonObject | None:
+    """Return None if they are malformed: no API server has validated an object from a file."""
+    try:
+        of_class, _ = select_parameters(config, result.driver, result.request)
+    except KeyError:
+        return None
+    return merge_parameters(of_class) if all(isinstance(each, dict) for each in of_class) else None

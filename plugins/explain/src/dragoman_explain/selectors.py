@@ -63,15 +63,21 @@ def selectors_of(
     cluster: ClusterState, claims: Sequence[ResourceClaim], request: RequestReasons
 ) -> Sequence[_Selector]:
     """Return the selectors of a request's class, then its own."""
-    claim = next(each for each in claims if claim_name(each) == request.claim)
-    own = dict(part for whole in claim.spec.devices.requests or () for part in parts(whole))[request.request]
     of_class = next(
         (each.spec.selectors for each in cluster.classes if each.metadata.name == request.device_class), None
     )
     return [
         *_named(of_class, f"class {request.device_class}", request.device_class),
-        *_named(own.selectors, f"request {request.request}"),
+        *_named(_own_selectors(claims, request), f"request {request.request}"),
     ]
+
+
+def _own_selectors(claims: Sequence[ResourceClaim], request: RequestReasons) -> Sequence[DeviceSelector] | None:
+    for claim in claims:
+        if claim_name(claim) == request.claim:
+            requests = dict(part for whole in claim.spec.devices.requests or () for part in parts(whole))
+            return requests[request.request].selectors
+    return None  # the claim for extended resources is generated for each node, and has no selectors
 
 
 def _named(selectors: Sequence[DeviceSelector] | None, owner: str, device_class: str = "") -> Iterator[_Selector]:
