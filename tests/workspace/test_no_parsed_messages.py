@@ -24,7 +24,7 @@ FOREIGN_TEXT = {
     "dragoman_kit/documents/_settings.py": "tomllib",
     "dragoman_kit/documents/_yaml_events.py": "PyYAML",
     "dragoman_kit/hardware/rdma_only.py": "the kernel",
-    "dragoman_kit/redaction.py": "anyone: it removes secrets from all text",
+    "dragoman_kit/redaction.py": "anyone: it removes secrets from all text, and spares our validators' words",
     "dragoman_kit/schema/_messages.py": "pydantic",
     "dragoman_kit/schema/_validation.py": "pydantic",
     "dragoman_multus/_syntax_faults.py": "Python's JSON parser",

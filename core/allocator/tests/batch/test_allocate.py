@@ -58,5 +58,5 @@ def test_of_several_claims_with_the_name_that_a_pod_gives_it_gets_the_first() ->
     assert [bool(each) for each in ask("podAllocatable", pod=pod, claims=claims)["allocations"]] == [True, False]
 
 
-def test_patience_ends_and_does_not_come_back() -> None:
+def test_a_timeout_expires_only_after_its_seconds() -> None:
     assert [timeout.until(0)(), timeout.until(3600)()] == [True, False]

@@ -15,11 +15,7 @@ from dragoman_connectivity._api import MissingRight, Resource
 from dragoman_connectivity._reference import Kind, parse
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, merge_parameters
-from dragoman_kit.commands.kinds import (
-    ADDRESS_POOLS,
-    DEVICE_CLASSES,
-    NETWORK_DEFINITIONS,
-)
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, NETWORK_DEFINITIONS
 from dragoman_kit.wording import similar_names
 
 _USE_A_RANGE: Final = "test a copy of it that takes addresses from a range"

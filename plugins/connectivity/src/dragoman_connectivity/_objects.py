@@ -11,9 +11,7 @@ from dragoman_connectivity._api import MissingRight, Resource
 from dragoman_connectivity._model import PROBE_LABEL
 from dragoman_connectivity._network import Network
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
-from dragoman_kit.commands.kinds import (
-    DAEMON_SETS,
-)
+from dragoman_kit.commands.kinds import DAEMON_SETS
 
 ORDER: Final = "connectivity.dragoman.dev/order"
 HOLDERS: Final = "dragoman.dev/address-holders"

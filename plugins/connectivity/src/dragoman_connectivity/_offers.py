@@ -16,11 +16,8 @@ from dragoman_connectivity._model import FaultKind, NetworkFinding, grouped, nat
 from dragoman_connectivity._network import Network
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
-from dragoman_kit.commands.kinds import (
-    NODE_REPORTS,
-    NODES,
-    RESOURCE_SLICES,
-)
+from dragoman_kit.causes import NodeCauses
+from dragoman_kit.commands.kinds import NODE_REPORTS, NODES, RESOURCE_SLICES
 
 _SEE_STATUS: Final = "'dragoman status --cluster' shows why"
 
@@ -119,11 +116,11 @@ def faults(cluster: Cluster, network: Network, driver: str, untested: Mapping[st
 def _reported_causes(cluster: Cluster, driver: str, unhealthy: Mapping[str, Offer]) -> Iterator[tuple[str, str]]:
     with contextlib.suppress(MissingRight):
         for report in Resource(cluster, NODE_REPORTS).list():
-            name = report["spec"]["nodeName"]
-            if report["spec"]["driver"] == driver and name in unhealthy:
-                for group in (report.get("status") or {}).get("unhealthy") or ():
-                    if unhealthy[name].devices.keys() & group["devices"]:
-                        yield name, group["cause"]
+            node = NodeCauses.of(report, driver)
+            if node and node.name in unhealthy:
+                for device, cause in node.unhealthy.items():
+                    if device in unhealthy[node.name].devices:
+                        yield node.name, cause.message
 
 
 def _parent_mtu(device: Device) -> int:

@@ -18,12 +18,7 @@ from dragoman_connectivity._model import grouped
 from dragoman_connectivity._objects import CONTAINER, HOLDERS, ORDER, Objects
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, ObjectKind
-from dragoman_kit.commands.kinds import (
-    CLAIM_TEMPLATES,
-    EVENTS,
-    PODS,
-    RESOURCE_CLAIMS,
-)
+from dragoman_kit.commands.kinds import CLAIM_TEMPLATES, EVENTS, PODS, RESOURCE_CLAIMS
 from dragoman_kit.commands.terminal import status_line
 
 _T = TypeVar("_T")

@@ -16,9 +16,7 @@ from dragoman_connectivity._network import Network, Pool, Range
 from dragoman_connectivity._probes import Probes
 from dragoman_connectivity._words import counted, listed
 from dragoman_hookspecs import Cluster, DragomanError
-from dragoman_kit.commands.kinds import (
-    RESOURCE_CLAIMS,
-)
+from dragoman_kit.commands.kinds import RESOURCE_CLAIMS
 
 _LOOKUP_SECONDS: Final = 4
 """The kernel gives up on a neighbour after 3 s."""

@@ -6,19 +6,16 @@ import contextlib
 import functools
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
-from dragoman_allocator.allocation import Check
 from dragoman_allocator.cel.errors import CompileError
 from dragoman_allocator.cel.reads import reads
 from dragoman_explain._health import node_causes
 from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import NodeReport, Report
-from dragoman_explain.selectors import selectors_of
+from dragoman_explain.selectors import SELECTOR_CHECKS, selectors_of
 from dragoman_hookspecs import Cause, ObjectReader, Problem
 from dragoman_kit.commands.terminal import node_names
-
-_SELECTORS: Final = frozenset({Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR})
 
 
 class AbsentDevices(NamedTuple):
@@ -53,7 +50,7 @@ def absent_devices(cluster: ClusterState, report: Report, objects: ObjectReader,
 def _wanted(cluster: ClusterState, report: Report, node: NodeReport, driver: str) -> Iterator[tuple[str, str]]:
     generated = {each.name for each in report.origins if each.kind == "DeviceClass"}
     for request in node.short:
-        if not request.fits and request.causes.keys() <= _SELECTORS and request.device_class not in generated:
+        if not request.fits and request.causes.keys() <= SELECTOR_CHECKS and request.device_class not in generated:
             for selector in selectors_of(cluster, report.claims, request):
                 yield from _compared(selector.expression, driver)
 

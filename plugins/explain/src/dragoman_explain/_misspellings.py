@@ -13,6 +13,7 @@ from dragoman_allocator.objects import Attribute
 from dragoman_allocator.reasons import Finding, RequestReasons
 from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import NodeReport, Rejection, Report, State
+from dragoman_explain.selectors import SELECTOR_CHECKS
 from dragoman_hookspecs import Cause
 from dragoman_kit.wording import similar_names, some
 
@@ -21,7 +22,6 @@ _CUTOFF: Final = 0.65
 _DRIVER_CUTOFF: Final = 0.83
 """The drivers of one vendor have most of their names in common."""
 _NOUNS: Final = {"attributes": "attribute", "capacity": "capacity"}
-_SELECTORS: Final = frozenset({Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR})
 _RECREATE: Final = "(recreate the claim or template: its spec is immutable)"
 
 
@@ -98,7 +98,7 @@ class Misspellings:
     def _of_request(self, request: RequestReasons) -> Iterator[Cause]:
         """Check the names in constraints and capacity requests that the nearest device lacks."""
         for device in request.devices[:1]:
-            if _SELECTORS.isdisjoint(each.check for each in device.findings):
+            if SELECTOR_CHECKS.isdisjoint(each.check for each in device.findings):
                 for finding in device.findings:
                     yield from self._of_finding(request.request, finding, driver=device.device[0])
 
@@ -151,7 +151,7 @@ def _decisive_rejections(node: NodeReport) -> list[Rejection]:
     """Return those that fail, or that leave a request no device. Otherwise it may only have to wait for one."""
     if errors := [each for each in node.rejections if each.error]:
         return errors
-    if any(each.fits or each.causes.keys() - _SELECTORS for each in node.short):
+    if any(each.fits or each.causes.keys() - SELECTOR_CHECKS for each in node.short):
         return []
     short = {(each.claim, each.request) for each in node.short}
     return [each for each in node.rejections if node.doubtful or (each.claim, each.request) in short]

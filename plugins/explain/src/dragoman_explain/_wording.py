@@ -14,15 +14,7 @@ from dragoman_allocator.reasons.survey import parts
 from dragoman_allocator.reasons.words import count, shortfall
 from dragoman_explain import _headlines
 from dragoman_explain._misspellings import Misspelling
-from dragoman_explain._phrases import (
-    Mention,
-    Phrase,
-    Titles,
-    device_mention,
-    mentions_any,
-    of_reason,
-    with_titles,
-)
+from dragoman_explain._phrases import Mention, Phrase, Titles, device_mention, mentions_any, of_reason, with_titles
 from dragoman_explain.node_failures import NodeFailure
 from dragoman_explain.report import Held, NodeReport, Report, State
 from dragoman_hookspecs import Cause

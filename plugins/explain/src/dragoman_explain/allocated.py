@@ -8,10 +8,7 @@ from dragoman_allocator.accounting import Claims
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.eviction import Eviction, causes, evictions
 from dragoman_allocator.objects import DeviceResult, ResourceClaim
-from dragoman_explain._phrases import (
-    Phrase,
-    device_mention,
-)
+from dragoman_explain._phrases import Phrase, device_mention
 from dragoman_explain.cluster_state import FINISHED, ClusterState
 from dragoman_explain.report import Held
 from dragoman_explain.scope import selector_text

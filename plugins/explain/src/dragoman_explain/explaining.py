@@ -8,10 +8,7 @@ from dataclasses import replace
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import AllocatorError
 from dragoman_explain import _headlines, holders, rights, scheduling
-from dragoman_explain._phrases import (
-    Phrase,
-    of_reason,
-)
+from dragoman_explain._phrases import Phrase, of_reason
 from dragoman_explain.allocated import evicted, held, unpublished
 from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.naming import short

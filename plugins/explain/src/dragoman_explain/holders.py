@@ -11,10 +11,7 @@ from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.objects import ResourceClaim
 from dragoman_allocator.pool_status.consumers import ConsumerState
 from dragoman_allocator.reasons import Remedy
-from dragoman_explain._phrases import (
-    Phrase,
-    claim_mention,
-)
+from dragoman_explain._phrases import Phrase, claim_mention
 from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.naming import short
 

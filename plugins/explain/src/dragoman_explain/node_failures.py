@@ -10,10 +10,7 @@ from typing import Final
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import ResourceClaim
-from dragoman_explain._phrases import (
-    Phrase,
-    device_mention,
-)
+from dragoman_explain._phrases import Phrase, device_mention
 from dragoman_explain.pods import ContainerStatus, Detail, Event, PodDetails
 
 _STEPS: Final = {"Ready": "is not ready", "NetworkReady": "is not attached"}

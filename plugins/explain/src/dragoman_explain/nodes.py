@@ -20,9 +20,7 @@ from dragoman_allocator.objects.pods import NodeAllocatableClaimStatus
 from dragoman_allocator.reasons import Explainer, NodeReasons, summary
 from dragoman_allocator.reasons.model import TEMPORARY
 from dragoman_explain import near_misses, scope, selectors
-from dragoman_explain._phrases import (
-    joined,
-)
+from dragoman_explain._phrases import joined
 from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.pods import PodDetails
 from dragoman_explain.report import NodeReport, State
@@ -41,7 +39,7 @@ class NodeTrial:
 
     def __init__(self, cluster: ClusterState, subject: Subject, *, nearest: int | None) -> None:
         """``nearest`` limits the devices that are kept per request and node. Raises ``InvalidInput``."""
-        self._world = cluster
+        self._cluster = cluster
         self._claims = Claims([*cluster.claims.values(), *subject.made])
         self._wanted = [claim for claim in subject.claims if claim.status.allocation is None]
         self._given = [claim for claim in subject.claims if claim.status.allocation is not None]
@@ -58,7 +56,7 @@ class NodeTrial:
     @property
     def nodes(self) -> list[Node]:
         """The nodes to try: only its own for a bound pod."""
-        return [self._world.node(self._bound_to)] if self._bound_to else self._world.nodes
+        return [self._cluster.node(self._bound_to)] if self._bound_to else self._cluster.nodes
 
     def at(self, node: Node) -> NodeReport:
         """Try one node. Raises ``InvalidInput``."""
@@ -74,14 +72,14 @@ class NodeTrial:
         report = self._report(node, wanted, reasons)
         if report.misfit and report.misfit.reasons.everywhere:
             reasons = report.misfit.reasons  # a selector fails as soon as a device is free
-        return replace(report, rejections=selectors.rejections(self._world, wanted, node, reasons))
+        return replace(report, rejections=selectors.rejections(self._cluster, wanted, node, reasons))
 
     def _report(self, node: Node, wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> NodeReport:
         if reasons.undecided or reasons.everywhere:
             state = State.UNDECIDED if reasons.undecided else State.STUCK
             return NodeReport(node=node.metadata.name, state=state, text=summary(reasons), reasons=reasons)
         if reasons.results is None:
-            return near_misses.describe(self._world, reasons, self._when_idle(wanted, node, reasons), self._nearest)
+            return near_misses.describe(self._cluster, reasons, self._when_idle(wanted, node, reasons), self._nearest)
         if self._pod is not None:
             return self._with_pod(self._pod, node, wanted, reasons)
         return _fitting(node, wanted, reasons)
@@ -90,12 +88,12 @@ class NodeTrial:
         """Return the claim that the scheduler would generate for extended resources. Raises ``Unfit``."""
         if self._pod is None or not self._takes_extended:
             return []
-        claim, is_needed = claim_on_node(new_claim(self._pod), self._pod, node, self._world.extended)
+        claim, is_needed = claim_on_node(new_claim(self._pod), self._pod, node, self._cluster.extended)
         return [claim] if is_needed else []
 
     def _with_pod(self, pod: Pod, node: Node, wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> NodeReport:
         """Add the pod-level checks: its other claims, and the node's remaining resources (KEP-5517)."""
-        attempt = self._cluster.try_pod(pod, node, self._world.running[node.metadata.name])
+        attempt = self._accounting.try_pod(pod, node, self._cluster.running[node.metadata.name])
         failed = [status for status in (attempt.pre_filter, attempt.filter) if status is not None and not status.good]
         if failed and failed[0].reasons:
             return NodeReport(node=node.metadata.name, state=State.STUCK, text="; ".join(failed[0].reasons))
@@ -103,7 +101,7 @@ class NodeTrial:
 
     def _when_idle(self, wanted: Sequence[ResourceClaim], node: Node, now: NodeReasons) -> NodeReasons | None:
         """Return why the claims would not fit even if no device were in use; None if they might."""
-        view, _ = self._world.allocator.plan([], node)
+        view, _ = self._cluster.allocator.plan([], node)
         in_use = any(device.use.allocated or device.use.consumed for device, _ in view.candidates)
         if not in_use and all(TEMPORARY.isdisjoint(each.tally) for each in now.requests):
             return now
@@ -112,14 +110,14 @@ class NodeTrial:
 
     @cached_property
     def _idle_explainer(self) -> Explainer:
-        cluster = self._world
+        cluster = self._cluster
         return Explainer(
             cluster.idle_allocator, cluster.slices, cluster.rules, (), cluster.features, nearest=self._nearest
         )
 
     @cached_property
-    def _cluster(self) -> Cluster:
-        cluster = self._world
+    def _accounting(self) -> Cluster:
+        cluster = self._cluster
         return Cluster(
             claims=self._claims,
             classes=cluster.classes,

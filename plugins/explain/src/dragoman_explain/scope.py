@@ -15,10 +15,7 @@ from dragoman_allocator.objects import (
     NodeSelectorRequirement,
     ResourceClaim,
 )
-from dragoman_explain._phrases import (
-    Phrase,
-    claim_mention,
-)
+from dragoman_explain._phrases import Phrase, claim_mention
 from dragoman_explain.pods import PodDetails
 
 _SIGNS: Mapping[str, str] = {"In": "in", "NotIn": "not in", "Gt": ">", "Lt": "<"}

@@ -18,7 +18,7 @@ from dragoman_allocator.reasons.survey import parts
 from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.report import Rejection
 
-_SELECTORS: Final = frozenset({Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR})
+SELECTOR_CHECKS: Final = frozenset({Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR})
 
 
 class _Selector(NamedTuple):
@@ -46,7 +46,9 @@ def rejections(
 ) -> list[Rejection]:
     """Explain the selectors of the requests that lack devices, or that fail."""
     requests = [
-        each for each in reasons.requests if each.error or (each.missing and _SELECTORS & {*each.tally, *each.causes})
+        each
+        for each in reasons.requests
+        if each.error or (each.missing and SELECTOR_CHECKS & {*each.tally, *each.causes})
     ]
     try:
         devices = [device for device, _ in cluster.allocator.plan([], node)[0].candidates] if requests else []

@@ -22,11 +22,7 @@ from dragoman_allocator.reasons.survey import parts
 from dragoman_allocator.validation.manifests import problems
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_explain import bound, node_failures
-from dragoman_explain._phrases import (
-    Mention,
-    Phrase,
-    of_reason,
-)
+from dragoman_explain._phrases import Mention, Phrase, of_reason
 from dragoman_explain.cluster_state import ADMIN_LABEL, FINISHED, ClusterState
 from dragoman_explain.store import CLUSTER, PLURALS, Key
 from dragoman_hookspecs import JsonObject
@@ -302,4 +298,6 @@ def _refusal(found: Subject, cluster: ClusterState, key: Key) -> list[str]:
 
 
 def _needs_admin_label(valid: JsonObject, cluster: ClusterState) -> bool:
+    if valid["kind"] not in ("ResourceClaim", "ResourceClaimTemplate"):
+        return False
     return any(not each.unknown for each in problems(valid, cluster.features, admin=False))

@@ -18,9 +18,11 @@ from dragoman_pool_status.objects import Objects
 
 def usable_shares(objects: Objects, statuses: Sequence[PoolStatus]) -> dict[PoolKey, ShareableSummary | None]:
     """Return the summary of each pool that has shared and tainted devices, or None if no shared one is left."""
+    shared = [(each.driver, each.pool_name) for each in statuses if each.shareable_summary]
+    if not shared:
+        return {}
     pools = gather(objects.slices, None, None)
     selectors = effective_selectors(objects.rules) if objects.features.on("DRADeviceTaintRules") else []
-    shared = [(each.driver, each.pool_name) for each in statuses if each.shareable_summary]
     tainted = {(key, name) for key in shared for name in unavailable_names(pools[key], selectors)}
     affected = {key for key, _ in tainted}
     used = usage(objects.claims, affected, without=tainted)
