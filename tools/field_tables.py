@@ -1,7 +1,8 @@
 """Renders a dataclass of the plugin API as its docstring and a table of its fields.
 
 In the docstring, a sentence that starts with a field's name and a colon begins that field's meaning. The meaning ends
-at the next such sentence, or with the paragraph. All other text stays outside the table.
+at the next such sentence, or with the paragraph. All other text stays outside the table. A docstring gives
+a meaning to every field or to none.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from dragoman_hookspecs import Parameters, json_key
 
 
 def describe(kind: type) -> str:
-    """Return Markdown. A column that would be empty is left out."""
+    """Return Markdown. A column that would be empty is left out. Raises ``ValueError`` for an empty meaning."""
     paragraphs, meanings = _split(kind)
     for base in kind.__mro__[1:]:
         if dataclasses.is_dataclass(base):
@@ -24,6 +25,12 @@ def describe(kind: type) -> str:
     fields = dataclasses.fields(kind)
     if kind is Parameters:
         meanings |= {each.name: f"[`{json_key(each.name)}`](parameters.md)" for each in fields if each.name != "own"}
+    missing = [field.name for field in fields if field.name not in meanings]
+    if meanings and missing:
+        raise ValueError(
+            f"the docstring of {kind.__name__} gives no meaning for {', '.join(missing)}: "
+            f"add a sentence for each, such as '``{missing[0]}``: what it holds.'"
+        )
     columns = {
         "field": [f"`{field.name}`" for field in fields],
         "type": [f"`{field.type}`" for field in fields],

@@ -24,10 +24,14 @@ class RecoverAddresses:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AssignAddresses:
-    """The lease to fill, its allocation, and the first pod that the claim is reserved for (empty if there is none).
+    """The lease to fill, and who it is for.
 
     The last three fields name addresses that are not free, with or without a prefix length.
 
+    ``lease``: names the source of the addresses, and identifies them in later hooks.
+    ``allocation``: the device, with its claim and parameters.
+    ``pod_name``: the first pod that the claim is reserved for; empty if there is none.
+    ``pod_uid``: that pod's UID, or empty.
     ``in_use``: the addresses that the node's devices have from any source but this provider.
     ``gateways``: the gateways in these devices' ``routes``.
     ``host_addresses``: reads the node's own addresses and default gateways in canonical form, or raises

@@ -41,8 +41,10 @@ class WatchDevices:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckConfig:
-    """The allocation to check; ``allocation.parameters`` is its configuration.
+    """The allocation to check.
 
+    ``device``: the allocated device.
+    ``allocation``: its ``parameters`` are the configuration to check.
     ``siblings``: the claim's other devices of this driver, whichever manager they have, except for admin access.
     """
 
@@ -55,6 +57,7 @@ class CheckConfig:
 class PlanDevice:
     """The allocation to plan for.
 
+    ``allocation``: the device, with its claim and parameters.
     ``others``: this manager's other allocations, held or only planned so far (then ``prepared`` is None). A manager
     plans one allocation at a time, so a resource that is in none of their plans is free.
     """

@@ -33,11 +33,15 @@ class ObjectReader(Protocol):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExplainSubject:
-    """``subject`` is the Pod, ResourceClaim or ResourceClaimTemplate that ``explain`` is asked about.
+    """What ``dragoman explain`` is asked about.
 
-    ``claims`` are its ResourceClaims as ``resource.k8s.io/v1``, also those that a template has yet to generate.
-    ``workload`` names what created a pod, such as ``Deployment web``, or is empty. ``driver`` is Dragoman's name.
-    ``unmatched`` has, by DeviceClass, the nodes on which a stuck subject finds no device of that class at all.
+    ``subject``: a Pod, ResourceClaim or ResourceClaimTemplate.
+    ``objects``: reads the other objects that the command can see.
+    ``driver``: Dragoman's driver name.
+    ``claims``: its ResourceClaims as ``resource.k8s.io/v1``, also those that a template has yet to generate.
+    ``workload``: what created a pod, such as ``Deployment web``, or empty.
+    ``stuck``: the command has found that the subject cannot get or use its devices.
+    ``unmatched``: by DeviceClass, the nodes on which a stuck subject finds no device of that class at all.
     ``is_sandbox``: the cluster is ``dragoman sandbox``, so advise neither kubectl nor a command that needs real nodes.
     """
 
@@ -90,10 +94,13 @@ Explainer = Callable[[ExplainSubject], Iterable[Cause | Origin | Fact]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExplainStatus:
-    """What ``dragoman status`` is asked about: one ``node``, or the cluster if that is empty.
+    """What ``dragoman status`` is asked about.
 
+    ``objects``: reads the cluster's objects.
+    ``driver``: Dragoman's driver name.
+    ``node``: the name of one node, or empty for the whole cluster.
     ``is_local``: the command runs beside the node's agent and may share its memory limit, so list no pods or claims.
-    ``pod_events()`` returns the controller's Events about the pods that have devices now, and none if ``is_local``.
+    ``pod_events``: returns the controller's Events about the pods that have devices now, and none if ``is_local``.
     """
 
     objects: ObjectReader

@@ -24,6 +24,7 @@ class Attachment:
     """One link in one pod, or on its way in or out, as one link plugin sees it.
 
     ``id``: 32 hexadecimal digits. It is the same in all hooks and after a restart, and differs for each sandbox.
+    ``pod``: the pod that the link is for.
     ``netns``: the pod's network namespace.
     ``interface``: the link's name in the pod.
     ``manager``: the type of the link's device manager.

@@ -19,8 +19,8 @@ class Problem:
     ``device``: the device that is not offered, if the message names one.
     ``evidence``: what was found, as a clause without the device or entry, such as ``link br0 is not a bridge``. Others
     put it into sentences about what the user wrote.
-    ``pod_uids``, ``addresses``: the pods, or their IP addresses without a prefix length, that a node's problem
-    concerns. ``dragoman explain`` shows it for those pods.
+    ``pod_uids``: the pods that a node's problem concerns. ``dragoman explain`` shows it for those pods.
+    ``addresses``: names such pods by their IP addresses, without a prefix length.
 
     Raises ``ValueError``.
     """

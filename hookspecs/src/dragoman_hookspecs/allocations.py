@@ -31,10 +31,13 @@ _MAIN_TABLE, _IPV6_METRIC = 254, 1024
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Route:
-    """A route of the device inside the pod; ``destination`` is a CIDR or ``default``.
+    """A route of the device inside the pod.
 
+    ``destination``: a CIDR or ``default``.
     ``gateway``: None means on-link.
+    ``source``: the preferred source address.
     ``metric``: the kernel's priority.
+    ``table``: the number of the routing table; by default the main table, or that of the link's VRF.
     ``scope``: ``global``, ``link`` or ``host``; by default ``link`` without a gateway and ``global`` with one.
     ``mtu``: in bytes.
     ``advmss``: TCP's maximum segment size, in bytes.
@@ -97,8 +100,9 @@ class IpamClaim:
 class Parameters:
     """The validated parameters of one device, merged key by key from its class and then its claim.
 
-    JSON names are camelCase (``podIfName``, ``interfaceSysctlIPv4``). ``own`` is an instance of the descriptor's
-    ``parameters`` class, or None if it has none. Values have their normal form (see ``values``).
+    ``own``: an instance of the descriptor's ``parameters`` class, or None if it has none.
+
+    JSON names are camelCase (``podIfName``, ``interfaceSysctlIPv4``). Values have their normal form (see ``values``).
 
     From ``setup_device`` on, ``pod_if_name`` has its number (see ``link_names``), and with ``keep_cluster_routes``,
     ``cluster_networks`` also has those that the agent found.
@@ -147,11 +151,16 @@ class Parameters:
 class Allocation:
     """One device of one claim, as the scheduler allocated it.
 
+    ``claim_uid``: the UID of the ResourceClaim.
+    ``claim_namespace``: its namespace.
+    ``claim_name``: its name.
     ``request``: ``request`` or ``request/subrequest``.
+    ``pool``: the device's pool, as the ResourceSlice and the claim's status name it.
     ``device``: the device as it was at prepare.
     ``share_id``: set for a share. Use it to recognise one, because the device's sharing flag may have changed since.
     ``consumed_capacity``: qualified names to quantities.
     ``parameters``: those of the class and the claim, merged.
+    ``admin_access``: the request has ``adminAccess``, so another claim may be using the device.
     ``device_class``: the class that the request names. If an older agent has not recorded it, it is empty until this
     agent has read the claim again, soon after its start.
     """
@@ -253,6 +262,7 @@ class AssignedAddresses:
     """An address provider's answer. It is stored with the allocation and added to the device's parameters.
 
     ``addresses``: each with a prefix length (``192.0.2.17/24``).
+    ``routes``: added to the parameter ``routes``, which wins for the same destination and table.
     ``detect_conflicts``: turns the parameter ``detectConflicts`` on.
     ``needs_link``: the addresses can only be obtained over the link in the pod, so core calls ``attach_addresses``.
     ``state``: the provider's own JSON; it also appears in the claim's status, so it must hold no secret.
@@ -297,11 +307,13 @@ class AddressLease:
 class Record:
     """A device in the ledger, with everything that its manager needs, also after a restart.
 
+    ``allocation``: the device, with its claim and parameters.
     ``plan``: the result of ``plan_device``.
     ``prepared``: None until setup has returned, so free must work from the plan alone.
     ``state_version``: the version of the distribution that wrote the state.
     ``snapshot``: the link's state on the host before the move; None while the device is detached.
     ``attached``: the result of attach; None while the device is detached.
+    ``addresses``: the address provider's answer, if there is one. ``allocation.parameters`` already includes it.
     ``netns``: the network namespace of the device's pod, which may have ended.
     ``siblings``: the claim's other devices as in ``CheckConfig``, each with its own manager's ``parameters.own``. Those
     in a pod have ``attached`` set. It is filled for ``attach_device``, ``verify_devices`` and ``recover_devices``.

@@ -69,6 +69,7 @@ class HostPaths:
 class Context:
     """The agent's information for a plugin.
 
+    ``node_name``: the name of the agent's Node object.
     ``driver_name``: the CDI vendor and attribute domain.
     ``state_dir``: the plugin's own folder; it exists before ``create`` and survives reboots.
     ``cdi_dir``: the folder of CDI specs.
@@ -167,8 +168,9 @@ class LinkPlugin(Descriptor):
 class AddressProvider(Descriptor):
     """Descriptor of a plugin that assigns IP addresses. A claim selects it with ``addressFrom: {<type>: <source>}``.
 
-    ``concurrent``: how many calls for different leases may overlap. ``check_source``: returns why no source can have a
-    name, or None; ``dragoman config check`` shows that as a warning.
+    ``type``: its key under ``addressFrom``, such as ``pool``.
+    ``concurrent``: how many calls for different leases may overlap.
+    ``check_source``: returns why no source can have a name, or None; ``dragoman config check`` shows that as a warning.
     """
 
     type: str

@@ -147,11 +147,14 @@ class Device:
     ``capacity``: named amounts, from which each allocation of a shared device consumes.
     ``allow_multiple_allocations``: the device is shared, so several claims can have it at once.
     ``counters``: what it takes from the inventory's counter sets while it is allocated.
+    ``taints``: published with the device, to keep away claims that do not tolerate them.
+    ``binding_conditions``: conditions in the claim's device status that must all be true before a pod is bound.
+    ``binding_failure_conditions``: conditions there, any of which makes the scheduler give up that binding.
     ``link``: the existing host interface that is moved into the pod, if any.
     ``link_source``: defaults to ``HOST`` if ``link`` is set, otherwise to ``CREATED``.
     ``takes_over``: host links besides ``link`` that nobody else can use while the device is in use, such as the parent
-    of a passthru macvlan. ``depends_on``: host links that must stay on the host, such as a PF or a parent. Core never
-    hands out a device that would take a link that the host uses, or a link that a device in use depends on.
+    of a passthru macvlan.
+    ``depends_on``: host links that must stay on the host, such as a PF or a parent.
     ``selected_by_name``: the settings give the exact name or PCI address of the link that the device takes. Only then
     may it take a link with a default route that the node does not depend on.
     ``unhealthy``: why the device cannot work now; empty if it can. An unhealthy device is published with a taint.
@@ -162,9 +165,12 @@ class Device:
     ``filter_values``: answers to the pool filter fields ``ifNames``, ``pfNames``, ``parentIfNames``, ``pciAddrs``,
     ``vendorIDs``, ``deviceIDs`` and ``drivers``; a field that is absent here never matches.
     ``node_allocatable``: node resource name (``cpu``, ``memory``, ...) to mapping and overhead.
+    ``pool_attributes``: the names of the attributes that come from the pool's settings. Managers leave it empty.
+
+    Core never hands out a device that would take a link that the host uses, or a link that a device in use depends on.
 
     Core adds the attributes ``pool`` and ``deviceManager`` and owns these two names. It also adds those that the
-    settings give to the device's pool, and lists their names in ``pool_attributes``, which managers leave empty.
+    settings give to the device's pool.
     """
 
     name: str
@@ -202,6 +208,7 @@ class Device:
 class Inventory:
     """The complete list of what a manager sees now.
 
+    ``devices``: also the unhealthy ones. Core keeps publishing those that are in pods and cannot be seen.
     ``counter_sets``: published in slices of their own.
     ``partition_type_attribute``: the string attribute that has the partition type of this manager's devices
     (``spec.partitionTypeAttribute``, Kubernetes 1.37).

@@ -21,8 +21,12 @@ class Health(enum.Enum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HealthReport:
-    """Health of one device. It becomes unknown after ``timeout`` seconds without a new report.
+    """Health of one device.
 
+    ``device``: its ``Device.name``.
+    ``health``: whether it is healthy, unhealthy or unknown.
+    ``message``: why it has that health, for people to read.
+    ``timeout``: the health becomes unknown after this many seconds without a new report.
     ``cause``: the reason, facts and advice behind the ``message`` of an unhealthy device.
     """
 
