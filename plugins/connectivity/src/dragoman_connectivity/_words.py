@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from dragoman_kit.wording import some
+
 
 def listed(names: Iterable[object], limit: int = 4) -> str:
     """Return ``a, b and c``, or ``a, b, c and 7 more`` beyond the limit."""
     words = list(dict.fromkeys(map(str, names)))
     if len(words) > limit:
-        words[limit - 1 :] = [f"{len(words) - limit + 1} more"]
+        return some(words, limit - 1)
     return " and ".join(filter(None, [", ".join(words[:-1]), *words[-1:]]))
 
 
