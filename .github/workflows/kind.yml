@@ -1,0 +1,54 @@
+# Runs the README's commands for kind. It depends on public registries, so no release waits for it.
+name: kind
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+    paths: [README.md, "deploy/**", .github/workflows/kind.yml]
+  schedule:
+    - cron: "17 4 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  readme:
+    runs-on: ubuntu-24.04  # has Docker, kubectl and Helm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - uses: actions/setup-go@v6
+        with: {go-version: stable, cache: false}
+      - name: Install kind
+        run: go install sigs.k8s.io/kind@v0.33.0
+      - name: Run the README's commands
+        id: readme
+        run: |
+          commands=$(sed -n '/^## On a kind cluster$/,/^## /s/^\$ //p' README.md)
+          bash -euxo pipefail -c "${commands:?the README has no commands for kind}"
+      - name: Check that each replica reaches the others on net1
+        run: |
+          addresses=$(kubectl get resourceclaims --output 'jsonpath={.items[*].status.devices[*].networkData.ips[*]}')
+          test "$(wc -w <<<"$addresses")" = 3
+          for pod in $(kubectl get pods --selector app=backup --output name); do
+            for address in $addresses; do
+              kubectl exec "$pod" -- ping -c 1 "${address%/*}"
+            done
+          done
+      - name: Collect the logs
+        if: failure()
+        run: |
+          kind export logs --name dragoman "$RUNNER_TEMP/logs"
+          kubectl describe pods --all-namespaces
+      - uses: actions/upload-artifact@v5
+        if: failure()
+        with:
+          name: kind-logs
+          path: ${{ runner.temp }}/logs
