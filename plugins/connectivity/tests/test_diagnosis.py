@@ -199,6 +199,14 @@ def test_a_sidecar_is_the_first_suspect_for_tcp():
     assert "Look for a redirect by envoy" in only(report(members, fault(wire.without("TCP"), between_nodes))).advice
 
 
+@pytest.mark.parametrize("is_bridge", [True, False])
+def test_br_netfilter_is_a_suspect_if_only_arp_passes_a_bridge(is_bridge):
+    members = [replace(each, parent="br1", is_bridge=is_bridge) for each in nodes(3)]
+    finding = only(report(members, fault(wire.without("ICMP", "UDP", "TCP"), between_nodes)))
+    assert "although ARP and neighbour discovery can pass" in finding.message
+    assert ("br_netfilter applies to br1, and then" in finding.advice) == is_bridge
+
+
 def unreadable(*_):
     raise DragomanError("you may not list pods")
 

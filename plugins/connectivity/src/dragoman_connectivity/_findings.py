@@ -208,6 +208,9 @@ class _Description:
         passing = [each for each in paths[0].result.passed if all(each in path.result.passed for path in paths)]
         if not passing and all(each.result.neighbour and not each.target.via for each in paths):
             passing = [_discovery(paths)]
+            if bridges := listed(self._nodes[name].parent for name in nodes_of(paths) if self._nodes[name].is_bridge):
+                rules = f"the nodes' masquerade and FORWARD rules, which br_netfilter applies to {bridges}"
+                suspects = f"{rules}, and then for {suspects}"
         message = f"a filter drops {what}, although {listed(passing)} can pass"
         if not passing:
             # The peer is behind a router, or the link has no ARP, so nothing shows that there is a way to it.
