@@ -1,12 +1,14 @@
 """Bridges on a node with br_netfilter, whose cluster network masquerades whatever is not for the node or its pods."""
 
 import contextlib
+import logging
 from pathlib import Path
 
 import pytest
 
 from dragoman_bridge import BridgeEntry, BridgeParameters, BridgeSettings, plugin
 from dragoman_hookspecs import Parameters, Route
+from dragoman_kit.host.nat_exemptions import NatExemptions, through_gateway_port
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.bench import Bench, allocate
 from dragoman_testkit.sandbox.apiserver import ApiServer
@@ -47,9 +49,10 @@ def sources_seen(client, server, addresses):
 class Site:
     """A node with the bridge manager, two pods, and a machine behind the node's eth0."""
 
-    def __init__(self, stack, folder):
+    def __init__(self, stack, folder, vlan=None):
         self.node, self.client, self.server, self.outside = (stack.enter_context(namespaces.pod()) for _ in range(4))
         self.folder = folder
+        self.vlan = vlan
         for each in (self.node, self.client, self.server, self.outside):
             with each.entered():
                 Path("/proc/sys/net/ipv6/conf/default/accept_dad").write_text("0")
@@ -66,14 +69,17 @@ class Site:
         self.start_manager()
 
     def start_manager(self):
-        self.bench = Bench.of(plugin, BridgeSettings(bridges=(BridgeEntry(name="br0", create=True),)), self.folder, 60)
+        entry = BridgeEntry(name="br0", create=True, vlans=(self.vlan,) if self.vlan else ())
+        self.bench = Bench.of(plugin, BridgeSettings(bridges=(entry,)), self.folder, 60)
 
     def start_pods(self, *, gateway=True, hairpin=False):
         own = BridgeParameters(gateway_addresses=with_prefix(GATEWAY) if gateway else (), hairpin=hairpin)
         routes = tuple(Route(destination="default", gateway=each) for each in GATEWAY if gateway)
         self.records = []
         for number, (pod, addresses) in enumerate([(self.client, CLIENT), (self.server, SERVER)]):
-            parameters = Parameters(pod_if_name="net1", addresses=with_prefix(addresses), routes=routes, own=own)
+            parameters = Parameters(
+                pod_if_name="net1", addresses=with_prefix(addresses), routes=routes, vlan=self.vlan, own=own
+            )
             record = self.bench.prepare(allocate(self.bench.scan().devices[0], parameters, number))
             self.records.append(self.bench.attach(record, pod.netns))
 
@@ -121,6 +127,34 @@ def test_a_service_with_a_backend_on_the_bridge_works_with_and_without_a_masquer
         assert sources_seen(client, site.server, SERVICE) == GATEWAY
     nft("flush chain inet cluster out")
     assert sources_seen(site.client, site.server, SERVICE) == CLIENT
+
+
+def check_gateway(site):
+    """Routed traffic and Services get the node's NAT, and bridged traffic does not."""
+    assert sources_seen(site.client, site.server, SERVER) == CLIENT
+    assert sources_seen(site.client, site.outside, OUTSIDE) == NODE
+    assert sources_seen(site.outside, site.server, SERVER) == GATEWAY
+    for client in (site.outside, site.client, site.server):
+        assert sources_seen(client, site.server, SERVICE) == GATEWAY
+    nft("flush chain inet cluster out")
+    assert sources_seen(site.client, site.server, SERVICE) == CLIENT
+
+
+def test_a_gateway_on_a_port_of_the_bridge_works_with_its_exemption(site):
+    """That of a VLAN is such a one. The lab tests it, because not every kernel filters VLANs."""
+    mac = "02:00:00:00:00:07"
+    site.start_pods(gateway=False)
+    ip(f"link add gw up address {mac} type veth peer name gw-port", "link set gw-port up master br0")
+    ip(*(f"address add {each} dev gw" for each in with_prefix(GATEWAY)))
+    for pod in (site.client, site.server):
+        with pod.entered():
+            ip(*(f"route add default via {each}" for each in GATEWAY))
+    with pytest.raises(TimeoutError):
+        source_seen(site.outside.netns, site.server.netns, SERVICE[0], timeout=0.3)
+
+    NatExemptions("test", Path("/proc"), logging.getLogger()).ensure(through_gateway_port("br0", mac))
+    nft("flush ruleset\n" + nft("list ruleset"))
+    check_gateway(site)
 
 
 def test_a_bridge_that_was_created_without_the_rules_gets_them_at_the_next_start(site):

@@ -12,6 +12,7 @@ from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e import objects
+from tests.e2e.netfilter import nft, source_seen
 from tests.e2e.test_dhcp import ip
 from tests.e2e.test_multus_networks import apply_converted, definition, pod
 from tests.e2e.trial import UPLINK, eventually
@@ -70,6 +71,30 @@ async def test_a_converted_pod_is_reached_without_the_agent_and_leaves_nothing(n
     await node.agent.start()
     await node.ended("ceph")
     assert node_links(node) == []
+
+
+@pytest.mark.nftables
+async def test_a_node_that_masquerades_keeps_its_address_on_the_parent_also_after_a_firewall_reload(node):
+    def source():
+        return source_seen(netns.own(), str(node.node.pods.netns("seen")), "192.0.2.7")
+
+    chain = "type nat hook postrouting priority 100; fib daddr type != local masquerade;"
+    reload = f"flush ruleset; table ip cluster {{ chain out {{ {chain} }}; }}"
+    with contextlib.ExitStack() as stack:
+        # The masquerade takes the node's first address if the outgoing link has none.
+        ip("address add 203.0.113.1/32 dev lo")
+        stack.callback(ip, "address delete 203.0.113.1/32 dev lo")
+        nft(reload)
+        stack.callback(nft, "delete table ip cluster")
+        node.start_pod("seen", {"addresses": ["192.0.2.7/24"]}, objects.request("net", "reached"))
+        await node.running("seen")
+        assert source() == NODE
+
+        nft(reload)
+        await eventually(lambda: "dragoman" in nft("list tables"), "the rules are back")
+        assert source() == NODE
+        await end(node, "seen")
+        assert "dragoman" not in nft("list tables")
 
 
 async def test_the_node_follows_a_pods_lease(node):

@@ -1,5 +1,6 @@
 """VLANs of the bridge manager, with real traffic. Hooks are called directly, except where the agent matters."""
 
+import contextlib
 import itertools
 import json
 import uuid
@@ -12,6 +13,8 @@ from dragoman_hookspecs import Parameters, Record
 from dragoman_testkit.bench import Bench, allocate
 from dragoman_testkit.crashes import crash_after
 from tests.e2e import objects
+from tests.e2e.netfilter import nft
+from tests.e2e.test_bridge_netfilter import NODE_RULES, Site, check_gateway
 from tests.lab.hardware import sh
 from tests.lab.network import link_names, network, pings, run
 from tests.lab.node import eventually
@@ -77,6 +80,24 @@ def test_isolated_ports_reach_the_gateway_of_their_vlan_but_not_each_other(net, 
     assert {"br0", "br0.7"} & link_names() == {"br0"}
     bench.free(bench.detach(third, plain.netns))
     assert link_names() == {"lo", "eth1"}
+
+
+@pytest.mark.extended
+def test_the_gateway_of_a_vlan_carries_services_on_a_node_that_masquerades(tmp_path):
+    with contextlib.ExitStack() as stack:
+        sh("modprobe br_netfilter")
+        stack.callback(sh, "modprobe --remove br_netfilter")
+        site = Site(stack, tmp_path, vlan=7)
+        site.start_pods()
+        check_gateway(site)
+
+        nft("flush ruleset" + NODE_RULES)
+        assert "masquerade" in site.drift()[0]
+        site.bench.recover(*site.records, complete=True)
+        check_gateway(site)
+        site.stop_pod()
+        site.stop_pod()
+        assert "dragoman" not in nft("list tables")
 
 
 @pytest.mark.extended

@@ -13,11 +13,11 @@ from pathlib import Path
 
 from dragoman_bridge import _gateways, _kernel, _ports
 from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
-from dragoman_bridge._nat_exemptions import NatExemptions
 from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._ports import PortSpec
 from dragoman_hookspecs import DeviceError, rules
 from dragoman_kit.host import created_links, host_links, identity, tags
+from dragoman_kit.host.nat_exemptions import Exemption, NatExemptions, between_ports, through_gateway_port
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 
 
@@ -94,13 +94,14 @@ class Bridges:
         filtering = host.filtering(bridge.index) if wanted.port.has_vlans else Filtering(False, 0)
         if self.is_ours(bridge) and not bridge.up:
             yield f"bridge {bridge.name} is down"
-        if self.is_ours(bridge) and host.lacks_exemption(bridge.name):
+        gateway = host.link(_gateway_name(wanted))
+        if any(map(host.lacks_exemption, self._needed_exemptions(bridge, gateway))):
             yield f"bridge {bridge.name} lacks the nftables rules that exempt it from the node's masquerade"
         if wanted.port.has_vlans and not filtering.enabled:
             yield f"bridge {bridge.name} does not filter VLANs"
         if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
             yield f"bridge {bridge.name} is not promiscuous"
-        specs, gateway = [wanted.port], host.link(_gateway_name(wanted))
+        specs = [wanted.port]
         if wanted.gateway_vlan and gateway and self.is_ours(gateway):
             specs.append(self._gateway_port(wanted.bridge, wanted.gateway_vlan))
             if not gateway.up:
@@ -121,13 +122,14 @@ class Bridges:
             if self.is_ours(bridge):
                 if wanted.port.has_vlans:
                     _kernel.enable_filtering(netlink, bridge.index)
-                self._exemptions.ensure(bridge.name)
                 self._bring_up(netlink, bridge)
-            elif self._exemptions.is_exempt(bridge.name):  # The node's bridge has replaced ours.
+            elif self._exemptions.is_in_force(between_ports(bridge.name)):  # The node's bridge has replaced ours.
                 self._remove_unused_exemptions(netlink)
             if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
                 netlink.set_link(bridge.index, flags=PROMISCUOUS, change=PROMISCUOUS)
             gateway = self._vlan_gateway(netlink, wanted, bridge) if wanted.gateway_vlan else bridge
+            for exemption in self._needed_exemptions(bridge, gateway):
+                self._exemptions.ensure(exemption)
             _gateways.add(netlink, self._proc, gateway, wanted.gateways)
             _ports.connect(netlink, self._proc, wanted.port, port, bridge)
 
@@ -184,8 +186,19 @@ class Bridges:
             _ports.write_sysctls(self._proc, "ipv6", link.name, {"accept_ra": "0"})
             netlink.set_link(link.index, up=True)
 
+    def _needed_exemptions(self, bridge: LinkInfo, gateway: LinkInfo | None) -> Iterator[Exemption]:
+        """``gateway`` is the bridge itself, or the node's link in one of its VLANs."""
+        if self.is_ours(bridge):
+            yield between_ports(bridge.name)
+            if gateway and gateway.kind == "veth" and gateway.mac and self.is_ours(gateway):
+                yield through_gateway_port(bridge.name, gateway.mac)
+
     def _remove_unused_exemptions(self, netlink: Netlink) -> None:
-        self._exemptions.keep_only(link.name for _, vlan, link in self._created(netlink) if not vlan)
+        needed: list[Exemption] = []
+        for name, _, link in self._created(netlink):
+            if bridge := netlink.link(name):
+                needed += self._needed_exemptions(bridge, link)
+        self._exemptions.keep_only(needed)
 
     def _remove_unused(self, netlink: Netlink, name: str) -> None:
         bridge = netlink.link(name)

@@ -9,8 +9,8 @@ from dataclasses import replace
 from ipaddress import ip_interface
 
 from dragoman_bridge import _kernel, _ports, _uplinks
+from dragoman_bridge._br_netfilter import filtered_versions
 from dragoman_bridge._bridges import Bridges, Connection, Reading
-from dragoman_bridge._nat_exemptions import NatExemptions
 from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._node_firewall import NodeFirewall, PodLink
 from dragoman_bridge._parameters import check_parameters, own
@@ -45,6 +45,7 @@ from dragoman_hookspecs import (
 from dragoman_kit import entries, netns
 from dragoman_kit.causes import link_outage, not_offered
 from dragoman_kit.host import created_links, host_links, tags
+from dragoman_kit.host.nat_exemptions import NatExemptions
 from dragoman_kit.managers import LINKS, NetdevManager, vlan_ids
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 
@@ -59,7 +60,9 @@ class Bridge(NetdevManager[BridgeSettings]):
     def __init__(self, context: Context, settings: BridgeSettings) -> None:
         super().__init__(context, settings)
         self._of_the_node = NodeBridges(context)
-        self._exemptions = NatExemptions(self._owner, context.host.proc, context.logger)
+        self._exemptions = NatExemptions(
+            self._owner, context.host.proc, context.logger, lambda: bool(filtered_versions(context.host.proc))
+        )
         self._bridges = Bridges(self._owner, context.host.proc, self._of_the_node, self._exemptions)
         self._firewall = NodeFirewall(context.host.proc, self._exemptions)
         self._in_use: dict[str, str] = {}

@@ -11,8 +11,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from dragoman_bridge import _conntrack, _gateways, _nftables
-from dragoman_bridge._nat_exemptions import NatExemptions, filtered_versions
+from dragoman_bridge._br_netfilter import filtered_versions
 from dragoman_hookspecs import Problem
+from dragoman_kit.host.nat_exemptions import NatExemptions, between_ports
 from dragoman_kit.netlink import Netlink, Rtnl, nfnetlink
 
 _CPU_SHARE = 0.005
@@ -65,7 +66,9 @@ class NodeFirewall:
         """Every node has masquerade rules, so only its connections show whether one applies to a bridge."""
         with Netlink() as netlink:
             bridges = filter(None, map(netlink.link, {link.bridge for link in links}))
-            exposed = {bridge.name: bridge for bridge in bridges if not self._exemptions.is_exempt(bridge.name)}
+            exposed = {
+                each.name: each for each in bridges if not self._exemptions.is_in_force(between_ports(each.name))
+            }
             of_node = {each.ip for bridge in exposed.values() for each in _gateways.of_the_node(netlink, bridge)}
         links = [link for link in links if link.bridge in exposed]
         watched = [each.ip for link in links for each in link.addresses if each.version in versions]

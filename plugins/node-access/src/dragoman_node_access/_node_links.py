@@ -1,7 +1,7 @@
 """The node link: the node's own macvlan or ipvlan link on a parent, which all pods there share.
 
 It has no address, and a route to each pod. A route's metric names the pod's link that needs it, so the kernel has the
-whole state, and deleting the node link removes all of it. Methods raise ``OSError`` or ``DeviceError``.
+whole state. Methods raise ``OSError`` or ``DeviceError``.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from contextlib import suppress
 
 from dragoman_hookspecs import Context, Route
 from dragoman_kit.host import created_links, host_links, identity, tags
+from dragoman_kit.host.nat_exemptions import NatExemptions, from_node
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, route_entry, sysctl
 from dragoman_node_access import _neighbours, _routes
 from dragoman_node_access._routes import NodeRoute
@@ -31,6 +32,7 @@ class NodeLinks:
     def __init__(self, context: Context, plugin: str) -> None:
         self._context = context
         self._owner = tags.owner(context.driver_name, plugin)
+        self._exemptions = NatExemptions(self._owner, context.host.proc, context.logger)
 
     def find(self, netlink: Netlink, parent: int) -> LinkInfo | None:
         """Return the parent's node link, if it has one."""
@@ -68,7 +70,17 @@ class NodeLinks:
         netlink.set_link(link.index, up=True)
         # An ARP request would announce the node's address with this MAC. ipvlan clears the flag when it comes up.
         netlink.set_link(link.index, flags=_NOARP, change=_NOARP)
+        self._exemptions.ensure(from_node(link.name))
         return link
+
+    def lacks_exemption(self, link: LinkInfo) -> bool:
+        """Return whether the node could masquerade its connections over a node link."""
+        return self._exemptions.needs_repair(from_node(link.name))
+
+    def remove_unused_exemptions(self, netlink: Netlink) -> None:
+        """Delete the nftables tables of node links that are gone."""
+        links = (link for link in host_links(netlink) if created_links.is_of(self._owner, link))
+        self._exemptions.keep_only(from_node(link.name) for link in links)
 
     def prune(self, netlink: Netlink, parent: int, is_needed: Callable[[NodeRoute], bool]) -> None:
         """Remove the routes that are not needed with their neighbours, and the node link with its last route."""
@@ -77,6 +89,7 @@ class NodeLinks:
         kept = {route.destination[0] for route in routes if is_needed(route)}
         if link is None or not kept:
             created_links.remove(self._tag(parent))
+            self.remove_unused_exemptions(netlink)
             return
         for route in routes:
             if not is_needed(route):

@@ -47,6 +47,7 @@ class _Host:
     parent: Parent
     routes: Sequence[NodeRoute]
     node_link: LinkInfo | None
+    lacks_exemption: bool
     own: Sequence[NodeRoute]
     neighbours: Mapping[Ip, str]
 
@@ -148,6 +149,7 @@ class NodeAccess:
         with step("remove the node's routes to former pods"), Netlink() as netlink:
             for parent in self._node_links.parents(netlink):
                 self._node_links.prune(netlink, parent, lambda route: route.metric in metrics)
+            self._node_links.remove_unused_exemptions(netlink)
 
     def _read(self, netlink: Netlink, links: Sequence[Attachment]) -> dict[int, _Host]:
         """Read each parent once, and the node's routes once for all."""
@@ -160,6 +162,7 @@ class NodeAccess:
                     parent=Parent(netlink, self._proc, parent, kind),
                     routes=routes,
                     node_link=node_link,
+                    lacks_exemption=node_link is not None and self._node_links.lacks_exemption(node_link),
                     own=_routes.over(netlink, node_link.index) if node_link else (),
                     neighbours=_neighbours.read(netlink, node_link.index) if node_link else {},
                 )
@@ -193,6 +196,8 @@ class NodeAccess:
             yield access.problem
         if access.routes and not (host.node_link and _node_links.is_ready(host.node_link, parent, mac)):
             yield f"the node's link to the pods on {parent.name} is missing or was changed"
+        if access.routes and host.lacks_exemption:
+            yield f"the node's link to the pods on {parent.name} is not exempt from the node's masquerade"
         for route in access.routes ^ {each for each in host.own if each.metric == metric}:
             yield f"the node's route to {route.destination[0]} is missing or outdated"
         for address in host.receivers(access):

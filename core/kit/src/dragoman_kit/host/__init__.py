@@ -2,7 +2,7 @@
 
 The module ``identity`` finds a link after a rename, and ``parents`` finds those that a manager builds on. ``tags``
 and ``created_links`` name, create and delete Dragoman's own links.
-``multipath`` takes a link out of the host's routes.
+``multipath`` takes a link out of the host's routes, and ``nat_exemptions`` out of its masquerade.
 """
 
 from dragoman_kit.host._selectors import Selected, Selector, is_representor, select

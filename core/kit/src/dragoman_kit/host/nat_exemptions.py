@@ -1,0 +1,135 @@
+"""Keeps the node's NAT rules away from traffic on links that Dragoman created, without changing the node's chains.
+
+Some cluster networks masquerade everything that is not for the node or its pods. A connection gets only one source
+translation, so an earlier chain of ours translates the source to itself.
+"""
+
+# ruff: noqa: SLF001  # an exemption's fields are private to this module
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import logging
+import os
+import re
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_kit.host import _nftables, tags
+from dragoman_kit.netlink import nfnetlink
+
+__all__ = ["Exemption", "NatExemptions", "between_ports", "from_node", "through_gateway_port"]
+
+_CONNECTIONS = "sys/net/netfilter/nf_conntrack_count"
+
+
+@dataclass(frozen=True, slots=True)
+class Exemption:
+    """The rules for some traffic. Get one from a function of this module."""
+
+    _subject: str
+    _chain: _nftables.Chain
+    _rules: tuple[bytes, ...]
+
+
+def between_ports(bridge: str) -> Exemption:
+    """Keep the source of bridged packets, which br_netfilter passes to the node's NAT chains."""
+    # notrack would break Services: the reply of a backend on the client's bridge is bridged, and must be translated.
+    return _keep_source(f"bridge {bridge}", bridge, local=False)
+
+
+def from_node(link: str) -> Exemption:
+    """Keep the source of the node's own connections over a link. Without an address, it would get another link's."""
+    return _keep_source(f"link {link}", link, local=True)
+
+
+def through_gateway_port(bridge: str, mac: str) -> Exemption:
+    """Do not track packets while they are bridged to or from the node's own link with this MAC.
+
+    They pass the node's chains again when they are routed, and only the first pass that is tracked gets NAT.
+    """
+    ends = (_nftables.has_mac(mac, as_source=each) for each in (True, False))
+    rules = tuple(_nftables.enters_by(bridge) + end + _nftables.skip_tracking() for end in ends)
+    return Exemption(f"gateway {mac} on bridge {bridge}", _nftables.BEFORE_TRACKING, rules)
+
+
+def _keep_source(subject: str, link: str, *, local: bool) -> Exemption:
+    # In this hook, a routed packet has an input link. A bridged one has none, and neither has one from the node.
+    match = _nftables.leaves_by(link) + _nftables.has_no_input_link() + _nftables.has_source(local=local)
+    # Services need their masquerade, as for a pod that reaches itself.
+    match += _nftables.has_original_destination()
+    rules = tuple(match + _nftables.keep_source(version) for version in (4, 6))
+    return Exemption(subject, _nftables.BEFORE_SOURCE_NAT, rules)
+
+
+class NatExemptions:
+    """One nftables table for each exemption of an owner. No method raises, because most nodes work without them.
+
+    A NAT rule turns on connection tracking, so tables are added only while ``is_needed``. By default, that is while the
+    node already tracks connections.
+    """
+
+    def __init__(
+        self, owner: str, proc: Path, logger: logging.Logger, is_needed: Callable[[], bool] | None = None
+    ) -> None:
+        self._prefix = f"dragoman-{owner}-"
+        self._connections = proc / _CONNECTIONS
+        self._logger = logger
+        self._is_needed = is_needed or self._tracks_connections
+        self._refused: set[Exemption] = set()
+
+    def is_in_force(self, exemption: Exemption) -> bool:
+        """Return whether an exemption is needed, and its table has its rules."""
+        if self._is_needed():
+            with contextlib.suppress(OSError), nfnetlink.connect() as netlink:
+                return _nftables.count_rules(netlink, self._table(exemption)) == len(exemption._rules)
+        return False
+
+    def needs_repair(self, exemption: Exemption) -> bool:
+        """Return whether a table is missing that is needed and that the kernel has not refused."""
+        return exemption not in self._refused and self._is_missing(exemption)
+
+    def ensure(self, exemption: Exemption) -> None:
+        """Add an exemption's table if it is missing. The kernel's refusal is logged once."""
+        if not self._is_missing(exemption):
+            return
+        try:
+            _check_kernel()
+            with nfnetlink.connect() as netlink:
+                _nftables.replace_table(netlink, self._table(exemption), exemption._chain, exemption._rules)
+        except OSError as error:
+            if exemption not in self._refused:
+                self._logger.warning("cannot exempt %s from the node's masquerade: %s", exemption._subject, error)
+            self._refused.add(exemption)
+        else:
+            self._refused.discard(exemption)
+
+    def keep_only(self, exemptions: Iterable[Exemption]) -> None:
+        """Delete the owner's other tables."""
+        if not self._connections.exists():
+            return  # Without connection tracking there are none, and asking would load nftables.
+        kept = set(map(self._table, exemptions))
+        with contextlib.suppress(OSError), nfnetlink.connect() as netlink:
+            for table in _nftables.table_names(netlink):
+                if table.startswith(self._prefix) and table not in kept:
+                    _nftables.delete_table(netlink, table)
+
+    def _tracks_connections(self) -> bool:
+        with contextlib.suppress(OSError):
+            return int(self._connections.read_text()) > 0
+        return False
+
+    def _is_missing(self, exemption: Exemption) -> bool:
+        return self._is_needed() and not self.is_in_force(exemption)
+
+    def _table(self, exemption: Exemption) -> str:
+        return f"{self._prefix}{tags.digest(exemption._subject, 12)}"
+
+
+def _check_kernel() -> None:
+    """An older kernel accepts the rules, but applies them to routed packets too."""
+    major, minor = map(int, re.findall(r"\d+", os.uname().release)[:2])
+    if (major, minor) < (5, 5):
+        raise OSError(errno.EOPNOTSUPP, "this needs Linux 5.5")
