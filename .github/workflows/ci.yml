@@ -65,6 +65,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install --yes "linux-modules-extra-$(uname -r)"
+          sudo modprobe br_netfilter
           sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       # containerd and buildah cannot stack their overlays on the container's, so /tmp and /root are volumes.
       - name: Run it on Debian, from whose archive the test nodes take their programs

@@ -64,7 +64,7 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
     match given.word:
         case "build":
             _say(
-                f"{build.programs()}\n{runtime.installed()}\n{helm.program()}\n{prometheus.program()}\n{agent_image.archives()}"
+                f"{build.programs()}\n{build.coredns()}\n{runtime.installed()}\n{helm.program()}\n{prometheus.program()}\n{agent_image.archives()}"
             )
         case "manifests":
             helm.write_manifests()

@@ -1,8 +1,8 @@
-"""All Kubernetes commands as one program, built from the published Go modules of a release.
+"""All Kubernetes commands as one program, and CoreDNS, built from their published Go modules.
 
 The first build takes a quarter of an hour of two cores and leaves 4 GB in Go's own build cache; a further one half a
-minute. ``DRAGOMAN_KUBE_VERSION`` names the release; ``DRAGOMAN_KUBE_BIN`` a folder of ready programs, and then nothing
-is built.
+minute. ``DRAGOMAN_KUBE_VERSION`` names the release; ``DRAGOMAN_KUBE_BIN`` a folder of ready programs, and
+``DRAGOMAN_COREDNS`` a ready CoreDNS, which are then not built.
 """
 
 from __future__ import annotations
@@ -16,9 +16,12 @@ from pathlib import Path
 from tests.cluster import cache, toolchain
 from tests.cluster.tools import Failed, again, run
 
-PROGRAMS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kubectl")
+PROGRAMS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "kubectl")
 _SOURCE = Path(__file__).parent / "kube" / "main.go"
 _DEFAULT = "1.37.2"
+_COREDNS_SOURCE = _SOURCE.parent / "coredns" / "main.go"
+_COREDNS = "1.14.3"
+"""It must need no library in a newer version than the default release has."""
 
 
 def version() -> str:
@@ -50,18 +53,42 @@ def programs() -> Path:
     return cache.kept(name, lambda folder, _: _build(folder, release))
 
 
+def coredns() -> Path:
+    """Return the program, built if need be."""
+    if given := os.environ.get("DRAGOMAN_COREDNS"):
+        return Path(given)
+    name = f"coredns-{_COREDNS}-{cache.digest(_COREDNS_SOURCE.read_bytes(), Path(__file__).read_bytes())}"
+    return cache.kept(name, lambda folder, _: _build_coredns(folder)) / "coredns"
+
+
 def _build(folder: Path, release: str) -> None:
-    source = folder / "source"
-    source.mkdir()
-    (source / "main.go").write_bytes(_SOURCE.read_bytes())
-    (source / "go.mod").write_text(_module(release))
-    go, env = toolchain.go(), toolchain.environment()
-    again(lambda: run([go, "mod", "tidy"], cwd=source, env=env))
     stamp = "k8s.io/component-base/version.git"
-    flags = f"-s -w -X {stamp}Version=v{release} -X {stamp}Major=1 -X {stamp}Minor={release.split('.')[1]}"
-    run([go, "build", "-o", folder / "kube", "-ldflags", flags, "."], cwd=source, env=env)
+    flags = f"-X {stamp}Version=v{release} -X {stamp}Major=1 -X {stamp}Minor={release.split('.')[1]}"
+    _compile(folder / "kube", _SOURCE, _module(release), flags)
     for name in PROGRAMS:
         (folder / name).symlink_to("kube")
+
+
+def _build_coredns(folder: Path) -> None:
+    # With Kubernetes' versions of the libraries that both use, most of it is already in Go's cache.
+    module = _module(_DEFAULT)
+    module += f"require k8s.io/client-go {_staging_version(_DEFAULT)}\n"
+    module += f"require github.com/coredns/coredns v{_COREDNS}\n"
+    _compile(folder / "coredns", _COREDNS_SOURCE, module)
+
+
+def _compile(program: Path, main: Path, module: str, linker_flags: str = "") -> None:
+    source = program.parent / "source"
+    source.mkdir()
+    (source / "main.go").write_bytes(main.read_bytes())
+    (source / "go.mod").write_text(module)
+    go, env = toolchain.go(), toolchain.environment()
+    again(lambda: run([go, "mod", "tidy"], cwd=source, env=env))
+    run([go, "build", "-o", program, "-ldflags", f"-s -w {linker_flags}", "."], cwd=source, env=env)
+
+
+def _staging_version(release: str) -> str:
+    return f"v0.{release.split('.', 1)[1]}"
 
 
 def _module(release: str) -> str:
@@ -71,11 +98,10 @@ def _module(release: str) -> str:
     text = Path(found["GoMod"]).read_text()
     language = re.findall(r"^(?:go|godebug) .*$", text, re.MULTILINE)
     staged = re.findall(r"^\s*(k8s\.io/[a-z-]+) => \./staging/", text, re.MULTILINE)
-    published = f"v0.{release.split('.', 1)[1]}"
     lines = [
         "module dragoman.invalid/kube",
         *language,
         f"require k8s.io/kubernetes v{release}",
-        *(f"replace {name} => {name} {published}" for name in staged),
+        *(f"replace {name} => {name} {_staging_version(release)}" for name in staged),
     ]
     return "\n".join(lines) + "\n"

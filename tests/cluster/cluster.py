@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 
 from tests.cluster import agent_image, files, helm, parts
 from tests.cluster.api import Api
+from tests.cluster.cluster_network import DNS, PROXY
 from tests.cluster.container_runtime import IS_CRIO
 from tests.cluster.helm import CHART
 from tests.cluster.machine import fresh_disk
@@ -19,19 +20,19 @@ from tests.cluster.switch import Switch
 
 T = TypeVar("T")
 
-CHART_VALUES: dict[str, Any] = {
+_COMMON_VALUES: dict[str, Any] = {
     "image.repository": agent_image.REPOSITORY,
     "image.tag": agent_image.STANDARD,
     "image.pullPolicy": "Never",
-    "apiServer.host": files.ADDRESS,
 } | ({"host.preset": "crio"} if IS_CRIO else {})
-"""What the chart needs here, where there is neither a registry nor kube-proxy."""
+CHART_VALUES = _COMMON_VALUES | {"apiServer.host": files.ADDRESS}
+"""What the chart needs where there is neither a registry nor kube-proxy."""
 
 
 class Cluster:
     """``count`` nodes, a control plane and a switch, each with a subfolder of ``folder`` as its disk.
 
-    With ``all_in_one`` there is only one machine, which is both control plane and node.
+    With ``all_in_one`` there is only one machine, which is both control plane and node, without Services or DNS.
     """
 
     def __init__(self, folder: Path, count: int, *, lease: bool = True, all_in_one: bool = False) -> None:
@@ -46,8 +47,8 @@ class Cluster:
             self.control_plane = Node(folder, lease=lease)
             self.nodes = [self.control_plane]
         else:
-            self.control_plane = machine(0, parts.CONTROL_PLANE)
-            self.nodes = [machine(number + 1, parts.WORKER, self.control_plane) for number in range(count)]
+            self.control_plane = machine(0, (*parts.CONTROL_PLANE, DNS))
+            self.nodes = [machine(number + 1, (*parts.WORKER, PROXY), self.control_plane) for number in range(count)]
 
     @property
     def api(self) -> Api:
@@ -96,8 +97,9 @@ class Cluster:
         return run_helm(self.control_plane, *words)
 
     def install(self, values: Mapping[str, Any], *options: str, chart: Path = CHART) -> None:
-        """Install or upgrade the release with these values over ``CHART_VALUES``. Raises ``Failed``."""
-        sets = helm.options(CHART_VALUES | dict(values))
+        """Install or upgrade the release with these values over those that the nodes need. Raises ``Failed``."""
+        has_services = all(PROXY in node.parts for node in self.nodes)
+        sets = helm.options((_COMMON_VALUES if has_services else CHART_VALUES) | dict(values))
         self.helm("upgrade", "--install", "--create-namespace", helm.NAME, str(chart), *sets, *options)
 
 

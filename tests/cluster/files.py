@@ -16,11 +16,14 @@ MAX_NODES = 9
 ADDRESS = "10.77.0.1"
 """Of the machine with the API server."""
 SERVER = f"https://{ADDRESS}:6443"
+API_SERVICE = "10.96.0.1"
+POD_NETWORK = "10.244.0.0/16"
 
 TOKENS = {
     "admin": ("admin", "system:masters"),
     "scheduler": ("system:kube-scheduler", ""),
     "controller-manager": ("system:kube-controller-manager", ""),
+    "kube-proxy": ("system:kube-proxy", ""),
 }
 """User and group by token. A kubelet's token is its node's name."""
 
@@ -42,8 +45,12 @@ def routes(number: int) -> list[str]:
     """Return the commands of ``ip`` that add a machine's routes."""
     if number:
         return ["route add default via 10.77.0.254"]  # the kubelet needs one; no such router exists
-    # There is no NAT, so the API server answers pods at their own addresses.
-    return [f"route add {pod_range(each)} via {address(each)}" for each in range(1, MAX_NODES + 1)]
+    return pod_routes(number)
+
+
+def pod_routes(number: int) -> list[str]:
+    """Return the commands of ``ip`` that add a machine's routes to the pods of all others."""
+    return [f"route add {pod_range(each)} via {address(each)}" for each in range(1, MAX_NODES + 1) if each != number]
 
 
 def gates() -> dict[str, bool]:

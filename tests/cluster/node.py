@@ -9,8 +9,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from tests.cluster import build, container_runtime, files, parts, runtime
+from tests.cluster import build, cluster_network, container_runtime, files, parts, runtime
 from tests.cluster.api import Api, ApiError, Wire
+from tests.cluster.cluster_network import DNS, PROXY
 from tests.cluster.container_runtime import RUNTIME
 from tests.cluster.machine import Machine, fresh_disk
 from tests.cluster.switch import MANAGEMENT, UPLINKS, Switch, mac
@@ -27,6 +28,7 @@ class Node(Machine):
     """A machine that boots ``programs``. ``number`` decides its name and addresses; 0 is a separate control plane.
 
     ``control_plane`` is the machine with the API server, by default this one. ``switch`` connects it to others.
+    A worker that runs kube-proxy also joins the pod network, and its pods use cluster DNS.
     """
 
     def __init__(
@@ -48,6 +50,7 @@ class Node(Machine):
         self._installed = runtime.installed()
         self.runtime = container_runtime.of(self)
         made = parts.make(disk, self._installed, self.runtime.command(), self._is_ready, self.name, self.address)
+        made |= {name: make(self) for name, make in cluster_network.PARTS.items() if name in programs}
         self.parts |= {name: made[name] for name in programs}
         self._api: Api | None = None
         self._images: set[Path] = set()
@@ -70,12 +73,7 @@ class Node(Machine):
 
         ``kubelet`` is more of its configuration. ``images`` are archives beside busybox; importing later is slower.
         """
-        if self.control_plane is not self:
-            parts.copy_credentials(self.control_plane.disk, self.disk)
-        elif "kube-apiserver" in self.parts:
-            parts.write_credentials(self.disk)
-        parts.write_settings(self.disk, self._installed, f"/{self.cgroup}", self.number, kubelet or {})
-        self.runtime.write_config()
+        self._write_settings(kubelet or {})
         archives = [self._installed / "image.tar", *images] if RUNTIME in self.parts else []
         if self.runtime.preload(archives):
             self._images.update(archives)
@@ -85,6 +83,8 @@ class Node(Machine):
         if "kube-controller-manager" in self.parts:
             for manifest in _KUBELET_READS_CLAIMS:
                 self.api.apply(manifest)
+        if DNS in self.parts:
+            cluster_network.publish_dns(self.api)
         if "kubelet" in self.parts:
             until(lambda: self.api.get("ServiceAccount", "default"), "the namespace has its service account")
 
@@ -97,6 +97,8 @@ class Node(Machine):
     def power_on(self) -> None:
         super().power_on()
         self._add_links()
+        if PROXY in self.parts:
+            cluster_network.connect_pods(self, self.number)
 
     def power_off(self) -> None:
         super().power_off()
@@ -120,7 +122,7 @@ class Node(Machine):
             self.register()
 
     def partition(self) -> None:
-        """Drop all packets between it and the API server, until ``reconnect`` or a reboot. The uplinks still work."""
+        """Drop all packets to the API server and the pod network, until ``reconnect`` or a reboot. Uplinks work."""
         assert self._switch, "a cluster of one cannot be partitioned"
         self._switch.connect(MANAGEMENT, self.number, connected=False)
 
@@ -135,8 +137,10 @@ class Node(Machine):
     def register(self) -> None:
         """Restart the kubelet, and wait until the Node object is ready."""
         (self.disk / "agent.token").unlink(missing_ok=True)  # bound to the previous object
-        self.parts["kubelet"].end()
-        self.parts["kubelet"].start(self.spaces)
+        for name in ("kubelet", PROXY):  # kube-proxy exits when its Node is deleted
+            if part := self.parts.get(name):
+                part.end()
+                part.start(self.spaces)
 
     def restore_lenders(self) -> None:
         """Recreate those that were destroyed with a pod's network namespace."""
@@ -162,6 +166,18 @@ class Node(Machine):
                 self.run("ip", "link", "delete", "probe")
                 return kind
         raise Failed("this kernel has no links of kind dummy or ifb")
+
+    def _write_settings(self, kubelet: Mapping[str, Any]) -> None:
+        if self.control_plane is not self:
+            parts.copy_credentials(self.control_plane.disk, self.disk)
+        elif "kube-apiserver" in self.parts:
+            parts.write_credentials(self.disk)
+        if DNS in self.parts:
+            cluster_network.write_corefile(self.disk)
+        if PROXY in self.parts:
+            kubelet = {**cluster_network.KUBELET, **kubelet}
+        parts.write_settings(self.disk, self._installed, f"/{self.cgroup}", self.number, kubelet)
+        self.runtime.write_config()
 
     def _add_links(self) -> None:
         if self._switch:

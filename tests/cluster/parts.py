@@ -15,7 +15,8 @@ from tests.cluster.tools import run
 CONTROL_PLANE = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
 WORKER = (RUNTIME, "kubelet")
 ORDER = (RUNTIME, *CONTROL_PLANE, "kubelet")
-"""All of them, in the order in which they start."""
+"""Those of a cluster of one, in the order in which they start."""
+SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 _CLIENT, _PEER = "http://127.0.0.1:2379", "http://127.0.0.1:2380"
 
@@ -53,7 +54,7 @@ def write_credentials(disk: Path) -> None:
     key, public = disk / "accounts.key", disk / "accounts.pub"
     run(["openssl", "genpkey", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:2048", "-out", key])
     run(["openssl", "pkey", "-in", key, "-pubout", "-out", public])
-    names = f"subjectAltName=DNS:localhost,IP:127.0.0.1,IP:{files.ADDRESS}"
+    names = f"subjectAltName=DNS:localhost,IP:127.0.0.1,IP:{files.ADDRESS},IP:{files.API_SERVICE}"
     request = ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=kube-apiserver", "-addext", names]
     run(["openssl", *request, "-keyout", authority(disk).with_suffix(".key"), "-out", authority(disk)])
 
@@ -72,7 +73,7 @@ def make(
         "kubelet": [programs / "kubelet", *_kubelet(disk, node, address)],
     }
     # containerd looks for its shim there.
-    env = {"PATH": f"{runtime / 'bin'}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}
+    env = {"PATH": f"{runtime / 'bin'}:{SYSTEM_PATH}"}
     return {
         name: Part(
             name,

@@ -14,6 +14,7 @@ from tests.addresses.objects import address_pool
 from tests.cluster import flows, multus, objects
 from tests.cluster.api import ApiError
 from tests.cluster.connectivity import run, start
+from tests.cluster.fleet import bridges
 from tests.cluster.switch import port
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
@@ -311,13 +312,10 @@ def bridged(name):
 
 
 def test_a_bridge_works_through_its_uplink(cluster, tenant):
-    cluster.on_each_node(lambda node: node.ip("link add br-wired up type bridge", "link set uplink1 master br-wired"))
-    try:
+    with bridges.wired(cluster, "br-wired"), bridges.exempted(cluster, "br-wired"):
         tenant.create(bridged("br-wired"))
         code, report, _ = run(tenant, "br-wired")
         tenant.until(lambda: not leftovers(tenant), "the test's objects are gone")
-    finally:
-        cluster.on_each_node(lambda node: node.ip("link delete br-wired"))
     assert (code, [each["state"] for each in report["paths"]]) == (0, ["ok"] * 6)
 
 

@@ -1,18 +1,15 @@
 """Pods on different nodes share the uplinks' network, whatever happens to a node's way to the API server."""
 
 import ipaddress
-import os
 
 import pytest
 
 from tests.addresses.objects import address_pool
 from tests.cluster import files, helm, objects
 from tests.cluster.agent import DRIVER
-from tests.cluster.part import Part
 from tests.cluster.waiting import until
 
 RANGE = "198.18.0.0/24"
-COREDNS = os.environ.get("DRAGOMAN_COREDNS")
 VALUES = {
     "settings": {
         "deviceManagerConfigs": {"macvlan": {"ifaces": [{"parentIfName": "uplink0", "count": 4}]}},
@@ -249,23 +246,14 @@ def test_a_claim_gets_a_requested_address_that_another_node_had(cluster, case, n
 
 
 @pytest.mark.extended
-@pytest.mark.skipif(not COREDNS, reason="DRAGOMAN_COREDNS does not name the program")
 @pytest.mark.usefixtures("database")
 def test_coredns_resolves_the_pods_name_in_both_families(cluster, case):
-    machine = cluster.control_plane
-    plugin = f"kubernetes cluster.local {{\nkubeconfig {machine.disk / 'admin.kubeconfig'}\n}}"
-    (corefile := machine.disk / "Corefile").write_text(f".:53 {{\nbind {files.ADDRESS}\nerrors\n{plugin}\n}}\n")
-    server = Part("coredns", [COREDNS, "-conf", corefile], log=machine.disk / "logs" / "coredns.log")
     (reservation,) = cluster.api.list("AddressReservation")
     addresses = set(reservation["spec"]["addresses"])
     assert len(addresses) == 2
 
     def resolved(name):
-        script = f"nslookup {name}.{case.namespace}.svc.cluster.local {files.ADDRESS}; true"
+        script = f"nslookup {name}.{case.namespace}.svc.cluster.local; true"
         return set(case.exec("peer", "sh", "-c", script).split())
 
-    server.launch(machine.spaces)
-    try:
-        case.until(lambda: resolved("db-0.db") >= addresses and resolved("db") >= addresses, "both names resolve")
-    finally:
-        server.end()
+    case.until(lambda: resolved("db-0.db") >= addresses and resolved("db") >= addresses, "both names resolve")
