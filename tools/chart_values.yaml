@@ -68,6 +68,14 @@ properties:
       port: *port
       maxSurge: {type: [integer, string], minimum: 1, pattern: "^([1-9][0-9]?|100)%$"}
       minReadySeconds: &count {type: integer, minimum: 0}
+      startupProbe: &probe
+        properties:
+          initialDelaySeconds: *count
+          periodSeconds: &positive {type: integer, minimum: 1}
+          timeoutSeconds: *positive
+          failureThreshold: *positive
+      readinessProbe: *probe
+      livenessProbe: *probe
       hostPID: *flag
       # An API server without strict validation drops a misspelt key of these objects, so their keys are listed.
       <<: &pod

@@ -97,6 +97,10 @@ agent:
   maxSurge: 10%
   # How long the old agent stands by in case the new one fails.
   minReadySeconds: 30
+  # For very slow nodes. Each takes initialDelaySeconds, periodSeconds, timeoutSeconds and failureThreshold.
+  startupProbe: {}
+  readinessProbe: {}
+  livenessProbe: {}
   # For runtimes that name a pod's network namespace /proc/<pid>/ns/net.
   hostPID: false
   priorityClassName: system-node-critical

@@ -104,17 +104,13 @@ spec:
           # scheduled, and an HTTP probe would reach the old one.
           startupProbe:
             exec: {command: [dragoman-probe, healthz]}
-            periodSeconds: 2
-            timeoutSeconds: 10
-            failureThreshold: 150
+            {{- mergeOverwrite (dict "periodSeconds" 2 "timeoutSeconds" 10 "failureThreshold" 150) ($agent.startupProbe | default dict) | toYaml | nindent 12 }}
           readinessProbe:
             exec: {command: [dragoman-probe, readyz]}
-            periodSeconds: 10
-            timeoutSeconds: 10
+            {{- mergeOverwrite (dict "periodSeconds" 10 "timeoutSeconds" 10) ($agent.readinessProbe | default dict) | toYaml | nindent 12 }}
           livenessProbe:
             exec: {command: [dragoman-probe, healthz]}
-            periodSeconds: 60
-            timeoutSeconds: 10
+            {{- mergeOverwrite (dict "periodSeconds" 60 "timeoutSeconds" 10) ($agent.livenessProbe | default dict) | toYaml | nindent 12 }}
           terminationMessagePolicy: FallbackToLogsOnError
           resources:
             {{- toYaml $agent.resources | nindent 12 }}

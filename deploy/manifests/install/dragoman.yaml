@@ -88,9 +88,9 @@ spec:
           # scheduled, and an HTTP probe would reach the old one.
           startupProbe:
             exec: {command: [dragoman-probe, healthz]}
+            failureThreshold: 150
             periodSeconds: 2
             timeoutSeconds: 10
-            failureThreshold: 150
           readinessProbe:
             exec: {command: [dragoman-probe, readyz]}
             periodSeconds: 10

@@ -21,6 +21,11 @@ DEFAULTS = yaml.safe_load((helm.CHART / "values.yaml").read_text())
 MONITORED = {f"monitoring.{name}.enabled": True for name in ("serviceMonitor", "alerts", "dashboard")}
 NUMBERS = ["apiServer.port", "agent.port", "agent.maxSurge", "agent.minReadySeconds", "controller.replicas"]
 NUMBERS += ["uninstall.timeout"]
+NUMBERS += [
+    f"agent.{kind}Probe.{key}"
+    for kind in ("startup", "readiness", "liveness")
+    for key in ("initialDelaySeconds", "periodSeconds", "timeoutSeconds", "failureThreshold")
+]
 POD = {
     "priorityClassName": "@",
     "resources": {"limits": {"cpu": "@"}},
