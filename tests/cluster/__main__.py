@@ -6,8 +6,7 @@ import argparse
 import contextlib
 import signal
 import sys
-from collections.abc import Callable, Mapping, Sequence
-from functools import partial
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 import yaml
@@ -19,12 +18,15 @@ from tests.cluster import agent_image, build, files, helm, image, objects, prome
 from tests.cluster.agent import Agent
 from tests.cluster.cluster import Cluster
 from tests.cluster.machine import destroy, spaces_of
+from tests.cluster.sriov.cluster import SriovCluster
+from tests.cluster.sriov.guest import DISK_IMAGE
+from tests.cluster.sriov.site import SRIOV_POOL, Site
 from tests.cluster.tools import Failed, environment
 
 DISK = Path("/tmp/dragoman-cluster")
 _FORWARDED: Mapping[str, str] = {
     "kubectl": "run kubectl as the administrator",
-    "shell": "after up --for-chart: open a shell with kubectl, helm, dragoman and the tutorial's files",
+    "shell": "after up --for-chart or --sriov: open a shell with kubectl, helm, dragoman and the tutorial's files",
     "exec": "[--node NAME] PROGRAM...: run a program on a node, by default node-1",
     "dragoman": "[--node NAME] COMMAND...: ask that node's agent, or the API server",
 }
@@ -39,8 +41,12 @@ def main() -> None:
     up = words.add_parser("up", help="start a cluster, with agents and a class for each of their pools")
     counts = range(1, files.MAX_NODES + 1)
     up.add_argument("--nodes", type=int, choices=counts, default=1, metavar="N", help="the number of nodes (default 1)")
-    up.add_argument("--no-agent", action="store_true", help="with everything but the agent")
-    up.add_argument("--for-chart", action="store_true", help="with the agent's image, and none of its objects")
+    content = up.add_mutually_exclusive_group()
+    content.add_argument("--no-agent", action="store_true", help="with everything but the agent")
+    content.add_argument("--for-chart", action="store_true", help="with the agent's image, and none of its objects")
+    content.add_argument(
+        "--sriov", action="store_true", help="with the chart, and one more node with emulated SR-IOV cards"
+    )
     words.add_parser("down", help="end it; nothing is left")
     words.add_parser("record", help="write the golden files of the tests of the wire anew, from a node of its own")
     bench = words.add_parser("bench", help="measure the agent on a node of its own")
@@ -68,10 +74,8 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
             )
         case "manifests":
             helm.write_manifests()
-        case "up" if given.for_chart:
-            _up(given.nodes, _for_chart, [agent_image.archives() / f"{agent_image.STANDARD}.tar"])
         case "up":
-            _up(given.nodes, partial(_install, with_agent=not given.no_agent))
+            _up(given)
         case "down":
             _down()
         case "record":
@@ -93,15 +97,21 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
     return 0
 
 
-def _up(count: int, set_up: Callable[[Cluster], str], images: Sequence[Path] = ()) -> None:
+def _up(given: argparse.Namespace) -> None:
     if DISK.exists():
         raise Failed(f"{DISK} is there: a cluster runs, or did not end well; python -m tests.cluster down")
+    images = [agent_image.archives() / f"{agent_image.STANDARD}.tar"] if given.for_chart or given.sriov else []
+    all_in_one = given.nodes == 1 and not given.sriov
     DISK.mkdir()
     cluster = None
     try:
-        cluster = Cluster(DISK, count, lease=False, all_in_one=count == 1)
+        if given.sriov:
+            _say("Booting a virtual machine under emulation, which takes a few minutes")
+            cluster = SriovCluster(DISK, given.nodes, lease=False)
+        else:
+            cluster = Cluster(DISK, given.nodes, lease=False, all_in_one=all_in_one)
         cluster.start(images=images)
-        instructions = set_up(cluster)
+        instructions = _set_up(cluster, given)
     except BaseException as error:
         if isinstance(error, AssertionError) and cluster and cluster.control_plane.is_on:
             raise Failed(f"{error}\nThe logs are under {DISK}; python -m tests.cluster down removes it") from error
@@ -109,15 +119,32 @@ def _up(count: int, set_up: Callable[[Cluster], str], images: Sequence[Path] = (
             cluster.stop()
         destroy(DISK)
         raise
-    logs = DISK / "logs" if count == 1 else DISK / "*" / "logs"
-    names = ", ".join(node.name for node in cluster.nodes)
+    logs = DISK / "logs" if all_in_one else DISK / "*" / "logs"
+    names = ", ".join(node["metadata"]["name"] for node in cluster.api.list("Node"))
     _say(f"Kubernetes {build.version()} runs on {names}; its logs are in {logs}")
     _say(instructions)
 
 
-def _for_chart(cluster: Cluster) -> str:
+def _set_up(cluster: Cluster, given: argparse.Namespace) -> str:
+    """Install what the options ask for, and return instructions for the user."""
+    if isinstance(cluster, SriovCluster):
+        return _offer_vfs(cluster)
+    if given.for_chart:
+        tutorial.write(cluster.control_plane.disk)
+        return tutorial.INSTRUCTIONS
+    return _install(cluster, with_agent=not given.no_agent)
+
+
+def _offer_vfs(cluster: SriovCluster) -> str:
     tutorial.write(cluster.control_plane.disk)
-    return tutorial.INSTRUCTIONS
+    site = Site(cluster)
+    site.install()
+    site.configure(**SRIOV_POOL)
+    site.on_host("true")
+    return (
+        f"{cluster.guest.name} has the cards and the agent. Its NodeConfig offers four VFs of pf0.\n"
+        "Next: python -m tests.cluster shell, and there kubectl apply -f deploy/examples/sriov.yaml"
+    )
 
 
 def _install(cluster: Cluster, *, with_agent: bool) -> str:
@@ -152,11 +179,13 @@ def _forward(word: str, arguments: Sequence[str]) -> int:
         return _run_on(control_plane, str(build.programs() / "kubectl"), *arguments)
     if word == "shell":
         if not (control_plane / "tutorial").exists():
-            raise Failed("the shell needs a cluster from python -m tests.cluster up --for-chart")
+            raise Failed("the shell needs a cluster from python -m tests.cluster up --for-chart or --sriov")
         return _run_on(control_plane, *tutorial.shell(control_plane), *arguments)
     name, rest = _take_node(arguments)
     if name not in disks:
         raise Failed(f"--node {name}: no such machine; choose from {', '.join(sorted(disks))}")
+    if (disks[name] / DISK_IMAGE).exists():
+        raise Failed(f"{name} is a virtual machine; its links are in the pod `host`: kubectl exec host -- ip link")
     if word == "exec":
         return _run_on(disks[name], *rest)
     file = disks[name] / "agent.yaml"

@@ -22,8 +22,8 @@ HERE = Path(__file__).parent
 _LOGS = {"agent": 60, "controller": 30, "kubelet": 30, RUNTIME: 15}
 """Logs that a failure shows, and how many lines."""
 _NODES = pytest.StashKey[Sequence[Node]]()
-_GROUPS = {"daemonset": "chart", "fleet": "fleet", "migration": "migration"}
-"""xdist groups of the folders that have a cluster of their own."""
+_GROUPS = {"daemonset": "chart", "fleet": "fleet", "sriov": "fleet", "migration": "migration"}
+"""xdist groups of the folders that have a cluster of their own. The two that need most CPU take turns."""
 _NUMBERS = itertools.count(1)
 
 

@@ -65,8 +65,12 @@ class Containerd(ContainerRuntime):
     def command(self) -> list[str | Path]:
         return [self._installed / "bin" / "containerd", "--config", self.config_file]
 
-    def write_config(self) -> None:
-        self.config_file.write_text(_CONTAINERD.format(disk=self._machine.disk, bin=self._installed, pause=image.PAUSE))
+    def write_config(self, slowdown: int = 1) -> None:
+        """``slowdown`` multiplies containerd's default timeouts."""
+        paths = {"disk": self._machine.disk, "bin": self._installed}
+        self.config_file.write_text(
+            _CONTAINERD.format(**paths, pause=image.PAUSE, short=2 * slowdown, long=5 * slowdown)
+        )
 
     def import_image(self, archive: Path) -> None:
         self._ctr("images", "import", archive)
@@ -204,8 +208,12 @@ state = "/run/containerd"
   socket_path = "/var/run/nri/nri.sock"
   plugin_path = "{disk}/nri/plugins"
   plugin_config_path = "{disk}/nri/conf.d"
-  plugin_registration_timeout = "5s"
-  plugin_request_timeout = "2s"
+  plugin_registration_timeout = "{long}s"
+  plugin_request_timeout = "{short}s"
+[timeouts]
+  "io.containerd.timeout.shim.cleanup" = "{long}s"
+  "io.containerd.timeout.shim.load" = "{long}s"
+  "io.containerd.timeout.task.state" = "{short}s"
 """
 
 _CRIO = """

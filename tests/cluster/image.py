@@ -8,6 +8,7 @@ import io
 import json
 import platform
 import tarfile
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +24,11 @@ _COMMANDS = (
 
 def write(path: Path, busybox: Path) -> None:
     """Write the archive; both names stand for the same image."""
-    plain = _layer(busybox)
+    write_archive(path, busybox_layer(busybox), (PAUSE, BUSYBOX))
+
+
+def write_archive(path: Path, plain: bytes, names: Sequence[str]) -> None:
+    """Write an image whose only layer is this tar file."""
     blobs: dict[str, bytes] = {}
 
     def put(kind: str, content: bytes) -> dict[str, Any]:
@@ -32,11 +37,11 @@ def write(path: Path, busybox: Path) -> None:
         return {"mediaType": _MEDIA + kind, "digest": f"sha256:{name}", "size": len(content)}
 
     architecture = {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
-    layer = put("layer.v1.tar+gzip", gzip.compress(plain, mtime=0))
+    layer = put("layer.v1.tar+gzip", gzip.compress(plain, compresslevel=1, mtime=0))
     config = put("config.v1+json", _json(_config(architecture, hashlib.sha256(plain).hexdigest())))
     manifest = put("manifest.v1+json", _json({"schemaVersion": 2, "config": config, "layers": [layer]}))
     manifest["platform"] = {"architecture": architecture, "os": "linux"}
-    named = [manifest | {"annotations": {"io.containerd.image.name": name}} for name in (PAUSE, BUSYBOX)]
+    named = [manifest | {"annotations": {"io.containerd.image.name": name}} for name in names]
     with tarfile.open(path, "w") as archive:
         _add(archive, "oci-layout", _json({"imageLayoutVersion": "1.0.0"}))
         _add(archive, "index.json", _json({"schemaVersion": 2, "manifests": named}))
@@ -53,7 +58,7 @@ def _config(architecture: str, layer: str) -> dict[str, Any]:
     }
 
 
-def _layer(busybox: Path) -> bytes:
+def busybox_layer(busybox: Path) -> bytes:
     content = io.BytesIO()
     with tarfile.open(fileobj=content, mode="w") as layer:
         for name in _FOLDERS:

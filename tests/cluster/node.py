@@ -18,7 +18,7 @@ from tests.cluster.switch import MANAGEMENT, UPLINKS, Switch, mac
 from tests.cluster.tools import Failed
 from tests.cluster.waiting import until
 
-__all__ = ["LENDERS", "UPLINKS", "Node", "fresh"]
+__all__ = ["LENDERS", "UPLINKS", "Node", "fresh", "takes_pods"]
 
 LENDERS = ("lender0", "lender1")
 """Links that pods borrow. Each is a veth whose peer is ``<name>-wire``; so are the uplinks without a switch."""
@@ -197,14 +197,7 @@ class Node(Machine):
             return self.runtime.cri.answers()
         if name == "kube-apiserver":
             return self._answers("/readyz")
-        return name != "kubelet" or (self._kubelet_answers() and self._takes_pods())
-
-    def _takes_pods(self) -> bool:
-        status = (self.api.get("Node", self.name) or {}).get("status", {})
-        # What it said before a reboot still stands there.
-        booted = status.get("nodeInfo", {}).get("bootID") == (self.disk / "boot_id").read_text().strip()
-        conditions = status.get("conditions", ())
-        return booted and any(each["type"] == "Ready" and each["status"] == "True" for each in conditions)
+        return name != "kubelet" or (self._kubelet_answers() and takes_pods(self.api, self))
 
     def _kubelet_answers(self) -> bool:
         connection = http.client.HTTPConnection("127.0.0.1", 10248, timeout=30)
@@ -219,6 +212,14 @@ class Node(Machine):
             return self.api.raw("GET", path) == "ok"
         except ApiError:
             return False
+
+
+def takes_pods(api: Api, machine: Machine) -> bool:
+    """Return whether the machine's kubelet has reported it ready since the last boot."""
+    status = (api.get("Node", machine.name) or {}).get("status", {})
+    booted = status.get("nodeInfo", {}).get("bootID") == (machine.disk / "boot_id").read_text().strip()
+    conditions = status.get("conditions", ())
+    return booted and any(each["type"] == "Ready" and each["status"] == "True" for each in conditions)
 
 
 _KUBELET_READS_CLAIMS = (

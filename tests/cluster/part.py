@@ -30,7 +30,7 @@ class Part:
     ) -> None:
         self.name = name
         self.log = log
-        self._command = command
+        self.command = command
         self._ready = ready
         self.env = dict(env or {})
         self._process: subprocess.Popen[bytes] | None = None
@@ -45,7 +45,7 @@ class Part:
         assert self.pid is None, f"{self.name} runs already"
         with self.log.open("ab") as log:
             self._process = spaces.start(
-                self._command,
+                self.command,
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,

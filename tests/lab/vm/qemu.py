@@ -1,4 +1,4 @@
-"""Boot the virtual machine, run one command in it, and power it off."""
+"""The virtual machine, which boots, runs one command, and powers off."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from tests.cluster.tools import Failed
@@ -21,17 +22,37 @@ _KERNEL_ARGUMENTS = (
     "rcupdate.rcu_expedited=1 cryptomgr.notests randomize_kstack_offset=off init_on_alloc=0 "
     "numa_balancing=disable norandmaps transparent_hugepage=never lsm=capability hardened_usercopy=off"
 )
-# With more than 2.75 GiB of memory, QEMU maps the registers of igb's VFs at the wrong address. On a newer
-# CPU model the guest would copy memory with instructions that QEMU emulates byte by byte.
+# On a newer CPU model the guest would copy memory with instructions that QEMU emulates byte by byte.
 _MACHINE = """
-    -machine q35 -accel tcg,tb-size=512 -cpu Nehalem,rdrand=on -smp 1 -m 2560
+    -machine q35 -accel tcg,tb-size=1536 -cpu Nehalem,rdrand=on
     -nodefaults -no-user-config -display none -no-reboot
-    -object memory-backend-ram,id=memory0,size=2304M -numa node,nodeid=0,memdev=memory0,cpus=0
-    -object memory-backend-ram,id=memory1,size=256M -numa node,nodeid=1,memdev=memory1
     -device intel-iommu,aw-bits=48
     -device pxb-pcie,id=pcie.1,bus=pcie.0,bus_nr=128,numa_node=1
     -chardev stdio,id=output,signal=off -device virtio-serial-pci,bus=pcie.0 -device virtconsole,chardev=output
 """
+
+
+@dataclass(frozen=True)
+class NumaNode:
+    """With more than 2,816 MiB in all, QEMU maps the registers of igb's VFs at the wrong address."""
+
+    cpus: tuple[int, ...]
+    mebibytes: int
+
+
+_ONE_CPU = (NumaNode((0,), 2304), NumaNode((), 256))
+
+
+def prepare(job: Path, command: Sequence[str], environment: Mapping[str, str], numa: Sequence[NumaNode]) -> list[str]:
+    """Write the boot files into ``job``, and return QEMU's command line, which needs ``build.tool_environment``.
+
+    The guest has that folder as /run/lab, and can write nowhere else on the host.
+    """
+    tools, kernel = build.tools(), build.kernel()
+    (job / "initramfs").write_bytes(initramfs.create(tools, kernel))
+    (job / "job.sh").write_text(_script(command, environment))
+    (job / "console").touch()
+    return ["qemu-system-x86_64", *_topology(numa), *_arguments(tools, kernel, job)]
 
 
 def run(command: Sequence[str], environment: Mapping[str, str], timeout: float) -> int:
@@ -39,14 +60,10 @@ def run(command: Sequence[str], environment: Mapping[str, str], timeout: float) 
 
     Raises ``Failed`` if the guest crashes or still runs after ``timeout`` seconds.
     """
-    tools, kernel = build.tools(), build.kernel()
     with tempfile.TemporaryDirectory(prefix="lab-") as folder:
         job = Path(folder)
-        (job / "initramfs").write_bytes(initramfs.create(tools, kernel))
-        (job / "job.sh").write_text(_script(command, environment))
-        (job / "console").touch()
         # A session of its own gets its own share of a busy CPU; it must still end with this process.
-        qemu = ["setpriv", "--pdeathsig", "KILL", "qemu-system-x86_64", *_arguments(tools, kernel, job)]
+        qemu = ["setpriv", "--pdeathsig", "KILL", *prepare(job, command, environment, _ONE_CPU)]
         try:
             _relay_output(qemu, timeout)
             return int((job / "status").read_text())
@@ -80,6 +97,16 @@ def _script(command: Sequence[str], environment: Mapping[str, str]) -> str:
     return "".join(f"{shlex.join(line)}\n" for line in lines)
 
 
+def _topology(numa: Sequence[NumaNode]) -> list[str]:
+    count = sum(len(node.cpus) for node in numa)
+    arguments = ["-smp", f"{count},sockets={count}", "-m", str(sum(node.mebibytes for node in numa))]
+    for number, node in enumerate(numa):
+        cpus = "".join(f",cpus={cpu}" for cpu in node.cpus)
+        arguments += ["-object", f"memory-backend-ram,id=memory{number},size={node.mebibytes}M"]
+        arguments += ["-numa", f"node,nodeid={number},memdev=memory{number}{cpus}"]
+    return arguments
+
+
 def _arguments(tools: Path, kernel: Path, job: Path) -> list[str]:
     arguments = [*_MACHINE.split(), "-L", f"{tools}/usr/share/qemu", "-L", f"{tools}/usr/share/seabios"]
     arguments += ["-kernel", f"{kernel}/boot/image", "-initrd", f"{job}/initramfs", "-append", _KERNEL_ARGUMENTS]
@@ -90,6 +117,6 @@ def _arguments(tools: Path, kernel: Path, job: Path) -> list[str]:
         arguments += ["-device", f"virtio-9p-pci,bus=pcie.0,fsdev={tag},mount_tag={tag}"]
     for slot, nic in enumerate(hardware.NICS.values(), 1):
         arguments += ["-device", f"pcie-root-port,id=port{slot},bus=pcie.{nic.root},chassis={slot},slot={slot}"]
-        arguments += ["-netdev", f"hubport,id={nic.name},hubid=0"]
-        arguments += ["-device", f"{nic.model},bus=port{slot},netdev={nic.name},mac={nic.mac},romfile="]
+        arguments += ["-netdev", f"hubport,id=cable{slot},hubid=0"]
+        arguments += ["-device", f"{nic.model},id={nic.name},bus=port{slot},netdev=cable{slot},mac={nic.mac},romfile="]
     return arguments

@@ -1,0 +1,1 @@
+"""A real kubelet on the emulated cards of the lab."""
