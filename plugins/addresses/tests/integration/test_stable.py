@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses import ipset
-from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS
+from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, Reservation
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import (
@@ -41,6 +41,16 @@ def test_a_pod_without_an_identity_gets_an_ordinary_address_that_is_not_reserved
     assert len({each.assigned.addresses[0] for each in (kept, *leases)}) == 14
     assert {each.assigned.mac for each in leases} == {None}
     assert len(world.holders()) == 1
+
+
+def test_a_reservation_that_was_taken_since_it_was_read_is_not_deleted(world):
+    a = world.agent("a")
+    a.release(a.assign(*world.schedule("db-0", "a")))
+    (unused,) = map(Reservation, world.api.list(RESERVATIONS))
+    a.assign(*world.schedule("db-0", "a"))
+    unused.delete_if_unused(world.api)
+    (kept,) = world.api.list(RESERVATIONS)
+    assert "deletionTimestamp" not in kept["metadata"]
 
 
 def test_after_a_forced_deletion_the_pod_waits_until_the_node_is_out_of_service(world, caplog):
