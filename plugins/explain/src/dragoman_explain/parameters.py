@@ -11,7 +11,10 @@ from dragoman_allocator.decode import to_json
 from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import AllocationResult, Device, ResourceClaim
 from dragoman_allocator.reasons.survey import parts
-from dragoman_explain._phrases import Phrase, claim_mention
+from dragoman_explain._phrases import (
+    Phrase,
+    claim_mention,
+)
 from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.node_failures import NodeFailure
 from dragoman_explain.report import NodeReport
@@ -26,9 +29,7 @@ class ParameterCheck:
     check: CheckParameters
     driver: str
 
-    def of(
-        self, cluster: ClusterState, subject: Subject, nodes: Sequence[NodeReport]
-    ) -> tuple[list[Reason], list[str]]:
+    def of(self, world: ClusterState, subject: Subject, nodes: Sequence[NodeReport]) -> tuple[list[Reason], list[str]]:
         """Return what the node would refuse, and notes. ``nodes`` are those that were tried, the best first."""
         errors: list[Reason] = []
         notes: list[str] = []
@@ -37,14 +38,14 @@ class ParameterCheck:
             name = claim_name(claim)
             allocation = claim.status.allocation or (nodes[0].allocations.get(name) if nodes else None)
             names = {part.device_class_name for each in claim.spec.devices.requests or () for _, part in parts(each)}
-            classes = [each for each in cluster.classes if each.metadata.name in names]
+            classes = [each for each in world.classes if each.metadata.name in names]
             configs = [*(claim.spec.devices.config or ()), *(one for each in classes for one in each.spec.config or ())]
             if not configs and not (allocation and allocation.devices.config):
                 continue
             try:
                 body = {"spec": to_json(claim.spec), "status": {"allocation": allocation and to_json(allocation)}}
                 body["metadata"] = {"namespace": claim.metadata.namespace}
-                managers = self._managers(cluster, claim, allocation)
+                managers = self._managers(world, claim, allocation)
                 found = self.check(body, list(map(to_json, classes)), driver=self.driver, managers=managers)
             except RecursionError:
                 notes.append(Phrase(claim_mention(name), ": its parameters are nested too deeply to be checked"))
@@ -57,16 +58,16 @@ class ParameterCheck:
         return errors, notes
 
     def _managers(
-        self, cluster: ClusterState, claim: ResourceClaim, allocation: AllocationResult | None
+        self, world: ClusterState, claim: ResourceClaim, allocation: AllocationResult | None
     ) -> Mapping[str, set[str]]:
         """Return the managers of each request's devices; of all the driver's devices if none is chosen yet."""
         if allocation is None:
-            slices = (each for each in cluster.slices if each.spec.driver == self.driver)
+            slices = (each for each in world.slices if each.spec.driver == self.driver)
             every = self._types(device for each in slices for device in each.spec.devices or ())
             return {name: every for each in claim.spec.devices.requests or () for name, _ in parts(each)}
         devices: defaultdict[str, list[Device]] = defaultdict(list)
         for result in allocation.devices.results or ():
-            published = (device for each in cluster.slices_of(result) for device in each.spec.devices or ())
+            published = (device for each in world.slices_of(result) for device in each.spec.devices or ())
             devices[result.request] += (each for each in published if each.name == result.device)
         return {request: self._types(found) for request, found in devices.items()}
 
