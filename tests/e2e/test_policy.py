@@ -50,11 +50,15 @@ async def test_a_link_passes_nothing_before_its_rules_also_when_it_is_restored(s
     async def drops():
         return (await site.dropped(db)).get("ingress", 0) > 0
 
+    def is_restored():
+        link = site.trial.pod_links("db").get("lan")
+        return link and link.up  # it comes up after it has got its addresses
+
     with packets.streams(site.namespaces, flows(OUTSIDE, DB, 53, "UDP")):
         await site.start(db, parameters={"mac": mac})
         await eventually(drops, "the stream reaches the filter")
         packets.run(site.netns(db), "ip", "link", "delete", "lan")
-        await eventually(lambda: "lan" in site.trial.pod_links("db"), "the link is restored")
+        await eventually(is_restored, "the link is restored")
         await site.expect(allowed=flows(OUTSIDE, DB, 5432), forbidden=flows(OUTSIDE, DB, 80))
         assert await drops()
         assert packets.unclaimed_datagrams(site.netns(db)) == 0
