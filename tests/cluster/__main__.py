@@ -41,12 +41,9 @@ def main() -> None:
     up = words.add_parser("up", help="start a cluster, with agents and a class for each of their pools")
     counts = range(1, files.MAX_NODES + 1)
     up.add_argument("--nodes", type=int, choices=counts, default=1, metavar="N", help="the number of nodes (default 1)")
-    content = up.add_mutually_exclusive_group()
-    content.add_argument("--no-agent", action="store_true", help="with everything but the agent")
-    content.add_argument("--for-chart", action="store_true", help="with the agent's image, and none of its objects")
-    content.add_argument(
-        "--sriov", action="store_true", help="with the chart, and one more node with emulated SR-IOV cards"
-    )
+    up.add_argument("--no-agent", action="store_true", help="with everything but the agent")
+    up.add_argument("--for-chart", action="store_true", help="with the agent's image, and none of its objects")
+    up.add_argument("--sriov", action="store_true", help="with the chart, and one more node with emulated SR-IOV cards")
     words.add_parser("down", help="end it; nothing is left")
     words.add_parser("record", help="write the golden files of the tests of the wire anew, from a node of its own")
     bench = words.add_parser("bench", help="measure the agent on a node of its own")
@@ -98,6 +95,8 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
 
 
 def _up(given: argparse.Namespace) -> None:
+    if given.sriov and (given.no_agent or given.for_chart):
+        raise Failed("--sriov installs the chart, so it takes neither --no-agent nor --for-chart")
     if DISK.exists():
         raise Failed(f"{DISK} is there: a cluster runs, or did not end well; python -m tests.cluster down")
     images = [agent_image.archives() / f"{agent_image.STANDARD}.tar"] if given.for_chart or given.sriov else []
@@ -140,7 +139,7 @@ def _offer_vfs(cluster: SriovCluster) -> str:
     site = Site(cluster)
     site.install()
     site.configure(**SRIOV_POOL)
-    site.on_host("true")
+    site.on_host("true")  # starts the pod `host`
     return (
         f"{cluster.guest.name} has the cards and the agent. Its NodeConfig offers four VFs of pf0.\n"
         "Next: python -m tests.cluster shell, and there kubectl apply -f deploy/examples/sriov.yaml"
