@@ -1,8 +1,8 @@
 """The plugin API of Dragoman.
 
 A plugin is a distribution whose entry point in the group ``dragoman.plugins`` names a descriptor: ``DeviceManager``,
-``LinkPlugin``, ``AddressProvider``, ``Writer``, ``Controller`` or ``Commands``. Import all types from this package. The
-hooks are specified in ``dragoman_hookspecs.hooks``.
+``LinkPlugin``, ``AddressProvider``, ``Writer``, ``NodeService``, ``Controller`` or ``Commands``.
+Import all types from this package. The hooks are specified in ``dragoman_hookspecs.hooks``.
 """
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector
@@ -65,6 +65,7 @@ from dragoman_hookspecs.descriptors import (
     DeviceManager,
     HostPaths,
     LinkPlugin,
+    NodeService,
     NoSettings,
     Plugin,
     Writer,
@@ -230,6 +231,7 @@ __all__ = [
     "NodeAllocatable",
     "NodeAllocatableMapping",
     "NodeAllocatableOverhead",
+    "NodeService",
     "ObjectKind",
     "ObjectReader",
     "Origin",

@@ -74,6 +74,7 @@ class Context:
     ``state_dir``: the plugin's own folder; it exists before ``create`` and survives reboots.
     ``cdi_dir``: the folder of CDI specs.
     ``host``: where the host's sysfs and procfs are mounted.
+    ``kubelet_root``: the kubelet's root folder. The chart mounts its ``plugins_registry`` and ``pod-resources``.
     ``logger``: writes to the agent's log under the plugin's name.
     ``report_problems``: replaces the list of ``Problem`` that this plugin object adds to ``dragoman status``; an empty
     list clears it. It never blocks, and any thread may call it.
@@ -98,6 +99,7 @@ class Context:
     report_problems: Callable[[Iterable[Problem]], None] = lambda _: None
     cluster: Cluster = field(default_factory=NoCluster)
     metrics: Callable[[Callable[[], str]], None] = lambda _: None
+    kubelet_root: Path = Path("/var/lib/kubelet")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -189,6 +191,14 @@ class Writer(Descriptor):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class NodeService(Descriptor):
+    """Descriptor of a plugin that runs in the agent from ``start`` to ``stop``, and has no part in any claim.
+
+    It needs both hooks, and is stopped while its section has ``enabled: false``.
+    """
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Controller(Descriptor):
     """Descriptor of a cluster controller, run by ``dragoman controller``."""
 
@@ -198,4 +208,4 @@ class Commands(Descriptor):
     """Descriptor of a plugin that adds commands to the CLI, or checks to ``dragoman config check``."""
 
 
-Plugin = DeviceManager | LinkPlugin | AddressProvider | Writer | Controller | Commands
+Plugin = DeviceManager | LinkPlugin | AddressProvider | Writer | NodeService | Controller | Commands

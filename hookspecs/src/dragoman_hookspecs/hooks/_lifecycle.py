@@ -1,6 +1,6 @@
 """Hooks of every plugin.
 
-All are optional.
+All are optional, except that a ``NodeService`` needs ``start`` and ``stop``.
 """
 
 from __future__ import annotations

@@ -80,6 +80,7 @@ def plugin_set(settings: Settings, node: str, with_sections: Sections | None = N
         driver_name=settings.driver_name,
         state_dir=settings.paths.state_dir,
         cdi_dir=settings.paths.cdi_dir,
+        kubelet_root=settings.paths.kubelet_root,
         host=HostPaths(sys=settings.paths.sys, proc=settings.paths.proc),
     )
     return load(

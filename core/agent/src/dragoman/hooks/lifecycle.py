@@ -23,6 +23,7 @@ from dragoman_hookspecs import (
     Descriptor,
     DragomanError,
     HealthReport,
+    NodeService,
     Record,
     RunController,
     Start,
@@ -144,6 +145,8 @@ class Lifecycle:
     async def _start_or_retry(self, calls: PluginCalls) -> None:
         if self._loop is None:
             return  # a passive agent: all plugins are started when it becomes the active one
+        if isinstance(calls.plugin.descriptor, NodeService) and not calls.plugin.enabled:
+            return  # unlike other plugins, it has no prepared claims to serve
         if not await self._start_one(calls):
             self._retries[calls] = asyncio.create_task(self._retry(calls))
 
@@ -192,7 +195,8 @@ class Lifecycle:
         if settings == old.settings and enabled == old.enabled:
             return ""
         by_hook = old.has("apply_settings") and calls in self._started
-        if settings != old.settings and not by_hook:
+        is_switched = isinstance(old.descriptor, NodeService) and enabled != old.enabled
+        if is_switched or (settings != old.settings and not by_hook):
             new = await self._in_thread(lambda: self._plugins.recreate(old, sections))
             await self._stop_one(calls)
             self._plugins.replace(old, new)

@@ -17,6 +17,7 @@ from dragoman_hookspecs import (
     Descriptor,
     DeviceManager,
     LinkPlugin,
+    NodeService,
     Writer,
 )
 from dragoman_hookspecs.hooks import HOOKS, RESERVED_NAMES
@@ -28,6 +29,7 @@ KINDS: Mapping[type[Descriptor], str] = {
     LinkPlugin: "link",
     AddressProvider: "provider",
     Writer: "writer",
+    NodeService: "service",
     Controller: "controller",
     Commands: "commands",
 }
@@ -64,6 +66,8 @@ def _missing_hooks(hooks: set[str], kind: str) -> Iterator[str]:
         required = set()
     if kind == "commands" and not specific:
         required = {"register_commands"}
+    if kind == "service":
+        required = {"start", "stop"}
     if missing := sorted(required - hooks):
         yield f"lacks {', '.join(missing)}, which a {kind} must have"
     if kind == "link" and not hooks & {"before_attach", "after_attach"}:
