@@ -81,6 +81,7 @@ _RULES: Mapping[str, JsonObject] = {
     "*.bonds[].name": _DNS_LABEL,
     "*.bonds[].count": _between(0, 4096),
     "*.nodeTag.tags[].name": _DNS_LABEL,
+    "*.numa.checkSeconds": _between(0.1, 3600),
     "*.bridges[].ifName": _INTERFACE,
     "*.bridges[].count": _between(0, 1023),
     "*.rxQueue.ifaces[].count": {"minimum": 1},

@@ -47,6 +47,12 @@ properties:
           items: {required: [path], properties: {path: &path {type: string, pattern: "^/."}, readOnly: *flag}}
     properties:
       addresses: {properties: {<<: *plugin, writeWhereabouts: *flag}}
+      numa:
+        properties:
+          <<: *plugin
+          resources:
+            type: array
+            items: {type: string, maxLength: 63, pattern: "^[a-z0-9][-a-z0-9.]*/[-A-Za-z0-9_.]*[A-Za-z0-9]$"}
       policy: {properties: {<<: *plugin, enforce: {type: [boolean, "null"]}, unenforceable: {enum: [report, refuse]}}}
   host:
     properties:

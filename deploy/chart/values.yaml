@@ -70,6 +70,11 @@ plugins:
     enforce: null
     # A selected pod that can bypass its rules, such as one with vfio, RDMA or NET_ADMIN: report or refuse.
     unenforceable: report
+  numa:
+    enabled: true
+    # Resources, such as intel.com/fast, whose pods get their exclusive CPUs from the NUMA node of their VFs. Such pods
+    # fail when their node reboots, as under a device plugin (plugins/numa/README.md).
+    resources: []
 
 host:
   # standard, crio, gke, k0s, k3s, microk8s, openshift or rke2 (docs/install.md). Sets kubeletRoot and runtimeSocket.

@@ -24,13 +24,14 @@ UNSCHEDULABLE = {"nodeSelector": {"none": "true"}}
 
 
 @contextlib.contextmanager
-def policies(node, namespace, *others, **values):
+def policies(node, namespace, *others, aligned=(), **values):
     """Yield the API in a new namespace that the chart's policies cover, with ``others`` applied too."""
     node.repair()
     api = node.api.within(namespace)
     node.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
     api.apply({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}})
     values = {"multus": {"namespaces": [namespace], "resources": [VF], **values}}
+    values["plugins.numa.resources"] = list(aligned)
     manifests = [*helm.objects(helm.template(values, "--show-only=templates/multus-admission.yaml")).values(), *others]
     try:
         for manifest in reversed(manifests):  # those that wait_for_policies sees come last
@@ -210,3 +211,16 @@ def test_the_status_that_multus_writes_is_kept_apart(node):
         until(lambda: multus.is_allowed(agent, "patch", "pods", "status"), "the role is in force")
         assert write(agent, "complete") == ("complete", "default only")
         assert write(api, "new sandbox") == ("complete", "new sandbox")
+
+
+@pytest.mark.extended
+def test_each_limit_for_an_aligned_resource_becomes_one_for_its_tokens(node):
+    limit = "numa.dragoman.dev/example.com_vf"
+    with policies(node, "multus-aligned", aligned=[VF, GPU]) as api:
+        manifest = with_limits(annotated("web", "lan", **UNSCHEDULABLE))
+        spec = api.apply(manifest)["spec"]
+        for part in ("limits", "requests"):
+            amounts = [each["resources"].get(part) for each in (*spec["initContainers"], *spec["containers"])]
+            assert amounts == [{limit: "1"}, {limit: "2", GPU: "1"}, None]
+        assert api.apply(manifest)["spec"] == spec
+        assert limit not in json.dumps(stored(api, with_limits(objects.pod("plain"))))

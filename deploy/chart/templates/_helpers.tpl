@@ -184,6 +184,12 @@ microk8s:
 {{- $_ := set $own.pluginConfigs.multus "keepClusterRoutes" true }}
 {{- end }}
 {{- end }}
+{{- with (.Values.plugins.numa).resources }}
+{{- $_ := merge $own (dict "pluginConfigs" (dict "numa" (dict "resources" .))) }}
+{{- if include "dragoman.multusEnabled" $ }}
+{{- $_ := set $own.pluginConfigs.multus "numaAligned" . }}
+{{- end }}
+{{- end }}
 {{- /* Agents of release 0.1.1 report a section that they do not know, unless it is disabled. So `required` is in agent.yaml. */}}
 {{- if not (include "dragoman.policyEnforced" .) }}
 {{- $_ := merge $own (dict "pluginConfigs" (dict "policy" (dict "enabled" false))) }}

@@ -64,6 +64,15 @@
 {{- $errors = append $errors "plugins.policy.enforce needs plugins.policy.enabled, and controller.enabled to find the peers of policies" }}
 {{- end }}
 
+{{- $numa := ($settings.pluginConfigs).numa | default dict }}
+{{- if or (hasKey $numa "resources") (($settings.pluginConfigs).multus).numaAligned }}
+{{- $errors = append $errors "settings.pluginConfigs: numa.resources and multus.numaAligned are set by the chart: use the value plugins.numa.resources" }}
+{{- end }}
+{{- $blockedPlugins := (include "dragoman.settings" . | fromYaml).blockedPlugins }}
+{{- if and (.Values.plugins.numa).resources (or (has "numa" $blockedPlugins) (has "dragoman-numa" $blockedPlugins) (not (dig "enabled" true $numa))) }}
+{{- $errors = append $errors "plugins.numa.resources needs the plugin numa, which is blocked or disabled: pods would wait for its tokens" }}
+{{- end }}
+
 {{- /* Names: (list WHERE NAME KNOWN) for each. The first four are kinds of link in their own right. */}}
 {{- $thirdParty := concat (list "vxlan" "pvlan" "wlan" "bridged") (.Values.thirdPartyNames | default list) }}
 {{- $names := list }}
@@ -125,7 +134,7 @@
 {{- end }}
 {{- end }}
 
-{{- range $blocked := (include "dragoman.settings" . | fromYaml).blockedPlugins }}
+{{- range $blocked := $blockedPlugins }}
 {{- if and (include "dragoman.policyEnforced" $) (eq (trimPrefix "dragoman-" $blocked) "policy") }}
 {{- $errors = append $errors "policies are enforced, so their plugin cannot be blocked: set plugins.policy.enforce to false" }}
 {{- end }}

@@ -70,6 +70,17 @@ spec:
         expression: >-
           variables.containers.filter(each, !each.resources.?claims.orValue([]).exists(claim, claim.name == "multus")).map(each,
             {{ include "dragoman.celAppend" (list `each.path + "/claims"` "each.resources.?claims" `{"name": "multus"}`) }})
+    {{- with (.Values.plugins.numa).resources }}
+    # The kubelet aligns a container's CPUs with its token, as it did with the device plugin's VFs.
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          variables.containers.map(each, ["limits", "requests"].map(part,
+            variables.limits.filter(name, name in {{ toJson . }} && each.resources[?part][?name].hasValue()).map(name,
+              JSONPatch{op: "copy", from: string(each.path) + "/" + part + "/" + jsonpatch.escapeKey(name),
+                        path: string(each.path) + "/" + part + "/numa.dragoman.dev~1" + name.replace("/", "_")})
+          ).flatten()).flatten()
+    {{- end }}
     {{- include "dragoman.multusRemoveLimits" . | nindent 4 }}
     # Only the scheduler allocates claims. So nodeName becomes an affinity with the same effect.
     {{- $required := "/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution" }}

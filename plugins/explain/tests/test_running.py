@@ -233,3 +233,12 @@ def test_an_unhealthy_link_gets_the_advice_of_its_cause(explain):
     report |= {"spec": {"nodeName": "p", "driver": DRIVER}, "status": {"unhealthy": unhealthy}}
     first, advice, *_ = explain([*objects, report])
     assert (first.endswith("net1 is unhealthy: xyzzy"), advice) == (True, "  would help: plugh")
+
+
+@pytest.mark.parametrize(("uid", "is_shown"), [("uid-web", True), ("of-an-earlier-pod", False)])
+def test_the_headline_has_the_numa_nodes_of_a_misaligned_pod(explain, uid, is_shown):
+    message = "the exclusive CPUs of container c are on NUMA node 0, while net1 is on NUMA node 1"
+    event = {"apiVersion": "v1", "kind": "Event", "metadata": {"name": "web.1", "namespace": "default"}}
+    event |= {"type": "Warning", "reason": "NumaMisaligned", "message": message}
+    event["involvedObject"] = {"kind": "Pod", "namespace": "default", "name": "web", "uid": uid}
+    assert explain([*world(link("192.0.2.7/24")), event])[0].endswith(f", but {message}") is is_shown

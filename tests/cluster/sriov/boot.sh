@@ -27,7 +27,7 @@ echo 1 >/proc/sys/net/ipv4/ip_forward
 export GOMAXPROCS=1 GOGC=300
 echo 20000000 >/proc/$$/timerslack_ns
 supervise() {
-    while true; do sh -c "exec $2" || sleep 5; done >>"$DISK/logs/$1.log" 2>&1
+    while true; do sh -c "echo \$\$ >/run/$1.pid; exec $2" || sleep 5; done >>"$DISK/logs/$1.log" 2>&1
 }
 supervise containerd "$CONTAINERD" &
 until [ -S /run/containerd/containerd.sock ]; do sleep 1; done

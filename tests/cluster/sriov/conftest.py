@@ -1,5 +1,7 @@
 """One boot and one release for the folder."""
 
+import contextlib
+
 import pytest
 
 from tests.cluster import agent_image
@@ -9,19 +11,25 @@ from tests.cluster.sriov.cluster import SriovCluster
 from tests.cluster.sriov.site import Site
 
 
-@pytest.fixture(scope="package")
-def session_site(request):
+@contextlib.contextmanager
+def booted_site(session, kubelet=None, values=None):
     require_root()
     with fresh_disk() as folder:
         cluster = SriovCluster(folder)
         try:
-            with showing_logs(request.session, [cluster.guest]):
-                cluster.start(images=[agent_image.archives() / f"{agent_image.STANDARD}.tar"])
+            with showing_logs(session, [cluster.guest]):
+                cluster.start(kubelet, images=[agent_image.archives() / f"{agent_image.STANDARD}.tar"])
                 site = Site(cluster)
-                site.install()
+                site.install(values)
                 yield site
         finally:
             cluster.stop()
+
+
+@pytest.fixture(scope="package")
+def session_site(request):
+    with booted_site(request.session) as site:
+        yield site
 
 
 @pytest.fixture

@@ -89,6 +89,19 @@ class Site:
         self.running(_HOST)
         return self.sh(_HOST, script)
 
+    def restart_kubelet(self) -> None:
+        """Kill the guest's kubelet from a pod, and wait until the next one has reported that pod's end."""
+        script = 'until [ -e /tmp/go ]; do sleep 1; done; sleep 5; kill -KILL "$(cat /kubelet.pid)"'
+        volume = {"name": "pid", "hostPath": {"path": "/run/kubelet.pid", "type": "File"}}
+        pod = tools_pod("restart", script=script, volumes=[volume], restartPolicy="Never")
+        pod["spec"] |= {"nodeName": self.guest.name, "hostPID": True, "hostNetwork": True}
+        pod["spec"]["containers"][0]["volumeMounts"] = [{"name": "pid", "mountPath": "/kubelet.pid"}]
+        self.apply(pod)
+        self.running("restart")  # a kubelet that dies while it starts the container would cancel that start
+        self.sh("restart", "touch /tmp/go")
+        status = self.case.phase("restart", "Succeeded", "Failed", limit=TIMEOUT)["status"]
+        assert status["phase"] == "Succeeded", status
+
     def link(self, name: str, pod: str | None = None) -> Object:
         """Return iproute2's view of a link in a pod, or on the host."""
         command = f"/bin/ip -json -details address show {name}"

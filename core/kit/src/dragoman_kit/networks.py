@@ -1,16 +1,19 @@
-"""The status that Dragoman's controller writes on a NetworkAttachmentDefinition."""
+"""The status that Dragoman's controller writes on a NetworkAttachmentDefinition, and the names of NUMA tokens."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
 
-__all__ = ["STATUS_ANNOTATION", "NetworkState", "NetworkStatus"]
+__all__ = ["NUMA_TOKEN_PREFIX", "STATUS_ANNOTATION", "NetworkState", "NetworkStatus", "numa_token"]
 
 STATUS_ANNOTATION: Final = "multus.dragoman.dev/status"
+NUMA_TOKEN_PREFIX: Final = "numa.dragoman.dev/"  # noqa: S105 - not a secret
+"""The start of every name that ``numa_token`` returns."""
 
 
 class NetworkState(StrEnum):
@@ -50,3 +53,10 @@ class NetworkStatus:
         if self.state is None:
             return self.message
         return f"{self.state}{_SEPARATORS[self.state]}{self.message}" if self.message else self.state.value
+
+
+def numa_token(resource: str) -> str:
+    """Return the extended resource whose limit aligns a container with a resource's devices. Raises ``ValueError``."""
+    if len(resource) > 63 or not re.fullmatch(r"[a-z0-9][-a-z0-9.]*/[-A-Za-z0-9_.]*[A-Za-z0-9]", resource):
+        raise ValueError(f"must be a resource such as intel.com/fast, of at most 63 characters, not {resource!r}")
+    return NUMA_TOKEN_PREFIX + resource.replace("/", "_")  # a prefix has no underscore, so no two names collide

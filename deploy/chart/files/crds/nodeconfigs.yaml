@@ -1238,6 +1238,19 @@ spec:
                         description: '`false` turns it off. Devices in use keep working.'
                         nullable: true
                     nullable: true
+                  numa:
+                    type: object
+                    description: Tokens from which the kubelet learns the NUMA node of a resource's devices.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                    nullable: true
                   policy:
                     type: object
                     description: Enforcement of MultiNetworkPolicy on the node.

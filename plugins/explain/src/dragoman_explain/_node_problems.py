@@ -22,6 +22,10 @@ _SHOWN_ELSEWHERE: Final = ("PrepareFailed", "ClaimFailing", "PodWaiting", "Devic
 """The status of the pod or its claims shows whether these concern it."""
 _LASTING: Final = ("StartedWithoutDevice", "DeviceNotRecorded")
 """Reasons of events that matter as long as their pod exists."""
+_ALIGN: Final = (
+    "its traffic is slower; to align them, give the kubelet a Topology Manager policy, list a resource with the NICs "
+    "of one NUMA node in the chart value plugins.numa.resources, and recreate the pod with a token of that resource"
+)
 
 
 class _Subjects(msgspec.Struct, frozen=True):
@@ -79,6 +83,7 @@ def node_findings(
     if unattributed:
         reasons = some(sorted(unattributed))
         found.notes.append(f"its node reports {reasons}, which may not concern it; see 'dragoman status {node}'")
+    found.causes += [Cause(text=text, advice=_ALIGN) for reason, text in events.items() if reason == "NumaMisaligned"]
     found.notes += [f"its node warned it: {events[reason]}" for reason in _LASTING if reason in events]
     if why_unknown:
         found.notes.append(f"the problems of its node are unknown: {why_unknown}")

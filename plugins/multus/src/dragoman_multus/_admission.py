@@ -1,6 +1,7 @@
 """What the chart's admission policy does to a pod, for the controller and the sandbox.
 
 The policy is in ``deploy/chart/templates/multus-admission.yaml``. tests/cluster/test_multus_admission.py compares them.
+Only the policy adds NUMA tokens, because the sandbox has no device plugins.
 """
 
 from __future__ import annotations

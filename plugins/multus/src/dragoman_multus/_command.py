@@ -9,6 +9,7 @@ import click
 
 from dragoman_hookspecs import Connect
 from dragoman_kit.commands import options
+from dragoman_kit.networks import numa_token
 
 _driver = click.option(
     "--driver",
@@ -16,6 +17,24 @@ _driver = click.option(
     show_default=True,
     envvar="DRAGOMAN_DRIVER_NAME",
     help="Dragoman's driver name.",
+)
+
+
+def _check_resources(_context: click.Context, _option: click.Parameter, resources: Sequence[str]) -> Sequence[str]:
+    try:
+        for resource in resources:
+            numa_token(resource)
+    except ValueError as error:
+        raise click.BadParameter(str(error)) from None
+    return resources
+
+
+_numa_aligned = click.option(
+    "--numa-aligned",
+    metavar="RESOURCE",
+    multiple=True,
+    callback=_check_resources,
+    help="Give pods NUMA tokens for a resource in the chart value plugins.numa.resources. May be repeated.",
 )
 
 
@@ -41,6 +60,7 @@ def _convert_command(connect: Connect) -> click.Command:
         is_flag=True,
         help="Keep Services and DNS on eth0 where a network takes the default route, unless its annotation says no.",
     )
+    @_numa_aligned
     @click.option("--quotas", is_flag=True, help="Print only the replacement quotas that the cluster lacks.")
     @options.kubeconfig
     @options.context
@@ -52,6 +72,7 @@ def _convert_command(connect: Connect) -> click.Command:
         driver: str,
         resource_prefix: str | None,
         keep_cluster_routes: bool,
+        numa_aligned: Sequence[str],
         quotas: bool,
         kubeconfig: Path | None,
         context: str | None,
@@ -72,6 +93,7 @@ def _convert_command(connect: Connect) -> click.Command:
             namespace=namespace or "default",
             resource_prefix=resource_prefix,
             keep_cluster_routes=keep_cluster_routes,
+            numa_aligned=numa_aligned,
             in_cluster=not files,
         )
         if files:

@@ -9,7 +9,7 @@ from functools import partial
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.commands.manifests import Manifest, same
 from dragoman_kit.networks import NetworkState, NetworkStatus
-from dragoman_multus import _longhorn, _objects, _quota_check, _resources, _sriov_networks, _workloads
+from dragoman_multus import _longhorn, _numa, _objects, _quota_check, _resources, _sriov_networks, _workloads
 from dragoman_multus._controller.conflicts import Footprint, Footprints, footprint, with_precedence
 from dragoman_multus._controller.rules import violations
 from dragoman_multus._controller.settings import MultusSettings
@@ -39,6 +39,7 @@ class Options:
     namespace: str = "default"
     resource_prefix: str | None = None
     keep_cluster_routes: bool = False
+    numa_aligned: Sequence[str] = ()
     in_cluster: bool = False
 
 
@@ -95,7 +96,10 @@ class _Converter:
         self._neighbours = Footprints()
         self._limits = {name for manifest in manifests for name in _workloads.limits(manifest.body)}
         self._quotas = [_quota(each.body, options.namespace) for each in manifests if _kind(each.body) == QUOTA]
-        self._workloads = _workloads.Workloads(self._networks, self._why_missing, options.driver, options.namespace)
+        self._alignment = _numa.Alignment(options.numa_aligned)
+        self._workloads = _workloads.Workloads(
+            self._networks, self._why_missing, options.driver, options.namespace, self._alignment
+        )
 
     def step(self, body: JsonObject) -> _Step | None:
         kind = _kind(body)
@@ -143,6 +147,7 @@ class _Converter:
         if (resource := network.link.resource_name) and self._resources.isdisjoint((resource, _bare(resource))):
             advice = "convert its node policy or the device plugin's ConfigMap too"
             findings.notes.append(Fault("", f"nothing here defines the devices of {resource}; {advice}"))
+        findings.notes += _numa.definition_notes(network, self._alignment)
         return [with_precedence(each, own) for each in _objects.objects(network, self._options.driver)]
 
     def with_conflicts(self, result: Result) -> Result:
@@ -176,6 +181,7 @@ class _Converter:
             if not same(self._fragments.setdefault(each.fragment["metadata"]["name"], each.fragment), each.fragment):
                 raise InvalidConfig.at("", f"{each.name} is defined twice, differently; convert the two separately")
         self._resources.update(each.name for each in resources)
+        self._alignment.known.extend(resources)
         return [each.fragment for each in resources]
 
 

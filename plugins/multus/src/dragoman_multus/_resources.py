@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from dragoman_hookspecs import InvalidConfig, JsonObject, values
 from dragoman_kit.hardware import vfio
@@ -21,7 +21,7 @@ _MAX_ENTRIES = 256
 _LINK_LAYERS = {"eth": "Ethernet", "ether": "Ethernet", "ib": "InfiniBand", "infiniband": "InfiniBand"}
 _UIO_DRIVERS = frozenset({"igb_uio", "uio_pci_generic"})
 _PER_NODE_CONFIG_MAP = "device-plugin-config"
-_TOPOLOGY = "not needed: the scheduler aligns NUMA nodes only for claims that ask for it"
+_TOPOLOGY = "not needed: only the resources in the chart value plugins.numa.resources are aligned"
 
 _Choice = tuple[str, tuple[str, ...]]
 """A PF's name or address, and the indexes of its VFs, or none for all."""
@@ -33,6 +33,7 @@ class Resource:
 
     name: str
     fragment: JsonObject
+    excludes_topology: bool = False
 
 
 def of_policy(body: Fields) -> list[Resource]:
@@ -63,7 +64,7 @@ def of_policy(body: Fields) -> list[Resource]:
     spec.finish("the SR-IOV operator")
     source = label(metadata.text("name"), metadata.text("namespace"), "policy", shown=1)
     body.findings.check()
-    return [_resource(name, source, groups, [], nodes)]
+    return [_with_topology(_resource(name, source, groups, [], nodes), spec)]
 
 
 def _refuse_unsupported(spec: Fields, nic: Fields) -> None:
@@ -119,7 +120,7 @@ def of_config_map(body: Fields) -> list[Resource]:
         for position, entry in enumerate(config.sections("resourceList")):
             resource = _resource_name(entry, entry.text("resourcePrefix"))
             source = label(resource, namespace, name, key, str(position), shown=1)
-            found.append(_resource(resource, source, *_devices(entry, position), nodes))
+            found.append(_with_topology(_resource(resource, source, *_devices(entry, position), nodes), entry))
         config.finish("the device plugin")
     body.findings.check()
     return found
@@ -222,6 +223,10 @@ def _resource_name(source: Fields, prefix: str) -> str:
     elif "/" in name or list(vfio.resource_name_faults(f"{prefix or 'example.com'}/{name}")):
         source.error("resourceName", f"{shown(name)} is not the name of a resource")
     return f"{prefix}/{name}" if prefix else name
+
+
+def _with_topology(resource: Resource, source: Fields) -> Resource:
+    return replace(resource, excludes_topology=source.raw("excludeTopology") is True)
 
 
 def _set(entry: JsonObject) -> JsonObject:

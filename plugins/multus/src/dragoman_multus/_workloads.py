@@ -15,6 +15,7 @@ from dragoman_multus._go_json import Findings, shown
 from dragoman_multus._links import BRIDGE_RESOURCE
 from dragoman_multus._names import NETWORKS_ANNOTATION, label
 from dragoman_multus._network import Network, NetworkName
+from dragoman_multus._numa import Alignment, keep_alignment
 from dragoman_multus._objects import DRA_VERSION
 
 _DEFAULT_NETWORK = "v1.multus-cni.io/default-network"
@@ -92,7 +93,9 @@ class Workloads:
         why_missing: Callable[[NetworkName], str],
         driver: str,
         namespace: str,
+        alignment: Alignment,
     ) -> None:
+        self._alignment = alignment
         self._networks, self._why_missing, self._driver, self._namespace = networks, why_missing, driver, namespace
 
     def convert(self, original: JsonObject, findings: Findings) -> list[JsonObject]:
@@ -143,6 +146,7 @@ class Workloads:
         name = label(owner, json.dumps(claim.spec), shown=1)
         requests = zip(claim.spec["devices"]["requests"], attachments, strict=False)  # node tags come last
         resources = {request["name"]: self._networks[each.network].link.resource_name for request, each in requests}
+        findings.notes += keep_alignment(spec, resources.values(), self._alignment)
         _attach(spec, name, resources, findings)
         for key in (NETWORKS_ANNOTATION, *_STATUS):
             annotations.pop(key, None)

@@ -152,3 +152,13 @@ async def test_a_parent_that_no_node_has_shows_until_one_offers_it(world):
         await world.until(lambda: cause in world.status())
         world.api.delete("nodereports", "node-a")
         await world.until(lambda: world.status() == "Ready")
+
+
+async def test_a_ready_definition_warns_unless_its_resource_is_numa_aligned(world):
+    async with world.controller(resources=("example.com/a", "example.com/b"), numa_aligned=("example.com/a",)):
+        for name in "ab":
+            world.define({"type": "sriov"}, name, **{"k8s.v1.cni.cncf.io/resourceName": f"example.com/{name}"})
+        await world.until(lambda: world.status("a") and world.status("b"))
+    assert world.status("a") == "Ready"
+    assert world.status("b").startswith("Ready; the kubelet's Topology Manager")
+    assert "NumaNotAligned" in world.events("b")

@@ -1,8 +1,9 @@
-"""The client of the kubelet's pod-resources socket: which devices belong to a pod."""
+"""The client of the kubelet's pod-resources socket: which devices and CPUs belong to a pod."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
@@ -19,10 +20,21 @@ FIRST_DELAY: Final = 0.02
 MAX_DELAY: Final = 0.2
 TRANSIENT: Final = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.RESOURCE_EXHAUSTED)
 """Transient errors: a missing socket, a kubelet restart, or its shared limit of 100 calls a second."""
+BACKGROUND_TIMEOUT: Final = 10.0
+"""Seconds for a call that no pod waits for."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ContainerCpus:
+    """The CPUs that the kubelet has reserved for a container, and whether the container names a claim."""
+
+    name: str
+    exclusive_cpus: tuple[int, ...]
+    has_claims: bool
 
 
 class PodResourcesClient:
-    """Asks the kubelet, in at most ``timeout`` seconds: a starting pod may be waiting."""
+    """Asks the kubelet, for devices in at most ``timeout`` seconds: a starting pod may be waiting."""
 
     def __init__(self, socket: Path, clock: Clock, timeout: float = 0.5) -> None:
         self._socket = socket
@@ -34,19 +46,31 @@ class PodResourcesClient:
 
         Raises ``Unavailable``.
         """
+        return list(dict.fromkeys(_devices(await self._resources(namespace, pod, self._timeout))))
+
+    async def cpus_of(self, namespace: str, pod: str) -> list[ContainerCpus]:
+        """List the pod's containers; a pod unknown to the kubelet has none. Raises ``Unavailable``."""
+        resources = await self._resources(namespace, pod, BACKGROUND_TIMEOUT)
+        return [
+            ContainerCpus(name=each.name, exclusive_cpus=tuple(each.cpu_ids), has_claims=bool(each.dynamic_resources))
+            for each in resources.containers
+        ]
+
+    async def _resources(self, namespace: str, pod: str, seconds: float) -> Any:
         request = podresources_pb2.GetPodResourcesRequest(pod_name=pod, pod_namespace=namespace)
-        deadline = self._clock.monotonic() + self._timeout
+        deadline = self._clock.monotonic() + seconds
         backoff = Backoff(FIRST_DELAY, MAX_DELAY)
         while True:
             pause = backoff.next()
             try:
                 response = await self._get(request, max(deadline - self._clock.monotonic(), FIRST_DELAY))
-                return list(dict.fromkeys(_devices(response.pod_resources)))
             except grpc.aio.AioRpcError as error:
                 if _has_no_answer(error):
-                    return []
+                    return podresources_pb2.PodResources()
                 if error.code() not in TRANSIENT or self._clock.monotonic() + pause >= deadline:
                     raise self._unavailable(namespace, pod, error) from error
+            else:
+                return response.pod_resources
             await self._clock.sleep(pause)
 
     async def _get(self, request: Any, seconds: float) -> Any:

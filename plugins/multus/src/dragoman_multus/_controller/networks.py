@@ -9,6 +9,7 @@ from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, JsonObject, api_path
 from dragoman_kit.controllers import WorkQueue
+from dragoman_multus import _numa
 from dragoman_multus._controller import events
 from dragoman_multus._controller.conflicts import Footprint, ParentTaken, conflicts
 from dragoman_multus._controller.definitions import DEFINITION_ANNOTATION, DRIVER_LABEL, Definition
@@ -156,6 +157,7 @@ class Networks:
         notes = (*conflicts(definition.footprint, self._neighbours(definition.footprint)), *definition.network.notes)
         if not any(isinstance(each, ParentTaken) for each in notes):
             notes = (*self._not_offered(definition.network, definition.entry), *notes)
+        notes = (*notes, *_numa.definition_notes(definition.network, _numa.Alignment(self._settings.numa_aligned)))
         return Outcome(network=definition.network, counted_as=counted_as, notes=notes)
 
     def _not_offered(self, network: Network, entry: str) -> list[NotOffered]:

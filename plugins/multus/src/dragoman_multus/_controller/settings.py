@@ -114,6 +114,8 @@ class MultusSettings:
     """The names of definitions that are not translated."""
     resources: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
     """The extended resources whose limits are removed from converted pods."""
+    numa_aligned: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
+    """Those of `resources` whose limits the chart replaces with NUMA tokens. Other definitions get a warning."""
     rules: Mapping[str, NamespaceRule] = field(default_factory=dict, metadata=HOST_ONLY)
     """By namespace, or `*` for all others. An entry for `default` or `kube-system` replaces its built-in rule."""
     keep_cluster_routes: bool = field(default=False, metadata=HOST_ONLY)

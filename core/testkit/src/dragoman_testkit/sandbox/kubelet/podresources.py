@@ -57,7 +57,9 @@ class PodResourcesServer:
         refs = dict.fromkeys(pod.claim_of(name) for name, _request in container.claims)
         entries = [self._cache.get(ref) for ref in refs]
         found = [] if None in entries else [_claim(entry) for entry in entries if entry]
-        return messages.ContainerResources(name=container.name, dynamic_resources=found)
+        return messages.ContainerResources(
+            name=container.name, cpu_ids=container.exclusive_cpus, dynamic_resources=found
+        )
 
 
 def _claim(entry: Entry) -> Any:

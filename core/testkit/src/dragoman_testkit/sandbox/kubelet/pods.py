@@ -25,10 +25,14 @@ class UnprepareFailed(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ContainerSpec:
-    """A container and its ``resources.claims``: names of the pod's claims, each with a request or None for all."""
+    """A container and its ``resources.claims``: names of the pod's claims, each with a request or None for all.
+
+    ``exclusive_cpus`` are only reported on the pod-resources socket.
+    """
 
     name: str
     claims: Sequence[tuple[str, str | None]] = ()
+    exclusive_cpus: Sequence[int] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

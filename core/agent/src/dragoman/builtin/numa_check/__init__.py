@@ -1,0 +1,1 @@
+"""Warns a pod whose exclusive CPUs and NIC are on different NUMA nodes."""

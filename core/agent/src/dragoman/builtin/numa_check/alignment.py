@@ -1,0 +1,39 @@
+"""Compares the NUMA nodes of a pod's exclusive CPUs with those of its NICs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+
+from dragoman.kubelet.podresources import ContainerCpus
+
+
+def read_cpu_nodes(sys: Path) -> dict[int, int]:
+    """Return the NUMA node of each CPU. A kernel without NUMA has none."""
+    nodes = {}
+    for file in sys.glob("devices/system/node/node[0-9]*/cpulist"):
+        node = int(file.parent.name.removeprefix("node"))
+        for span in filter(None, file.read_text().strip().split(",")):
+            first, _, last = span.partition("-")
+            nodes.update(dict.fromkeys(range(int(first), int(last or first) + 1), node))
+    return nodes
+
+
+def mismatches(
+    containers: Sequence[ContainerCpus], nics: Mapping[str, int], cpu_nodes: Mapping[int, int]
+) -> Iterator[str]:
+    """Yield a clause for each container with a distant NIC. ``nics`` has the NUMA node by name.
+
+    The kubelet does not report which of a claim's devices a container uses. So a container that has a NIC nearby is
+    taken not to use those that are near another container.
+    """
+    pinned: dict[str, set[int]] = {}
+    for container in [each for each in containers if each.has_claims] or containers:
+        if nodes := {cpu_nodes[cpu] for cpu in container.exclusive_cpus if cpu in cpu_nodes}:
+            pinned[container.name] = nodes
+    of_pod = set[int]().union(*pinned.values())
+    for name, own in pinned.items():
+        near = own if own.isdisjoint(nics.values()) else of_pod
+        if distant := [f"{nic} is on NUMA node {node}" for nic, node in nics.items() if node not in near]:
+            place = " and ".join(f"NUMA node {node}" for node in sorted(own))
+            yield f"the exclusive CPUs of container {name} are on {place}, while {' and '.join(distant)}"

@@ -1,0 +1,29 @@
+"""Why a pod waits for a limit that its author may never have written."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from dragoman_hookspecs import Cause, ExplainSubject
+from dragoman_kit.commands.kinds import NODES
+from dragoman_numa._objects import tokens_of
+
+_ADVICE = (
+    "a node has them while its agent runs and publishes devices of the resource; see 'dragoman status --cluster'. "
+    "If the chart value plugins.numa.resources lacks the resource, add it, or recreate the pod without this limit"
+)
+
+
+def missing_tokens(request: ExplainSubject) -> Iterator[Cause]:
+    """Yield each of a pod's tokens that its node lacks, or all nodes if it has none yet."""
+    if not (tokens := tokens_of(request.subject)):
+        return
+    own = request.subject["spec"].get("nodeName")
+    nodes = [each for each in request.objects.list(NODES) or () if not own or each["metadata"]["name"] == own]
+    offers = [(each.get("status") or {}).get("allocatable") or {} for each in nodes]
+    if not any(offers):
+        return  # the nodes are unknown
+    for token in sorted(tokens):
+        if all(str(each.get(token, 0)) == "0" for each in offers):
+            lack = f"node {own} does not offer" if own else "no node offers"
+            yield Cause(text=f"{lack} {token}, the tokens that keep its CPUs on its NIC's NUMA node", advice=_ADVICE)

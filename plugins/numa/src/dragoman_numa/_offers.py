@@ -1,0 +1,164 @@
+"""Keeps a device plugin for each resource, whose tokens follow the node's ResourceSlices."""
+
+from __future__ import annotations
+
+import hashlib
+import secrets
+import threading
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+from dragoman_hookspecs import Context, DragomanError, Problem, api_path
+from dragoman_kit.commands.kinds import RESOURCE_SLICES, collection_paths
+from dragoman_kit.controllers import Informer
+from dragoman_kit.files import write_atomic
+from dragoman_kit.networks import numa_token
+from dragoman_numa._device_plugin import DevicePlugin, Tokens
+from dragoman_numa._objects import PublishedDevice, devices_of, tokens_of
+from dragoman_numa._settings import NumaSettings
+
+
+class Offers:
+    """Reconciles on a thread of its own. ``state_file`` has a line for each offered resource."""
+
+    def __init__(self, context: Context, settings: NumaSettings, state_file: Path) -> None:
+        self._context = context
+        self._settings = settings
+        self._state_file = state_file
+        self._stored = _read_resources(state_file)
+        self._registry = context.kubelet_root / "plugins_registry"
+        self._socket_prefix = f"numa-{hashlib.sha256(context.driver_name.encode()).hexdigest()[:8]}-"
+        self._plugins: dict[str, DevicePlugin] = {}
+        self._errors: dict[str, str] = {}
+        """Why the kubelet lacks a resource's tokens."""
+        self._wakeup = threading.Event()
+        self._is_stopped = False
+        self._lock = threading.Lock()
+        """Held while sockets and the file change, and never during a request, so ``stop`` does not wait for one."""
+        self._slices = self._slice_informer()
+
+    def start(self) -> None:
+        """Remove the sockets of a killed agent, and begin."""
+        for socket in self._registry.glob(f"{self._socket_prefix}*.sock"):
+            socket.unlink(missing_ok=True)
+        self._slices.start()
+        threading.Thread(target=self._run, name="numa", daemon=True).start()
+
+    def configure(self, settings: NumaSettings) -> None:
+        """Apply new settings in the background."""
+        self._settings = settings
+        self._wakeup.set()
+
+    def stop(self) -> None:
+        """Close all sockets. The object cannot be started again."""
+        with self._lock:
+            self._is_stopped = True
+            self._slices.stop()
+            for plugin in self._plugins.values():
+                plugin.close()
+        self._wakeup.set()
+
+    def _slice_informer(self) -> Informer[frozenset[PublishedDevice]]:
+        own = {"spec.nodeName": self._context.node_name, "spec.driver": self._context.driver_name}
+        paths = [api_path(path, fields=own) for path in collection_paths(RESOURCE_SLICES).values()]
+        return Informer(self._context.cluster, *paths, transform=devices_of, on_change=lambda *_: self._wakeup.set())
+
+    def _run(self) -> None:
+        while not self._is_stopped:
+            self._wakeup.clear()
+            wanted = self._wanted()
+            with self._lock:
+                if not self._is_stopped:
+                    self._reconcile(wanted)
+            self._wakeup.wait(self._settings.check_seconds)
+
+    def _wanted(self) -> set[str]:
+        """A removed resource stays while pods have its tokens: the kubelet could not restart their containers."""
+        listed = set(self._settings.resources)
+        if not (removed := (self._stored | self._plugins.keys()) - listed):
+            return listed
+        try:
+            path = api_path("/api/v1/pods", fields={"spec.nodeName": self._context.node_name})
+            in_use = {token for pod in self._context.cluster.list(path) for token in tokens_of(pod)}
+        except DragomanError as error:
+            self._context.logger.debug("removed resources keep their tokens, because the pods are unknown: %s", error)
+            return listed | removed
+        return listed | {each for each in removed if numa_token(each) in in_use}
+
+    def _reconcile(self, wanted: set[str]) -> None:
+        if self._slices.error:
+            self._context.logger.warning("cannot watch the node's ResourceSlices: %s", self._slices.error)
+            self._slices = self._slice_informer()
+            self._slices.start()
+        self._store(wanted)
+        for resource in self._plugins.keys() - wanted:
+            self._plugins.pop(resource).close()
+        for resource in wanted:
+            self._offer(resource)
+        self._context.report_problems(self._problems())
+
+    def _store(self, resources: set[str]) -> None:
+        try:
+            if not resources:
+                self._state_file.unlink(missing_ok=True)
+            elif resources != self._stored:
+                write_atomic(self._state_file, "".join(f"{each}\n" for each in sorted(resources)).encode())
+        except OSError as error:
+            self._context.logger.warning("cannot write %s: %s", self._state_file, error.strerror)
+        else:
+            self._stored = resources
+
+    def _offer(self, resource: str) -> None:
+        if plugin := self._plugins.get(resource):
+            if plugin.is_watched:
+                self._errors.pop(resource, None)
+            if plugin.unwatched_seconds() < self._settings.check_seconds:
+                plugin.offer(self._tokens(resource))
+                return
+            self._errors[resource] = plugin.refusal or f"it has not connected to the socket in {self._registry}"
+            self._plugins.pop(resource).close()
+        # The kubelet never reconnects to a socket, and delays a name that has failed before.
+        socket = self._registry / f"{self._socket_prefix}{secrets.token_hex(4)}.sock"
+        try:
+            plugin = DevicePlugin(numa_token(resource), socket, self._tokens(resource), self._wakeup.set)
+        except DragomanError as error:
+            self._errors[resource] = str(error)
+        else:
+            self._plugins[resource] = plugin
+
+    def _numa_nodes(self, resource: str) -> set[int | None]:
+        devices = (device for each in self._slices.snapshot().values() for device in each)
+        return {device.numa_node for device in devices if device.belongs_to(resource)}
+
+    def _tokens(self, resource: str) -> Tokens | None:
+        """There are none until the devices are known, so that no pod starts before its NUMA node is."""
+        if not (nodes := self._numa_nodes(resource)):
+            return None
+        return Tokens(nodes.pop() if len(nodes) == 1 else None)
+
+    def _problems(self) -> Iterator[Problem]:
+        for resource in sorted(set(self._settings.resources)):
+            if error := self._errors.get(resource):
+                yield Problem(
+                    reason="NumaTokensNotOffered",
+                    message=f"the kubelet lacks the tokens of {resource}, so their pods cannot start here: {error}",
+                    advice="it is retried; check that the kubelet runs, and read its log",
+                )
+            if len(nodes := self._numa_nodes(resource)) > 1:
+                names = ", ".join(sorted("unknown" if each is None else str(each) for each in nodes))
+                yield Problem(
+                    reason="ResourceSpansNumaNodes",
+                    message=f"pods with {resource} are not aligned, because its devices are on the NUMA nodes {names}",
+                    advice="define a resource for each NUMA node's cards, or remove it from plugins.numa.resources",
+                )
+
+
+def _read_resources(path: Path) -> set[str]:
+    """Damaged lines are left out."""
+    found = set()
+    for line in path.read_text(errors="replace").splitlines() if path.exists() else ():
+        with suppress(ValueError):
+            numa_token(line)
+            found.add(line)
+    return found

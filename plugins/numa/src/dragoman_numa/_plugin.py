@@ -1,0 +1,57 @@
+"""The hooks. Every command imports this module, so the others are imported on use."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from dragoman_hookspecs import ApplySettings, Context, RegisterExplainers, hookimpl
+from dragoman_numa._settings import NumaSettings
+
+if TYPE_CHECKING:
+    from dragoman_numa._offers import Offers
+
+
+class NumaService:
+    """Has no thread, socket or watch until a resource is listed."""
+
+    def __init__(self, context: Context, settings: NumaSettings) -> None:
+        self._context = context
+        self._settings = settings
+        self._offers: Offers | None = None
+
+    @hookimpl
+    def start(self) -> None:
+        """Offer the listed resources, and those that the previous run offered."""
+        state_file = self._context.state_dir / "resources"
+        if self._settings.resources or state_file.exists():
+            from dragoman_numa._offers import Offers  # noqa: PLC0415 - gRPC is slow to import
+
+            self._offers = Offers(self._context, self._settings, state_file)
+            self._offers.start()
+
+    @hookimpl
+    def apply_settings(self, request: ApplySettings) -> None:
+        """Change the list without interrupting the resources that stay."""
+        self._settings = request.new
+        if self._offers:
+            self._offers.configure(request.new)
+        else:
+            self.start()
+
+    @hookimpl
+    def stop(self) -> None:
+        """Close the sockets. The kubelet remembers which pods have tokens."""
+        offers, self._offers = self._offers, None
+        if offers:
+            offers.stop()
+
+
+class NumaCommands:
+    """Extends ``dragoman explain``."""
+
+    @hookimpl
+    def register_explainers(self, request: RegisterExplainers) -> None:
+        """Register the cause of a pod that waits for tokens."""
+        from dragoman_numa._explain import missing_tokens  # noqa: PLC0415 - not for every start of dragoman
+
+        request.add(missing_tokens)
