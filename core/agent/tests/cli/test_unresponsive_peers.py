@@ -48,18 +48,27 @@ def test_a_command_reports_that_it_waits_for_the_agent(tmp_path: Path) -> None:
     assert lines == [f"Waiting for the agent at {path} to answer, 30 s at most\n"] * len(commands)
 
 
+def main_thread(pid):
+    return pid
+
+
+def other_thread(pid):
+    """A signal to this thread does not wake the main one, just like a signal that comes right before it sleeps."""
+    return next(int(task.name) for task in Path(f"/proc/{pid}/task").iterdir() if task.name != str(pid))
+
+
 @pytest.mark.parametrize(
-    ("arguments", "number", "code"),
+    ("arguments", "number", "receiver", "code"),
     [
-        (["agent"], signal.SIGTERM, 0),
-        (["controller", "--listen", "off"], signal.SIGTERM, 0),
-        (["agent", "withdraw"], signal.SIGINT, 1),
-        (["pools"], signal.SIGINT, 1),
+        (["agent"], signal.SIGTERM, main_thread, 0),
+        (["controller", "--listen", "off"], signal.SIGTERM, main_thread, 0),
+        (["agent", "withdraw"], signal.SIGINT, main_thread, 1),
+        (["pools"], signal.SIGINT, other_thread, 1),
     ],
     ids=["agent", "controller", "withdraw", "pools"],
 )
 def test_a_signal_during_an_exec_plugin_stops_the_command_and_the_plugin(
-    arguments: list[str], number: int, code: int, tmp_path: Path
+    arguments: list[str], number: int, receiver, code: int, tmp_path: Path
 ) -> None:
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
@@ -69,7 +78,7 @@ def test_a_signal_during_an_exec_plugin_stops_the_command_and_the_plugin(
         try:
             assert select.select([reader], [], [], 60)[0], program.communicate(timeout=5)
             os.read(reader, 100)
-            program.send_signal(number)
+            os.kill(receiver(program.pid), number)
             # Half of the exec plugin's timeout.
             program.communicate(timeout=30)
         finally:

@@ -9,12 +9,23 @@ import asyncio
 import contextlib
 import threading
 from collections.abc import Callable
-from concurrent.futures import CancelledError, Future
+from concurrent.futures import CancelledError, Future, wait
 from queue import SimpleQueue
 from typing import Any, TypeVar
 
 T = TypeVar("T")
 _Job = tuple[Callable[[], Any], "Future[Any]"]
+_SIGNAL_CHECK_SECONDS = 0.2
+
+
+def interruptible_result(future: Future[T]) -> T:
+    """Wait for another thread's result without losing a Ctrl-C.
+
+    A signal does not end Python's wait for a lock if it arrives just before the wait, or at another thread.
+    """
+    while not future.done():
+        wait([future], _SIGNAL_CHECK_SECONDS)
+    return future.result()
 
 
 class DaemonThreads:

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from dragoman.aio.clock import SystemClock
+from dragoman.aio.threads import interruptible_result
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
@@ -23,7 +24,7 @@ def connected(access: Access, *, manager: str) -> Iterator[KubeCluster]:
         client = KubeClient(access, timeout=access.wait_policy.timeout)
         connecting = asyncio.run_coroutine_threadsafe(client.connect(), loop)
         try:
-            connecting.result()
+            interruptible_result(connecting)
             yield KubeCluster(client, SystemClock(), loop, manager=manager, wait_policy=access.wait_policy)
         finally:
             connecting.cancel()

@@ -11,6 +11,7 @@ from functools import partial
 from typing import Any, Final, TypeVar
 
 from dragoman.aio.clock import Clock
+from dragoman.aio.threads import interruptible_result
 from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy
 from dragoman.kube.client.collection import follow, read_all
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
@@ -112,7 +113,7 @@ class KubeCluster:
 
     def _result(self, path: str, work: Coroutine[Any, Any, _T]) -> _T:
         reported = self._wait_policy.wait(f"the API server to answer about {path}", work)
-        return self._submit(reported, work).result()
+        return interruptible_result(self._submit(reported, work))
 
     def _submit(self, work: Coroutine[Any, Any, _T], *within: Coroutine[Any, Any, _T]) -> Future[_T]:
         try:
