@@ -8,7 +8,7 @@ from dragoman_multus._annotation import parse_annotation
 from dragoman_multus._claims import claim_spec
 from dragoman_multus._objects import device_class
 from dragoman_multus._translate import translate
-from tests.cluster import objects
+from tests.cluster import build, objects
 from tests.cluster.agent import DRIVER
 
 BOND = {"type": "bond", "mode": "active-backup", "failOverMac": 1, "miimon": "100", "linksInContainer": True}
@@ -38,6 +38,7 @@ def other_node(bond):
 
 
 @pytest.mark.extended
+@pytest.mark.skipif(build.minor() < 35, reason="before 1.35 the scheduler ignores distinctAttribute")
 def test_members_differ_while_they_can_and_each_counts_once_against_a_quota(case):
     def results(name):
         return case.claim(name).get("status", {}).get("allocation", {}).get("devices", {}).get("results", [])
