@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import shutil
 from collections.abc import Mapping
@@ -40,7 +41,12 @@ _AGENT_PATHS = re.compile(r'^ *- \{name: DRAGOMAN_PATHS__\w+, value: ".*"\}\n', 
 
 
 def program(version: str = VERSION) -> Path:
-    """Return the path of ``helm``: conda-forge's package if micromamba is installed, or else built with Go."""
+    """Return the path of ``helm``: conda-forge's package if micromamba is installed, or else built with Go.
+
+    ``DRAGOMAN_HELM_3`` names a ready program to use as Helm 3, since conda-forge lacks the newest ones.
+    """
+    if version == VERSION_3 and (given := os.environ.get("DRAGOMAN_HELM_3")):
+        return Path(given)
 
     def install(folder: Path, _: Path) -> None:
         if shutil.which("micromamba"):
