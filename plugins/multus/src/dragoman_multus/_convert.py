@@ -4,17 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import cached_property, partial
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.commands.manifests import Manifest, same
 from dragoman_kit.networks import NetworkState, NetworkStatus
 from dragoman_multus import _longhorn, _numa, _objects, _quota_check, _resources, _sriov_networks, _workloads
 from dragoman_multus._controller.conflicts import Footprint, Footprints, footprint, with_precedence
-from dragoman_multus._controller.rules import violations
-from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._go_json import Fields, Findings
 from dragoman_multus._names import class_name, network_of
+from dragoman_multus._needed_values import needed_values
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._quotas import Quota
 from dragoman_multus._translate import located, name_of, translate
@@ -90,6 +89,7 @@ class _Converter:
         self._options = options
         self._networks: dict[NetworkName, Network] = {}
         self._blocked: dict[NetworkName, str] = {}
+        self._unserved: list[Network] = []
         self._fragments: dict[str, JsonObject] = {}
         self._resources: set[str] = set()
         self._footprints: dict[NetworkName, Footprint] = {}
@@ -138,7 +138,7 @@ class _Converter:
         network = translate(body, self._options.namespace, keep_cluster_routes=self._options.keep_cluster_routes)
         if self._options.in_cluster:
             self._blocked[name] = "is refused"
-            _check_rules(body, network, findings)
+            self._check_status(body, network)
         if replace(self._networks.setdefault(name, network), notes=()) != replace(network, notes=()):
             raise InvalidConfig.at("", f"{name} is defined twice, differently; convert the two separately")
         findings.notes += network.notes
@@ -156,7 +156,20 @@ class _Converter:
         classes = (each["metadata"]["name"] for each in made if each.get("kind") == "DeviceClass")
         if (name := next(map(network_of, classes), None)) is None or (own := self._footprints.get(name)) is None:
             return result
-        return replace(result, notes=(*result.notes, *self._neighbours.conflicts(own)))
+        notes = (*self._needed_values.get(name, ()), *result.notes, *self._neighbours.conflicts(own))
+        return replace(result, notes=notes)
+
+    def _check_status(self, body: JsonObject, network: Network) -> None:
+        """Raise the controller's refusal, or remember that it has not looked at the definition."""
+        status = NetworkStatus.of(body)
+        if status.state is NetworkState.REFUSED:
+            raise InvalidConfig.at("", str(status))
+        if status.state is None:
+            self._unserved.append(network)
+
+    @cached_property
+    def _needed_values(self) -> dict[NetworkName, list[Fault]]:
+        return needed_values(self._unserved, self._workloads.users)
 
     def _sriov_network(self, plugin: str, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
         fields = Fields(body, findings)
@@ -183,15 +196,6 @@ class _Converter:
         self._resources.update(each.name for each in resources)
         self._alignment.known.extend(resources)
         return [each.fragment for each in resources]
-
-
-def _check_rules(body: JsonObject, network: Network, findings: Findings) -> None:
-    """Raise the controller's refusal. If it has not looked at the definition, note the values that it would need."""
-    status = NetworkStatus.of(body)
-    if status.state is NetworkState.REFUSED:
-        raise InvalidConfig.at("", str(status))
-    if status.state is None:
-        findings.notes += (Fault("", f"by default, {each}") for each in violations(network, MultusSettings()))
 
 
 def _bare(resource: str) -> str:

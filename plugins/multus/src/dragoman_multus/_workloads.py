@@ -71,7 +71,8 @@ def objects(value: Any, path: str = "") -> Iterator[tuple[str, JsonObject]]:
     if isinstance(value, dict):
         yield path, value
         for key, child in value.items():
-            yield from objects(child, f"{path}{key}.")
+            if key != "managedFields":  # The API server's record of who wrote each field repeats their names.
+                yield from objects(child, f"{path}{key}.")
     elif isinstance(value, list):
         for index, child in enumerate(value):
             yield from objects(child, f"{path[:-1]}[{index}].")
@@ -97,6 +98,8 @@ class Workloads:
     ) -> None:
         self._alignment = alignment
         self._networks, self._why_missing, self._driver, self._namespace = networks, why_missing, driver, namespace
+        self.users: dict[NetworkName, set[str]] = {}
+        """The namespaces of the workloads that were seen on each network."""
 
     def convert(self, original: JsonObject, findings: Findings) -> list[JsonObject]:
         """Return the claim templates, and then a changed copy of the object. Raises ``InvalidConfig``."""
@@ -132,11 +135,14 @@ class Workloads:
             raise InvalidConfig.at(_DEFAULT_NETWORK, "Dragoman adds links, and cannot replace the pod's eth0")
         if not isinstance(text := annotations.get(NETWORKS_ANNOTATION) or "", str):
             raise InvalidConfig.at(NETWORKS_ANNOTATION, f"must be a string, not {shown(text)}; put it in quotes")
-        if not (attachments := parse_annotation(text, str(metadata.get("namespace") or self._namespace))):
+        namespace = str(metadata.get("namespace") or self._namespace)
+        if not (attachments := parse_annotation(text, namespace)):
             return None
         if spec.get("hostNetwork") is True:
             findings.notes.append(Fault(NETWORKS_ANNOTATION, "ignored, as by Multus, because of hostNetwork"))
             return None
+        for attachment in attachments:
+            self.users.setdefault(attachment.network, set()).add(namespace)
         if missing := [each.network for each in attachments if each.network not in self._networks]:
             raise InvalidConfig(Fault("", f"{name} {self._why_missing(name)}") for name in dict.fromkeys(missing))
         claim = claim_spec(attachments, self._networks, self._driver)

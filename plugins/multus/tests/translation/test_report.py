@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import shlex
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
@@ -124,6 +125,26 @@ def test_the_report_follows_the_controller_s_rules():
     assert [row["errors"] for row in rows] == errors
     assert [len(row["notes"]) for row in rows] == [0, 0, 0, 1, 0, 0]
     assert 'multus.rules.apps={"parents":["eth1"]}' in rows[3]["notes"][0]
+
+
+def test_the_advised_rule_allows_all_networks_of_a_namespace_and_their_users():
+    red = definition(MACVLAN | {"master": "eth2"}, name="red")
+    guest = manifest("Pod", "db", "bank", **template("apps/blue"))
+    blue_row, red_row, fast_row, *_ = report(definitions=[BLUE, red, FAST], pods=[guest, pod("red")])
+
+    [advice] = blue_row["notes"]
+    rule = json.loads(shlex.split(advice)[-1].removeprefix("multus.rules.apps="))
+    assert rule == {"parents": ["eth1", "eth2"], "resources": [RESOURCE], "usableBy": ["bank"]}
+    assert red_row["notes"] == [advice]
+    assert fast_row["notes"][:2] == [f"needs {RESOURCE} in the chart value multus.resources", advice]
+
+
+def test_the_api_servers_record_of_the_annotation_is_no_misspelling():
+    stored = pod("blue")
+    fields = {"f:metadata": {"f:annotations": {f"f:{NETWORKS_ANNOTATION}": {}}}}
+    stored["metadata"]["managedFields"] = [{"manager": "kubectl", "fieldsV1": fields}]
+
+    assert report(definitions=[BLUE], pods=[stored])[1]["notes"] == []
 
 
 @pytest.mark.parametrize(

@@ -15,19 +15,24 @@ _MAX_OPTION: Final = 600
 """Characters. A status or an event is cut at 1,000, and starts with the cause."""
 
 
-def how_to_allow(settings: MultusSettings, namespace: str, additions: Mapping[str, Sequence[int | str]]) -> str:
-    """Return advice to extend the namespace's rule by ``additions``, whose keys are fields of ``NamespaceRule``.
+def rule_option(settings: MultusSettings, namespace: str, additions: Mapping[str, Sequence[int | str]]) -> str:
+    """Return the argument of ``--set-json`` that extends a rule. The keys of ``additions`` are the rule's fields.
 
     It has the whole rule, because an entry with one key would replace the built-in rule, or that for ``*``.
     """
-    rule, value = settings.rule(namespace) or NamespaceRule(), f"multus.rules.{namespace}"
+    rule = settings.rule(namespace) or NamespaceRule()
     extended = {}
     for field, entries in additions.items():
         extended[json_key(field)] = list(dict.fromkeys([*getattr(rule, field), *entries]))
-    option = shlex.quote(f"{value}={json.dumps(schema.encode(rule) | extended, separators=(',', ':'))}")
+    return shlex.quote(f"multus.rules.{namespace}={json.dumps(schema.encode(rule) | extended, separators=(',', ':'))}")
+
+
+def how_to_allow(settings: MultusSettings, namespace: str, additions: Mapping[str, Sequence[int | str]]) -> str:
+    """Return advice to extend the namespace's rule, short enough for an event."""
+    option = rule_option(settings, namespace, additions)
     if len(option) <= _MAX_OPTION:
         return f"to allow that, set the whole rule as a chart value: --set-json {option}"
-    keys = " and ".join(extended)
+    value, keys = f"multus.rules.{namespace}", " and ".join(map(json_key, additions))
     return f"to allow that, set the chart value {value} to the whole rule that applies now, and extend its {keys}"
 
 

@@ -41,9 +41,7 @@ def violations(network: Network, settings: MultusSettings) -> Iterator[str]:
     namespace = network.name.namespace
     rule = settings.rule(namespace)
     if found := list(_forbidden(network, rule or NamespaceRule())):
-        additions: defaultdict[str, list[int | str]] = defaultdict(list)
-        for each in found:
-            additions[each.key] += each.entries
+        additions = missing_entries(network, rule or NamespaceRule())
         if rule is None:
             cause = "may not define networks, unlike namespace default"
         else:
@@ -51,6 +49,14 @@ def violations(network: Network, settings: MultusSettings) -> Iterator[str]:
         yield f"namespace {namespace} {cause}; {how_to_allow(settings, namespace, additions)}"
     if rule and (resource := network.link.resource_name) and resource not in settings.resources:
         yield f"a pod's limit for {resource} would take a second device: add it to the chart value multus.resources"
+
+
+def missing_entries(network: Network, rule: NamespaceRule) -> dict[str, list[int | str]]:
+    """Return what each list of the rule lacks to allow the network."""
+    missing: dict[str, list[int | str]] = defaultdict(list)
+    for each in _forbidden(network, rule):
+        missing[each.key] += each.entries
+    return missing
 
 
 def _device(link: Link) -> tuple[str, str]:
