@@ -52,6 +52,13 @@ def test_show_as_table_has_a_line_for_each_value(folder: Path) -> None:
     assert ["nri.name", "defaults", "dragoman"] in [line.split() for line in lines]
 
 
+def test_show_as_table_keeps_brackets_and_is_not_widened_by_a_long_origin(folder: Path) -> None:
+    (folder / "conf.d" / f"{'x' * 30}.yaml").write_text("blockedPlugins: [zzz]\n")
+    header, *lines = show(folder).stdout.splitlines()
+    assert [line.split()[-1] for line in lines if line.startswith("blockedPlugins")] == ['["zzz"]']
+    assert header.index("VALUE") - header.index("ORIGIN") < 60
+
+
 def test_show_as_yaml_is_a_settings_file_of_the_same_settings(folder: Path, tmp_path: Path) -> None:
     result = show(folder, "-o", "yaml")
     saved = tmp_path / "saved.yaml"

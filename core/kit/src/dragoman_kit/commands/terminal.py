@@ -16,8 +16,6 @@ from dragoman_kit.wording import some
 __all__ = ["node_names", "printable", "status_line", "table"]
 
 _EMPTY: Final = "-"
-_MAX_WIDTH: Final = 120
-"""A longer cell overflows its column, so that it does not push the other rows off the screen."""
 _INTERVAL: Final = 0.1
 _ERASE_LINE: Final = "\r\x1b[K"
 
@@ -57,16 +55,19 @@ def node_names(names: Sequence[str]) -> str:
     return f"{'nodes' if names[1:] else 'node'} {some(names)}"
 
 
-def table(columns: Sequence[str], rows: Iterable[Sequence[object]], *, omit_empty: bool = False) -> list[str]:
+def table(
+    columns: Sequence[str], rows: Iterable[Sequence[object]], *, omit_empty: bool = False, max_width: int = 120
+) -> list[str]:
     """Return the lines of a table with aligned columns. The column ``failedFrees`` is headed FAILED FREES.
 
     A missing or empty value is ``-``, a boolean is ``yes`` or ``no``, and a list of strings is joined by commas.
-    ``omit_empty`` leaves out the columns in which no row has a value.
+    ``omit_empty`` leaves out the columns in which no row has a value. A cell longer than ``max_width`` overflows its
+    column, so that it does not push the other rows off the screen.
     """
     header = [re.sub(r"(?<=[a-z])(?=[A-Z])", " ", column).upper() for column in columns]
     cells = zip(header, *(map(_cell, row) for row in rows), strict=True)
     shown = [column for column in cells if not (omit_empty and set(column[1:]) == {_EMPTY})]
-    widths = [max((len(cell) for cell in column if len(cell) <= _MAX_WIDTH), default=0) for column in shown]
+    widths = [max((len(cell) for cell in column if len(cell) <= max_width), default=0) for column in shown]
     return ["  ".join(map(str.ljust, line, widths)).rstrip() for line in zip(*shown, strict=True)]
 
 

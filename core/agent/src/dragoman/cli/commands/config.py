@@ -18,9 +18,12 @@ from dragoman.config.environment import LAYER_PREFIX
 from dragoman.config.layers import Path, walk
 from dragoman.config.loading import DEFAULTS
 from dragoman_hookspecs import DragomanError
-from dragoman_kit.commands.terminal import printable
+from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.schema import dotted
 
+_COLUMNS = ("path", "origin", "value")
+_MAX_COLUMN = 56
+"""Fits most keys and files, but not the origin of a value that several fragments set."""
 _PLAIN = re.compile(r"(?!(?:y|n|yes|no|on|off|true|false|null)\Z)[a-z][a-z0-9]*", re.IGNORECASE | re.ASCII)
 """Keys that YAML reads as strings without quotes."""
 
@@ -85,10 +88,25 @@ def _leaves(values: Mapping[str, Any], origins: Mapping[str, str]) -> _Leaves:
 
 
 def _print(leaves: _Leaves, output: str) -> None:
-    if output != "yaml":
-        set_first = sorted(leaves.items(), key=lambda leaf: output == "table" and leaf[1].origin == DEFAULTS)
-        show(("path", "origin", "value"), [(dotted(path), *setting) for path, setting in set_first], output)
-        return
+    if output == "table":
+        _print_table(leaves)
+    elif output == "yaml":
+        _print_settings_file(leaves)
+    else:
+        show(_COLUMNS, [(dotted(path), *setting) for path, setting in leaves.items()], output)
+
+
+def _print_table(leaves: _Leaves) -> None:
+    rows = []
+    for path, (origin, value) in sorted(leaves.items(), key=lambda leaf: leaf[1].origin == DEFAULTS):
+        # Without brackets, a list of one name would look like a string.
+        shown = json.dumps(value, ensure_ascii=False) if isinstance(value, list | tuple) else value
+        rows.append((dotted(path), origin, shown))
+    for line in table(_COLUMNS, rows, max_width=_MAX_COLUMN):
+        click.echo(line)
+
+
+def _print_settings_file(leaves: _Leaves) -> None:
     opened: set[Path] = set()
     for path, (origin, value) in leaves.items():
         for depth, key in enumerate(path):
