@@ -17,12 +17,17 @@ _VARYING = {
 def steps(section):
     """Return each command below a second-level heading, with its output."""
     page = (WORKSPACE / "docs" / "tutorial.md").read_text("utf-8")
-    text = page.split(f"\n## {section}\n")[1].partition("\n## ")[0].replace("\\\n", "")
+    text = page.split(f"\n## {section}\n")[1].partition("\n## ")[0]
     blocks = re.findall(r"```console\n(.*?)```", text, re.DOTALL)
-    found = [tuple(each.split("\n", 1)) for block in blocks for each in re.split(r"(?m)^\$ ", block)[1:]]
+    found = [step for block in blocks for step in commands(block)]
     assert found
     assert all(shown for _, shown in found), "each command shows its output"
     return found
+
+
+def commands(block):
+    """Return each command of a console block, with its output."""
+    return [tuple(each.split("\n", 1)) for each in re.split(r"(?m)^\$ ", block.replace("\\\n", ""))[1:]]
 
 
 def readme_commands():
@@ -40,7 +45,7 @@ def matches(shown, printed):
 
 def follow(command, shown, run):
     """Run a command as a reader would: one that only looks is repeated until it prints what the page shows."""
-    changes = re.search(r"\b(apply|delete|install|uninstall)\b", command)
+    changes = re.search(r"\b(apply|delete|install|restart|uninstall|upgrade)\b", command)
     deadline = time.monotonic() + (0 if changes else 120)
     while not matches(shown, printed := run(command)):
         assert time.monotonic() < deadline, f"$ {command}\n{printed}"

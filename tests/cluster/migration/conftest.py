@@ -5,7 +5,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster.conftest import require_root
+from tests.cluster import agent_image
+from tests.cluster.cluster import Cluster
+from tests.cluster.conftest import require_root, showing_logs
+from tests.cluster.machine import fresh_disk
+from tests.cluster.real_multus import RealMultus
 
 
 @pytest.fixture(scope="package")
@@ -14,3 +18,22 @@ def programs():
         pytest.skip("DRAGOMAN_MULTUS_BIN names no folder with Multus and whereabouts")
     require_root()
     return Path(folder)
+
+
+@pytest.fixture(scope="module")
+def cluster(request, programs):
+    with fresh_disk() as disk:
+        cluster = Cluster(disk, 1, all_in_one=True)
+        try:
+            cluster.start(images=[agent_image.archives() / f"{agent_image.STANDARD}.tar"])
+            with showing_logs(request.session, cluster.nodes):
+                yield cluster
+        finally:
+            cluster.stop()
+
+
+@pytest.fixture(scope="module")
+def real(cluster, programs):
+    real = RealMultus(cluster.control_plane, programs)
+    real.start()
+    return real

@@ -4,34 +4,11 @@ import json
 
 import pytest
 
-from tests.cluster import agent_image, multus, objects
+from tests.cluster import multus, objects
 from tests.cluster.case import Case
-from tests.cluster.cluster import Cluster
-from tests.cluster.conftest import showing_logs
-from tests.cluster.machine import fresh_disk
-from tests.cluster.real_multus import RealMultus
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 IP_POOL = "198.18.0.0-24"
-
-
-@pytest.fixture(scope="module")
-def cluster(request, programs):
-    with fresh_disk() as disk:
-        cluster = Cluster(disk, 1, all_in_one=True)
-        try:
-            cluster.start(images=[agent_image.archives() / f"{agent_image.STANDARD}.tar"])
-            with showing_logs(request.session, cluster.nodes):
-                yield cluster
-        finally:
-            cluster.stop()
-
-
-@pytest.fixture(scope="module")
-def real(cluster, programs):
-    real = RealMultus(cluster.control_plane, programs)
-    real.start()
-    return real
 
 
 def namespace(cluster, name):

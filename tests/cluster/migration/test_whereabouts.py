@@ -5,13 +5,13 @@ import json
 from tests.cluster import multus
 from tests.cluster.real_multus import define_kind
 
-from .test_migration import cluster, namespace, pytestmark, real  # noqa: F401 - fixtures and marks
+from .test_migration import namespace, pytestmark  # noqa: F401 - the marks
 
 GROUP = "whereabouts.cni.cncf.io"
 OBJECTS = f"/apis/{GROUP}/v1alpha1/namespaces/kube-system"
 
 
-def test_a_node_slice_and_an_overlapping_range_skip_our_address_also_after_the_clean_up(cluster, real):  # noqa: F811
+def test_a_node_slice_and_an_overlapping_range_skip_our_address_also_after_the_clean_up(cluster, real):
     node = cluster.control_plane
 
     def cni(command, pod, **ipam):
