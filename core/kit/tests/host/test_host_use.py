@@ -101,8 +101,43 @@ def test_a_multipath_route_has_carrier_while_one_of_its_hops_has(host, nics, dow
 def test_the_reason_names_the_metric_or_the_table_of_another_default_route(host):
     ip("route add default via 10.0.0.1", "route add default via 10.0.1.1 metric 5")
     ip("route add default via 10.0.2.1 table 100")
-    assert reason(host, "eth1").endswith("default route with metric 5")
-    assert reason(host, "eth2").endswith("default route in table 100")
+    assert reason(host, "eth1").endswith("default route with metric 5 (IPv4)")
+    assert reason(host, "eth2").endswith("default route in table 100 (IPv4)")
+
+
+@pytest.mark.parametrize(
+    ("addresses", "servers", "essential", "by_name"),
+    [
+        ("10.0.0.2", "10.0.0.9", "eth0", "eth1"),
+        ("", "10.0.0.9", "eth0", "eth1"),
+        ("10.0.0.2", "::1 10.0.0.9", "eth0", "eth1"),
+        ("fd00:1::2", "fd00:1::9", "eth1", "eth0"),
+        ("10.0.0.2 fd00::2", "10.0.0.9", "eth0 eth1", ""),
+        ("10.0.0.2", "10.0.0.9 fd00::9", "eth0 eth1", ""),
+        ("10.0.0.2", "", "eth0 eth1", ""),
+    ],
+)
+def test_a_default_route_is_essential_unless_the_cluster_lacks_its_family(host, addresses, servers, essential, by_name):
+    ip("route add default via 10.0.0.1", "route add default via fe80::1 dev eth1 proto ra")
+    api_servers = tuple((each, 6443) for each in servers.split())
+    set_node_endpoints(NodeEndpoints(addresses=tuple(addresses.split()), api_servers=api_servers))
+    assert [names - {"lo"} for names in uses(host)] == [set(essential.split()), set(by_name.split())]
+
+
+def test_the_only_default_route_is_essential_while_the_node_has_no_address(host):
+    ip("route add default via fd00:1::1")
+    set_node_endpoints(NodeEndpoints(api_servers=(("127.0.0.1", 6443),)))
+    assert "not known whether the cluster uses" in reason(host, "eth1")
+
+
+def test_the_reason_has_the_evidence_and_a_way_out_unless_the_node_needs_the_link_anyway(host):
+    ip("route add default via 10.0.0.1", "route add default via fe80::1 dev eth1 proto ra")
+    set_node_endpoints(NodeEndpoints(addresses=("10.0.0.2", "fd00::2"), api_servers=(("10.0.0.9", 6443),)))
+    for words in ("router advertisement", "the node's address is fd00::2", "accept_ra_defrtr", "higher metric"):
+        assert words in reason(host, "eth1")
+    assert "metric" not in reason(host, "eth0")
+    ip("route add default via fd00::1 metric 100")
+    assert uses(host) == ({"eth0"}, {"eth1"})
 
 
 def test_the_default_link_is_that_of_ipv4_before_that_of_ipv6(host):

@@ -18,6 +18,7 @@ from dragoman_kit.netlink._nexthops import outgoing
 
 _TYPE_LOCAL = 2
 _TABLE_MAIN = 254
+_PROTO_RA = 9
 _RTM_GETROUTE = 26
 _RTM_F_FIB_MATCH = 0x2000
 _DEAD, _LINK_DOWN = 0x1, 0x10
@@ -67,7 +68,8 @@ def host_use(netlink: Netlink, links: Sequence[LinkInfo], *, other_namespaces: b
 
     Essential are the links of the main table's best default routes, of the node's primary addresses and of the routes
     to the API server, with all they are built on; ports of a bridge, bond or the like; and links under an upper link
-    that Dragoman did not create. Links with another default route, and ports of a VRF, are not essential.
+    that Dragoman did not create. Links with another default route, and ports of a VRF, are not essential. Neither is
+    the best default route of an IP family in which the node has no address and no API server.
     ``other_namespaces`` also looks for upper links there, which costs about 0.5 ms for each new pod.
     """
     by_index = {link.index: link for link in links}
@@ -164,8 +166,43 @@ def _in_use(defaults: Sequence[Entry]) -> list[Entry]:
 
 
 def _node_links(netlink: Netlink, defaults: Sequence[Entry], endpoints: NodeEndpoints) -> Iterator[tuple[int, str]]:
-    for route in _in_use(defaults):
-        yield from ((index, "carries a default route of the host") for index in outgoing(route))
+    of_endpoints = list(_endpoint_links(netlink, endpoints))
+    needed_anyway = {index for index, _ in of_endpoints}
+    families = _needed_families(defaults, endpoints)
+    for route in (each for each in _in_use(defaults) if each["family"] in families):
+        what = f"carries a default route of the host ({_origin(route)}), and {families[route['family']]}"
+        for index in outgoing(route):
+            yield index, what if index in needed_anyway else f"{what}; {_way_out(route)}"
+    yield from of_endpoints
+
+
+def _needed_families(defaults: Sequence[Entry], endpoints: NodeEndpoints) -> dict[int, str]:
+    """Return the IP families whose best default route the node may depend on, each with the evidence."""
+    servers = [server for server, _ in endpoints.api_servers]
+    # The name of a local proxy resolves in both families, whichever the cluster has.
+    remote = [each for each in servers if not ipaddress.ip_address(each).is_loopback]
+    found = {_family(each): f"the API server is at {each}" for each in remote or servers}
+    found |= {_family(each): f"the node's address is {each}" for each in endpoints.addresses}
+    has_uplink = any(route["family"] in found for route in _best(defaults))
+    if not (servers and (endpoints.addresses or has_uplink)):
+        for family in (socket.AF_INET, socket.AF_INET6):
+            found.setdefault(family, "it is not known whether the cluster uses that IP family")
+    return found
+
+
+def _origin(route: Entry) -> str:
+    family = "IPv6" if route["family"] == socket.AF_INET6 else "IPv4"
+    return f"{family}, from a router advertisement" if route["proto"] == _PROTO_RA else family
+
+
+def _way_out(route: Entry) -> str:
+    change = "give it a higher metric than the uplink's"
+    if route["proto"] == _PROTO_RA:
+        change += " or turn off accept_ra_defrtr for the link"
+    return f"if the node does not need that route, {change}, and select the link by its exact name"
+
+
+def _endpoint_links(netlink: Netlink, endpoints: NodeEndpoints) -> Iterator[tuple[int, str]]:
     for address in endpoints.addresses:
         yield from ((index, f"has the node's address {address}") for index in holders(netlink, address))
     for server, port in endpoints.api_servers:
@@ -191,8 +228,8 @@ def _has_carrier(route: Entry) -> bool:
 
 def _default_route(route: Entry) -> str:
     if route["table"] == _TABLE_MAIN:
-        return f"carries a default route with metric {route.get('priority', 0)}"
-    return f"carries a default route in table {route['table']}"
+        return f"carries a default route with metric {route.get('priority', 0)} ({_origin(route)})"
+    return f"carries a default route in table {route['table']} ({_origin(route)})"
 
 
 def _family(address: str) -> int:
