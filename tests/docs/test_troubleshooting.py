@@ -13,7 +13,7 @@ REPORTS_NOTHING = re.compile(r"dragoman_(testkit|allocator|explain|connectivity)
 NO_WARNINGS = {
     "shown as UpgradeBlocked": "CapabilityMissing CdiDirChanged DriverChanged GaveBack MountMissing NamespaceMismatch "
     "NoHandover PluginFailing PluginLost SettingsRefused StateDirChanged",
-    "events of the type Normal": "AddressesProbed NetworkReady ProblemResolved",
+    "events of the type Normal": "AddressesProbed DeviceRecovered NetworkReady ProblemResolved",
     "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool "
     "KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
     "only in conditions": "Applied AttachFailed FewUnclaimed Healthy Low NotAttached Ready",

@@ -17,6 +17,7 @@ async def test_links_that_the_host_began_to_use_are_refused_at_prepare_and_withd
         deviceManagerConfigs={"macvlan": passthru, "netdev": nics}, inventory={"interval": 3000, "settle": 60}
     )
     ip("link add eth1 up type veth peer name wire1")
+    ip("link set wire1 up")
     await trial.start()
     for command in (f"route add default dev {UPLINK}", "link add br0 type bridge", "link set eth1 master br0"):
         ip(command)

@@ -73,6 +73,7 @@ class FakeManager:
     parameters: Schema | None = None
     enabled: bool = True
     health: bool = False
+    health_from_scans: bool = False
     inventory: Inventory = field(default_factory=lambda: Inventory(devices=()))
     answers: dict[str, Callable[..., object]] = field(default_factory=dict)
     own_mac: bool = False
@@ -192,6 +193,10 @@ class FakeHooks(Hooks):
     def has_health(self, type_: str) -> bool:
         """Return what the manager's ``health`` returns."""
         return self._fake(type_).health
+
+    def health_from_scans(self, type_: str) -> bool:
+        """Return whether the manager has no watch, or one that only adds to its scans."""
+        return not self.has_health(type_) or self._fake(type_).health_from_scans
 
     async def discover_devices(self, type_: str) -> Inventory:
         """Return the manager's ``inventory``."""

@@ -133,6 +133,8 @@ class DeviceManager(Descriptor):
     ``dragoman config check`` uses it and ``in_place``, because it has no device for ``check_config``.
     ``own_mac``: whether an allocation's link has a MAC that is neither a NIC's nor its parent's. An address provider
     may then choose it, and the manager gets it as the parameter ``mac``.
+    ``health_from_scans``: scans and ``depends_on`` decide health although it has ``watch_health``. That hook then
+    reports only the claimed devices that scans do not list, such as a NIC in a pod.
     """
 
     type: str
@@ -142,6 +144,7 @@ class DeviceManager(Descriptor):
     in_place: bool = False
     check_parameters: Callable[[Parameters], Iterable[Fault]] | None = None
     own_mac: Callable[[Allocation], bool] | None = None
+    health_from_scans: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -28,6 +28,7 @@ class HealthReport:
     ``message``: why it has that health, for people to read.
     ``timeout``: the health becomes unknown after this many seconds without a new report.
     ``cause``: the reason, facts and advice behind the ``message`` of an unhealthy device.
+    ``missed_outages``: how many outages since the last report were too short to show. They count towards flapping.
     """
 
     device: str
@@ -35,6 +36,7 @@ class HealthReport:
     message: str = ""
     timeout: float = 30.0
     cause: Problem | None = None
+    missed_outages: int = 0
 
 
 class Recovery(enum.Enum):

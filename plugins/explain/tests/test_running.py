@@ -5,6 +5,7 @@ import json
 import pytest
 
 from dragoman_hookspecs import Fact, Origin
+from dragoman_kit.causes import DeviceOutage
 
 from .cluster_folder import DRIVER, claim, device, device_class, node, pod, request, run, save, slice_
 
@@ -61,6 +62,23 @@ def test_each_link_has_its_network_addresses_health_routes_and_facts(explain):
         "    policies: none",
         "  default route: eth0, the cluster network",
     ]
+
+
+def test_a_link_shows_when_it_was_down(explain):
+    first, second, third = (f"2026-03-01T0{hour}:00:00Z" for hour in (1, 2, 3))
+    recorded = [("mv-net1", third, ""), ("mv-net1", first, second), ("mv-net1", first, ""), ("other", second, "")]
+    annotations = [DeviceOutage(device=name, cause="cut", began=a, ended=b).annotations() for name, a, b in recorded]
+    objects = world(link("192.0.2.7/24"))
+    for number, each in enumerate([*annotations, {"dragoman.dev/outage": "[]"}]):
+        metadata = {"name": f"e{number}", "namespace": "default", "annotations": each}
+        subject = {"kind": "Pod", "name": "web", "uid": "uid-web"}
+        objects.append({"apiVersion": "v1", "kind": "Event", "metadata": metadata, "involvedObject": subject})
+    assert [line.strip() for line in explain(objects) if "down" in line] == [
+        f"down from {first} to {second}: cut",
+        f"down from {third}, with no end reported: cut",
+    ]
+    (report,) = json.loads("".join(explain(objects, "-o", "json")))["subjects"]
+    assert report["links"][0]["outages"][0] == {"began": first, "ended": second, "cause": "cut"}
 
 
 def test_json_keeps_its_fields_and_gains_the_links(explain):

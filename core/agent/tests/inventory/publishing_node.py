@@ -68,8 +68,14 @@ class Node:
             times=ScanTimes(interval=60, settle=0.5, first=10),
         )
         last = None if meta is None else LastHealth(meta.get, meta.__setitem__)
+        self.outages = []
         self.health = HealthBoard(
-            hooks=self.hooks, inventory=self.inventory, clock=self.clock, driver=DRIVER, last=last
+            hooks=self.hooks,
+            inventory=self.inventory,
+            clock=self.clock,
+            driver=DRIVER,
+            last=last,
+            on_outage=self.outages.append,
         )
         self.advertised = Advertised(
             hooks=self.hooks,

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman.model.devices.host_links import HostLink, Topology
-from dragoman_hookspecs import Health
+from dragoman_hookspecs import Health, HealthReport
 
 from .publishing_node import Node, device, row
 
@@ -144,3 +144,63 @@ async def test_a_restart_does_not_lift_the_taint():
     third = Wired(meta=meta)
     async with third.running():
         assert not third.tainted()
+
+
+class Watched(Wired):
+    """Its manager watches the device only while scans do not list it."""
+
+    def __init__(self, offered=NIC):
+        super().__init__(offered)
+        self.manager.health = self.manager.health_from_scans = True
+
+    async def enter_pod(self):
+        await self.allocate(row(self.offered))
+        await self.discover()
+        await self.report(Health.HEALTHY)
+
+    async def report(self, health, *, seconds=1, missed=0):
+        report = HealthReport(device=self.offered.name, health=health, timeout=1000, missed_outages=missed)
+        self.hooks.report("dummy", report)
+        await self.clock.advance(seconds)
+
+
+async def test_scans_and_the_parent_still_count_beside_a_watch_for_pods():
+    node = Watched(CHILD)
+    async with node.running():
+        assert node.health.reports()[0].health is Health.HEALTHY
+        await node.enter_pod()
+        node.link = node.link._replace(carrier=False)
+        await node.discover()
+        assert node.tainted()
+
+
+async def test_a_nic_in_a_pod_recovers_from_one_outage_and_flaps_with_the_second():
+    node = Watched()
+    async with node.running():
+        await node.enter_pod()
+        for delay in (10, 120):
+            await node.report(Health.UNHEALTHY, seconds=7)
+            await node.report(Health.HEALTHY)
+            assert delay - 2 <= await node.seconds_until_clear() <= delay + 1
+    assert [each.ended and round(each.ended - each.began) for each in node.outages] == [None, 7, None, 7]
+    assert "flapping" in node.outages[-1].cause
+
+
+async def test_short_outages_in_a_pod_are_recorded_and_count_once_each():
+    node = Watched()
+    async with node.running():
+        await node.enter_pod()
+        await node.report(Health.HEALTHY, missed=1, seconds=30)
+        assert not node.tainted()
+        assert [each.ended - each.began for each in node.outages] == [0]
+        await node.report(Health.HEALTHY, missed=1)
+        assert node.tainted()
+
+
+async def test_an_outage_has_no_end_if_the_health_turns_unknown():
+    node = Watched()
+    async with node.running():
+        await node.enter_pod()
+        await node.report(Health.UNHEALTHY)
+        await node.report(Health.UNKNOWN, seconds=30)
+    assert [each.ended for each in node.outages] == [None]

@@ -6,11 +6,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
+import msgspec
+
 from dragoman_hookspecs import JsonObject, Problem
 
-__all__ = ["NodeCauses", "link_outage", "not_offered"]
+__all__ = ["DeviceOutage", "NodeCauses", "link_outage", "not_offered"]
 
 _UNKNOWN: Final = "Unknown"
+_OUTAGE: Final = "dragoman.dev/outage"
 
 
 def link_outage(message: str, *, down: Sequence[str] = (), no_carrier: Sequence[str] = ()) -> Problem:
@@ -37,6 +40,38 @@ def not_offered(reason: str, headline: str, evidence: str, *, link: str = "", en
         links=(_encodable(link),) if link else (),
         entries=tuple(filter(None, entries)),
     )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeviceOutage:
+    """A period in which a pod's device did not work, as the pod's events record it.
+
+    ``began`` and ``ended`` are in RFC 3339. ``ended`` is empty in the event that reports the start.
+    """
+
+    device: str
+    cause: str
+    began: str
+    ended: str = ""
+
+    @classmethod
+    def of(cls, annotations: Mapping[str, str]) -> DeviceOutage | None:
+        """Read an event's annotations. Return None for another kind of event, or a malformed one."""
+        try:
+            return msgspec.json.decode(annotations.get(_OUTAGE, ""), type=cls)
+        except (msgspec.DecodeError, UnicodeError):
+            return None
+
+    def annotations(self) -> dict[str, str]:
+        """Return the annotations of its event."""
+        return {_OUTAGE: msgspec.json.encode(self).decode()}
+
+    @property
+    def period(self) -> str:
+        """The times in words, such as ``from … to …``."""
+        if self.began == self.ended:
+            return f"for a moment at {self.began}"
+        return f"from {self.began} to {self.ended}" if self.ended else f"from {self.began}, with no end reported"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -85,6 +85,13 @@ class SimulatedRdma(rdma.RdmaMover):
         """Return whether the host sees the device."""
         return name in self._devices and self.pod_of(name) is None
 
+    def port_states(self, name: str, netns: Netns | None) -> list[str]:
+        """Return the state of the device's port, if that namespace sees it."""
+        if netns is None or not rdma.is_exclusive(self._sys):
+            return super().port_states(name, netns)
+        device = self._devices.get(name)
+        return [device.state] if device and device.pod == netns else []
+
     def move_in(self, name: str, netns: Netns) -> None:
         """Move a device into a pod, in exclusive mode."""
         if not namespaces.same(netns):

@@ -149,7 +149,8 @@ def verify_devices(request: req.VerifyDevices) -> Sequence[Verified]:  # type: i
 def watch_health(request: req.WatchHealth) -> None:
     """Report device health, and repeat each report before its timeout. Optional: the default uses the scan.
 
-    When: after ``start``, on its own thread. Its reports replace core's check of the links in ``depends_on``.
+    When: after ``start``, on its own thread. Its reports replace core's check of the links in ``depends_on``, unless
+    the descriptor has ``health_from_scans``.
     How often: once; restarted with backoff if it returns early or raises.
     May already be true: devices are in pods.
     Never: repeat old results while a probe hangs, or run for more than a second after ``request.stopped`` is set.

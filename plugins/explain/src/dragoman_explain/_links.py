@@ -10,6 +10,7 @@ from dragoman_allocator.decode import to_json
 from dragoman_allocator.objects import Device, DeviceResult, ResourceClaim
 from dragoman_allocator.reasons.survey import parts
 from dragoman_explain._changed_classes import changed_parameters
+from dragoman_explain._outages import outages_of
 from dragoman_explain._pod_network import Link, LinkWarning
 from dragoman_explain.cluster_state import ClusterState
 from dragoman_explain.pods import DeviceHealth, PodDetails
@@ -46,6 +47,7 @@ def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driv
             link = replace(
                 link,
                 changed=changed_parameters(cluster, link.device_class, configs, result),
+                outages=outages_of(result.device, cluster.events_of(pod)),
                 lacks_uplink=_lacks_uplink(cluster, result) and not own[0].parameters.get("gatewayAddresses"),
             )
         yield link

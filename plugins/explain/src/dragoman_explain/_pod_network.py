@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Final, NamedTuple
 
 from dragoman_hookspecs import Route
+from dragoman_kit.causes import DeviceOutage
 
 CLUSTER_LINK: Final = "eth0"
 
@@ -43,6 +44,7 @@ class Link:
     mac: str = ""
     health: str = ""
     health_message: str = ""
+    outages: Sequence[DeviceOutage] = ()
     routes: Sequence[Route] | None = None
     learns_routes: bool = False
     gateways: Sequence[str] = ()

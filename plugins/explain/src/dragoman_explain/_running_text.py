@@ -35,6 +35,8 @@ def _details(link: Link) -> Iterator[str]:
     elif link.interface:
         yield f"addresses: {', '.join(link.addresses) or 'none'}" + (f"; MAC {link.mac}" if link.mac else "")
     yield f"health: {link.health or 'not reported'}" + (f", {link.health_message}" if link.health_message else "")
+    for outage in link.outages:
+        yield f"down {outage.period}" + (f": {outage.cause}" if outage.cause else "")
     if link.routes is not None and not link.bond:
         reached = [_route(each) for each in link.routes]
         reached += ["what its DHCP server, address provider or node adds"] if link.learns_routes else []
@@ -77,10 +79,11 @@ def _link_json(link: Link) -> JsonObject:
         _filled({key: getattr(each, key) for key in ("destination", "gateway", "metric", "table")})
         for each in link.routes or ()
     ]
+    outages = [_filled({"began": each.began, "ended": each.ended, "cause": each.cause}) for each in link.outages]
     return _filled(
         {key: getattr(link, key) for key in plain}
         | {"deviceClass": link.device_class, "addresses": list(link.addresses), "routes": routes}
-        | {"health": link.health, "healthMessage": link.health_message}
+        | {"health": link.health, "healthMessage": link.health_message, "outages": outages}
     )
 
 

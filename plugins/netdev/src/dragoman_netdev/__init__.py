@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
-from dragoman_netdev.manager import Netdev
+from dragoman_netdev.manager import Netdev, _WatchedNetdev
 from dragoman_netdev.parameters import NetdevParameters, check
 from dragoman_netdev.settings import NetdevSettings
 
@@ -11,7 +11,8 @@ plugin = DeviceManager(
     type=Netdev.type,
     settings_key="netdev",
     settings=NetdevSettings,
-    create=Netdev,
+    create=_WatchedNetdev,
+    health_from_scans=True,
     applies=LINK_PARAMETERS,
     parameters=NetdevParameters,
     check_parameters=check,

@@ -139,7 +139,7 @@ def _device(sys: Path, nic: _Nic, rdma_devices: Sequence[rdma.RdmaDevice]) -> De
         attributes={name: value for name, value in attributes.items() if value is not None} | topology,
         filter_values={"ifNames": frozenset({link.name, *link.altnames}), "drivers": driver or ""},
     )
-    if link.up and not (link.carrier or nic.virtual):
+    if link.up and not link.carrier and link.kind != "tun":  # a tap gets its carrier from the program in the pod
         device = device.with_cause(link_outage(f"link {link.name} has no carrier", no_carrier=[link.name]))
     return functions.with_function(sys, device, function) if function else device
 

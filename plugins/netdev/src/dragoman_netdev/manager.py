@@ -39,6 +39,7 @@ from dragoman_hookspecs import (
     Verified,
     VerifyDevices,
     WatchDevices,
+    WatchHealth,
     hookimpl,
 )
 from dragoman_kit.hardware import rdma, vfio
@@ -50,6 +51,7 @@ from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink, step, watch_links
 from dragoman_netdev import binding, functions, parameters
 from dragoman_netdev._deleted_links import DeletedLinks
+from dragoman_netdev._health import HealthWatch
 from dragoman_netdev.binding import Nic, Plan, Write
 from dragoman_netdev.discovery import discover
 from dragoman_netdev.functions import is_rdma_only
@@ -74,6 +76,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         self._rdma = mover or RdmaMover(context.host.sys)
         self._rdma_only = RdmaOnly(context.host.sys, self._rdma)
         self._deleted = DeletedLinks(context, settings.selectors)
+        self._health = HealthWatch(self._rdma, self._rdma_only)
         self._held: dict[str, Record] = {}
         """By device name. Threads share it: read it through ``_records``."""
         super().__init__(context, settings, movers=[self._rdma])
@@ -82,6 +85,7 @@ class Netdev(NetdevManager[NetdevSettings]):
     def start(self, request: Start) -> None:
         """Learn which devices are held."""
         self._held = {record.allocation.device.name: record for record in request.records}
+        self._health.restore(request.records)
 
     def inventory(self) -> Inventory:
         """Return the selected devices that are on the host now; core keeps publishing those in pods."""
@@ -134,14 +138,17 @@ class Netdev(NetdevManager[NetdevSettings]):
     def attach_device(self, request: AttachDevice) -> Attached:
         """Move the link, or in exclusive mode the RDMA device that has none."""
         if is_rdma_only(request.record.allocation.device):
-            return self._rdma_only.attach(request.record, request.netns)
-        attached = super().attach_device(request)
-        self._deleted.forget(request.record.allocation.device.name)
+            attached = self._rdma_only.attach(request.record, request.netns)
+        else:
+            attached = super().attach_device(request)
+            self._deleted.forget(request.record.allocation.device.name)
+        self._health.add(replace(request.record, attached=attached, netns=request.netns))
         return attached
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
         """Undo ``attach_device``, and remember a virtual link that no longer exists."""
+        self._health.remove(request.record)
         if is_rdma_only(request.record.allocation.device):
             return self._rdma_only.detach(request.record, request.netns)
         state, snapshot = super().detach_device(request), request.record.snapshot
@@ -153,6 +160,7 @@ class Netdev(NetdevManager[NetdevSettings]):
     def free_device(self, request: FreeDevice) -> None:
         """Restore what the plan recorded."""
         device = request.record.allocation.device
+        self._health.remove(request.record)
         if request.record.plan:
             self._nic(device).restore(Plan.from_json(request.record.plan))
         self._held.pop(device.name, None)
@@ -161,6 +169,7 @@ class Netdev(NetdevManager[NetdevSettings]):
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
         """Bind drivers again, and look up IOMMU groups, RDMA devices and links again."""
         self._held.update((record.allocation.device.name, record) for record in request.records)
+        self._health.restore(request.records)
         nics = tuple(filter(_is_host_link, request.records))
         of_nics = iter(super().recover_devices(replace(request, records=nics)))
         return [next(of_nics) if _is_host_link(each) else self._recover_function(each) for each in request.records]
@@ -228,6 +237,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         else:
             prepared = super().setup_device(SetupDevice(allocation=allocation, plan={}))
         self._held[device.name] = replace(record, prepared=prepared)
+        self._health.add(self._held[device.name])
         return prepared
 
     def _recover_function(self, record: Record) -> Recovered:
@@ -260,6 +270,15 @@ class Netdev(NetdevManager[NetdevSettings]):
             rdma_devices=tuple(rdma_devices),
             vhost_net=bool(ours.need_vhost_net),
         )
+
+
+class _WatchedNetdev(Netdev):
+    """This hook needs ``health_from_scans``, which the descriptor of another subclass of ``Netdev`` may lack."""
+
+    @hookimpl
+    def watch_health(self, request: WatchHealth) -> None:
+        """Follow the links and RDMA ports of claimed devices. Scans cover the others."""
+        self._health.run(request)
 
 
 def _is_host_link(record: Record) -> bool:

@@ -167,6 +167,11 @@ class Hooks:
         """Return whether the manager watches health at all."""
         return self._of(type_).plugin.has("watch_health")
 
+    def health_from_scans(self, type_: str) -> bool:
+        """Return whether scans and host links decide the health of the devices that the manager lists."""
+        descriptor = self._of(type_).plugin.descriptor
+        return not self.has_health(type_) or (isinstance(descriptor, DeviceManager) and descriptor.health_from_scans)
+
     async def discover_devices(self, type_: str) -> Inventory:
         """Scan, on the manager's scan thread."""
         inventory: Inventory = await self._of(type_).call("discover_devices")

@@ -40,7 +40,8 @@ STATE_KEY = "rdmaDevices"
 
 # rdma_netlink.h: a message type is the client (RDMA_NL_NLDEV) in the upper bits and the command in the lower ten.
 _NETLINK_RDMA = 20
-_GET, _SET = (5 << 10 | command for command in (1, 2))
+_GET, _SET, _PORT_GET = (5 << 10 | command for command in (1, 2, 5))
+_PORT_STATES = {1: "DOWN", 2: "INIT", 3: "ARMED", 4: "ACTIVE", 5: "ACTIVE_DEFER"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -212,6 +213,22 @@ class RdmaMover:
         with step(f"look for RDMA device {name}"), _open() as host:
             return _index(host, name) is not None
 
+    def port_states(self, name: str, netns: Netns | None) -> list[str]:
+        """Return a word such as ``ACTIVE`` for each port of a device that the pod with ``netns`` uses.
+
+        The list is empty if the device is not there. Raises ``DeviceError``.
+        """
+        if netns is None or not is_exclusive(self._sys):
+            ports = _children(self._sys / "class/infiniband" / name / "ports")
+            return [state for port in ports if (state := _read(port / "state").rpartition(" ")[2])]
+        with (
+            step(f"read the ports of RDMA device {name}"),
+            namespaces.opened(netns) as handle,
+            namespaces.entered(handle),
+            _open() as pod,
+        ):
+            return _port_states(pod, name)
+
     def problem(self, before: Sequence[Instance], now: Sequence[Instance], *, attached: bool) -> str:
         """Return why a pod can no longer use the devices that it was given, or "". A new name does no harm."""
         if not now:
@@ -274,6 +291,15 @@ def _index(socket: Rtnl, name: str) -> int | None:
     kind = messages().RdmaDevice
     listed = (wire.decode(kind, reply) for reply in socket.dump(kind, _GET, {}))
     return next((device.get_attr("RDMA_INDEX") for device in listed if device.get_attr("RDMA_NAME") == name), None)
+
+
+def _port_states(socket: Rtnl, name: str) -> list[str]:
+    if (index := _index(socket, name)) is None:
+        return []
+    kind = messages().RdmaDevice
+    replies = socket.dump(kind, _PORT_GET, {"RDMA_INDEX": index})
+    numbers = (wire.decode(kind, reply).get_attr("RDMA_PORT_STATE") for reply in replies)
+    return [_PORT_STATES[number] for number in numbers if number in _PORT_STATES]
 
 
 def _move(socket: Rtnl, name: str, destination: int) -> bool:

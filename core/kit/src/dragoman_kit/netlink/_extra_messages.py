@@ -37,10 +37,11 @@ class NetnsId(nlmsg):  # type: ignore[misc]  # as above; its own class reads the
 
 
 class RdmaDevice(nlmsg):  # type: ignore[misc]  # pyroute2 has no types
-    """The attributes of ``RDMA_NL_NLDEV`` that a move needs."""
+    """The attributes of ``RDMA_NL_NLDEV`` for a move and for a port's state."""
 
     nla_map = (
         (1, "RDMA_INDEX", "uint32"),
         (2, "RDMA_NAME", "asciiz"),
+        (12, "RDMA_PORT_STATE", "uint8"),
         (68, "RDMA_NET_NS_FD", "uint32"),
     )

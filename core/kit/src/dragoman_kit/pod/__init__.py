@@ -2,6 +2,7 @@
 
 ``snapshot`` records the link on the host, ``move_in`` moves and configures it, and ``move_back`` restores the snapshot.
 ``open_link`` finds the link for a link plugin, in the pod or on the host.
+``LinkWatcher`` follows the state of links in pods.
 ``delete_inside`` deletes a link that was created in the pod.
 The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
 """
@@ -9,6 +10,7 @@ The module ``source_routing`` keeps a link's routing table in line with addresse
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.pod._created import delete_inside
 from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
 from dragoman_kit.pod._links import find_inside, move_in, snapshot
 from dragoman_kit.pod._neighbours import address_holders, announce
 from dragoman_kit.pod._open_link import open_link
@@ -18,7 +20,9 @@ from dragoman_kit.pod._routing import FALLBACK_METRIC
 __all__ = [
     "FALLBACK_METRIC",
     "Leases",
+    "LinkChanges",
     "LinkSnapshot",
+    "LinkWatcher",
     "address_holders",
     "announce",
     "delete_inside",

@@ -30,10 +30,10 @@ def open_link(attachment: Attachment) -> Iterator[tuple[Netlink, LinkInfo | None
         # The host comes first, because a pod can copy the identity to a link of its own.
         elif snapshot and (link := find_unchanged(host, snapshot)):
             yield host, link
-        elif (pod := _pod_netlink(stack, attachment)) and (link := _find(pod, target, snapshot)):
+        elif (pod := _pod_netlink(stack, attachment)) and (link := find_target(pod, target, snapshot)):
             yield pod, link
         else:
-            yield host, _find(host, target, snapshot)
+            yield host, find_target(host, target, snapshot)
 
 
 def _pod_netlink(stack: contextlib.ExitStack, attachment: Attachment) -> Netlink | None:
@@ -44,7 +44,8 @@ def _pod_netlink(stack: contextlib.ExitStack, attachment: Attachment) -> Netlink
     return stack.enter_context(Netlink.inside(handle))
 
 
-def _find(netlink: Netlink, target: Link, snapshot: LinkSnapshot | None) -> LinkInfo | None:
+def find_target(netlink: Netlink, target: Link, snapshot: LinkSnapshot | None) -> LinkInfo | None:
+    """Find a prepared link by its identity. Raises ``ForeignLink``."""
     # A VLAN or ipvlan link has its parent's MAC, and must not be mistaken for the parent.
     links = [
         each for each in identity.candidates(netlink, target.identity) if not snapshot or each.kind == snapshot["kind"]

@@ -8,10 +8,14 @@ from collections.abc import Iterable, Mapping
 from dragoman.aio.tasks import Background
 from dragoman.app.components import Components
 from dragoman.builtin.health.board import HealthBoard, HealthTimes
+from dragoman.builtin.health.pod_events import OutageEvents
 from dragoman.builtin.health.store import LastHealth
 from dragoman.builtin.health.streams import health_services
 from dragoman.builtin_registry import hookimpl
 from dragoman.kubelet.rpc import Handler
+from dragoman.model.allocations.descriptions import is_available
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import Taint
 
 
@@ -21,7 +25,7 @@ def extend_agent(agent: Components) -> object:
 
 
 class DeviceHealth:
-    """Passes lost devices to the board, and its reports to the kubelet and the slices."""
+    """Passes lost devices to the board, and its reports to the kubelet, the slices and the pods' events."""
 
     def __init__(self, agent: Components) -> None:
         self._agent = agent
@@ -32,6 +36,7 @@ class DeviceHealth:
             driver=agent.live.now.driver_name,
             times=HealthTimes(resend=agent.live.now.health.interval),
             last=LastHealth(agent.ledger.meta, agent.ledger.set_meta),
+            on_outage=OutageEvents(agent.clock, self._users, agent.enqueue).report,
         )
         self.board.on_change(agent.devices_changed)
 
@@ -54,3 +59,14 @@ class DeviceHealth:
     @hookimpl
     def device_taints(self) -> Mapping[str, Taint]:
         return self.board.taints()
+
+    def _users(self, device: str) -> list[Sandbox]:
+        try:
+            context = self._agent.current.engine.context
+        except Unavailable:
+            return []
+        users = []
+        for row in self._agent.ledger.rows():
+            if row.key.device == device and is_available(row, context.ledger.attached(row.key)):
+                users += context.users(row)
+        return users

@@ -2,12 +2,14 @@
 
 A device is unhealthy if its pod lost it or its scan says so. Otherwise its manager's ``watch_health`` decides, until
 the report times out. Without that hook, a device is healthy while scans list it and the links it depends on work.
+A manager with ``health_from_scans`` combines both: its watch decides only for the devices that its scans do not list.
 Only unhealthy devices are tainted. Recovery is reported after a delay, which ``debounce`` chooses.
 """
 
 from __future__ import annotations
 
 import math
+from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple, Protocol
@@ -16,7 +18,7 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Wakeup
-from dragoman.builtin.health.debounce import Debouncer, Observation
+from dragoman.builtin.health.debounce import Debouncer, Observation, Outage
 from dragoman.hooks import Hooks, PluginMissing
 from dragoman.inventory.scanner import Degraded, NodeInventory
 from dragoman.model.causes import current_cause
@@ -65,6 +67,7 @@ class HealthBoard:
         driver: str,
         times: HealthTimes | None = None,
         last: ReportStore | None = None,
+        on_outage: Callable[[Outage], None] = lambda _: None,
     ) -> None:
         self._hooks = hooks
         self._inventory = inventory
@@ -76,7 +79,8 @@ class HealthBoard:
         self._entries: dict[tuple[str, str], _Entry] = {}
         self._failed: set[str] = set()
         self._lost: Mapping[str, str] = {}
-        self._debouncer = Debouncer(self._times.settle)
+        self._missed: Counter[tuple[str, str]] = Counter()
+        self._debouncer = Debouncer(self._times.settle, on_outage)
         self._shown: dict[str, Health] = {}
         self._latest: tuple[MergedInventory | None, tuple[HealthReport, ...]] = (None, ())
         self._touched: frozenset[str] = frozenset()
@@ -110,6 +114,7 @@ class HealthBoard:
         for given in reports or ():
             report = given if given.timeout > 0 else replace(given, timeout=DEFAULT_TIMEOUT)
             self._entries[manager, report.device] = _Entry(report, self._clock.monotonic() + report.timeout)
+            self._missed[manager, report.device] += max(report.missed_outages, 0)
         self._changed.set()
 
     def set_lost(self, lost: Mapping[str, str]) -> None:
@@ -123,6 +128,7 @@ class HealthBoard:
         degraded, merged = self._inventory.degraded(), self._inventory.merged()
         observed = [self._observe(item, degraded.get(item.manager)) for item in merged.devices if not item.withheld]
         debounced = self._debouncer.update(merged, observed, self._clock.monotonic())
+        self._missed.clear()
         reports = tuple(
             self._unhealthy(each.item, self._lost[report.device]) if report.device in self._lost else report
             for each, report in zip(observed, debounced, strict=True)
@@ -166,19 +172,22 @@ class HealthBoard:
 
     def _observe(self, item: NodeDevice, degraded: Degraded | None) -> Observation:
         try:
-            watched = self._hooks.has_health(item.manager)
+            by_links = self._hooks.health_from_scans(item.manager)
         except PluginMissing as error:
             return Observation(item, _unknown(item.device.name, str(error)), by_links=False)
-        return Observation(item, self._report(item, degraded, watched=watched), by_links=not watched)
+        in_pod = by_links and not item.seen and self._hooks.has_health(item.manager)
+        report = self._report(item, degraded, by_links=by_links, in_pod=in_pod)
+        missed = self._missed.get((item.manager, item.device.name), 0)
+        return Observation(item, report, by_links=by_links, in_pod=in_pod, missed=missed)
 
-    def _report(self, item: NodeDevice, degraded: Degraded | None, *, watched: bool) -> HealthReport:
+    def _report(self, item: NodeDevice, degraded: Degraded | None, *, by_links: bool, in_pod: bool) -> HealthReport:
         name, manager = item.device.name, item.manager
         if item.device.unhealthy:
             return self._unhealthy(item, item.device.unhealthy, current_cause(item.device))
-        if watched:
-            return self._last_report(manager, name)
-        if item.link_problem:
+        if by_links and item.link_problem:
             return self._unhealthy(item, item.link_problem.message, item.link_problem)
+        if in_pod or not by_links:
+            return self._last_report(manager, name)
         if degraded:
             return _unknown(name, f"manager {manager} cannot be scanned: {degraded.reason}")
         if not item.seen:

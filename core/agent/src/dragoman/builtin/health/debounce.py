@@ -7,7 +7,7 @@ for longer than it was between its failures.
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
@@ -24,11 +24,26 @@ _RETURN_GRACE = 30.0
 
 
 class Observation(NamedTuple):
-    """A device's health at this moment. ``by_links``: it follows from the host's links, not from a health watch."""
+    """A device's health at this moment.
+
+    ``by_links``: the host's links count. ``in_pod``: its manager watches it where scans cannot see it.
+    ``missed``: the outages that were too short for that manager to report.
+    """
 
     item: NodeDevice
     report: HealthReport
     by_links: bool
+    in_pod: bool = False
+    missed: int = 0
+
+
+class Outage(NamedTuple):
+    """A period in which a device failed or flapped, in monotonic time. ``ended`` is None while it lasts."""
+
+    device: str
+    cause: str
+    began: float
+    ended: float | None = None
 
 
 @dataclass(slots=True)
@@ -41,6 +56,7 @@ class _History:
     failures: int = 0
     hold: float = 0.0
     cause: str = ""
+    outage: Outage | None = None
 
     def count(self, failures: int, now: float, settle: float) -> None:
         stable = 0.0 if self.failing else now - self.last_failure
@@ -55,12 +71,25 @@ class _History:
     def is_flapping(self, now: float) -> bool:
         return bool(self.hold) and (self.failing or now < self.last_failure + self.hold)
 
+    def delay_recovery(self, report: HealthReport, now: float) -> HealthReport:
+        if self.is_flapping(now):
+            why = report.message if self.failing else self.cause
+            message = f"it is flapping, and stays unhealthy until it has been stable for {self.hold:.0f} s"
+            return replace(report, health=Health.UNHEALTHY, message=f"{why}; {message}" if why else message)
+        if self.settling and not self.failing:
+            return replace(report, health=Health.UNHEALTHY, message="healthy again, but not yet for long enough")
+        return report
+
 
 class Debouncer:
-    """Remembers the recent failures of each device. ``settle`` is the delay after a single outage, in seconds."""
+    """Remembers the recent failures of each device. ``settle`` is the delay after a single outage, in seconds.
 
-    def __init__(self, settle: float) -> None:
+    ``on_outage`` is called when a device turns unhealthy, and when it is healthy again.
+    """
+
+    def __init__(self, settle: float, on_outage: Callable[[Outage], None]) -> None:
         self._settle = settle
+        self._on_outage = on_outage
         self._histories: dict[str, _History] = {}
         self._merged = MergedInventory()
         self._present: set[str] = set()
@@ -76,6 +105,7 @@ class Debouncer:
         for name, history in list(self._histories.items()):
             if name not in self._present:
                 history.failing = history.settling = False
+                history.outage = None
             if not history.failing and now > history.last_failure + MAX_HOLD:
                 del self._histories[name]
         return reports
@@ -101,7 +131,7 @@ class Debouncer:
     def _debounce(self, observation: Observation, missed: Mapping[str, int], now: float) -> HealthReport:
         report = observation.report
         failing = report.health is Health.UNHEALTHY
-        if not (failing or missed or report.device in self._histories):
+        if not (failing or missed or observation.missed or report.device in self._histories):
             return report
         history = self._histories.setdefault(report.device, _History())
         failures, cause = self._new_failures(observation, missed, was_failing=history.failing)
@@ -114,13 +144,23 @@ class Debouncer:
             history.last_failure = now
         recent = report.health is Health.HEALTHY and now < history.last_failure + self._settle
         history.failing, history.settling = failing, failing or (history.settling and recent)
-        if history.is_flapping(now):
-            why = report.message if failing else history.cause
-            message = f"it is flapping, and stays unhealthy until it has been stable for {history.hold:.0f} s"
-            return replace(report, health=Health.UNHEALTHY, message=f"{why}; {message}" if why else message)
-        if history.settling and not failing:
-            return replace(report, health=Health.UNHEALTHY, message="healthy again, but not yet for long enough")
-        return report
+        delayed = history.delay_recovery(report, now)
+        self._follow_outage(history, delayed, now, has_failed=bool(failures))
+        return delayed
+
+    def _follow_outage(self, history: _History, report: HealthReport, now: float, *, has_failed: bool) -> None:
+        outage = history.outage
+        if report.health is Health.UNHEALTHY:
+            if outage is None:
+                history.outage = Outage(report.device, report.message, now)
+                self._on_outage(history.outage)
+            return
+        history.outage = None
+        if outage and report.health is Health.HEALTHY:
+            cause = "; ".join(filter(None, (history.cause, "it was flapping"))) if history.hold else outage.cause
+            self._on_outage(outage._replace(cause=cause, ended=max(history.last_failure, outage.began)))
+        elif has_failed:
+            self._on_outage(Outage(report.device, history.cause, now, now))
 
     def _new_failures(
         self, observation: Observation, missed: Mapping[str, int], *, was_failing: bool
@@ -131,11 +171,14 @@ class Debouncer:
             return 0, ""
         own = moved_link(device)
         moved = own is not None and device.name in self._released
+        expected = moved and not (observation.in_pod or observation.item.link_problem)
         links = (*device.depends_on, *(() if moved or own is None else (own,)))
         # The largest count, not the sum: a VF loses its carrier with its PF, and both may show in the report.
         found = [(missed[name], f"host link {name} lost its carrier") for name in links if name in missed]
-        if report.health is Health.UNHEALTHY and not was_failing and (observation.item.link_problem or not moved):
-            found.append((1, report.message))
+        if report.health is Health.UNHEALTHY and not was_failing and not expected:
+            found.append((1 + observation.missed, report.message))
+        elif observation.missed:
+            found.append((observation.missed, "it lost its link"))
         return max(found, default=(0, ""))
 
 

@@ -1,0 +1,120 @@
+"""Follows the state of links in pods, through one netlink socket on the host.
+
+A socket inside a pod would keep its namespace, and the hardware in it, alive. So a namespace is entered only to read a
+link, and the kernel's events supply the rest.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import itertools
+import socket
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from dragoman_hookspecs import DeviceError, ForeignLink, Link, Record
+from dragoman_kit import netns
+from dragoman_kit.hardware.queues import netns_id
+from dragoman_kit.host._view.part import link_index
+from dragoman_kit.netlink import LinkInfo, Netlink, parse_link, step
+from dragoman_kit.netlink._link_snapshot import as_snapshot
+from dragoman_kit.netlink._subscription import DELLINK, LINKS, Subscription
+from dragoman_kit.pod._open_link import find_target
+
+_FAMILY = 16
+_MAX_EVENTS = 4096
+"""More than the socket's queue holds, so only a pod that changes its links without pause reaches it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LinkChanges:
+    """``states`` are those that a link has had since the last poll, oldest first; none if it cannot be found.
+
+    ``complete`` is False if the link may have had others in between.
+    """
+
+    states: tuple[LinkInfo, ...]
+    complete: bool = True
+
+
+class _Place(NamedTuple):
+    namespace_id: int | None
+    link_index: int
+
+
+class LinkWatcher:
+    """For one thread in the host's namespace. Without the capability NET_BROADCAST, each poll reads all links."""
+
+    def __init__(self) -> None:
+        self._events: Subscription | None = None
+        self._places: dict[str, _Place] = {}
+
+    def poll(self, records: Mapping[str, Record], *, reread: Collection[str] = ()) -> dict[str, LinkChanges]:
+        """Return what has happened to the links of these attached records, by the caller's keys. Does not wait.
+
+        A link is left out if it had no event, unless its key is new or in ``reread``. Raises ``OSError``.
+        """
+        if not records:
+            self.close()
+            return {}
+        if complete := self._events is not None:
+            self._places = {key: place for key, place in self._places.items() if key in records and key not in reread}
+        else:
+            self._places = {}
+            with contextlib.suppress(PermissionError):
+                self._events = Subscription(LINKS, all_namespaces=True)
+        states = {key: self._read(key, record) for key, record in records.items() if key not in self._places}
+        from_events = self._drain()
+        if from_events is None:
+            self.close()  # the next poll starts over
+            return {key: LinkChanges(states=self._read(key, each), complete=False) for key, each in records.items()}
+        # Events replace a reading: it may be newer than they are, but then another event follows.
+        return {key: LinkChanges(states=each, complete=complete) for key, each in (states | from_events).items()}
+
+    def close(self) -> None:
+        """Close the socket."""
+        if self._events:
+            self._events.close()
+        self._events = None
+
+    def _read(self, key: str, record: Record) -> tuple[LinkInfo, ...]:
+        assert record.netns is not None
+        with (
+            contextlib.suppress(DeviceError),  # the pod has ended
+            step("read a link in its pod"),
+            netns.opened(record.netns) as handle,
+            Netlink.inside(handle) as pod,
+        ):
+            if link := _find(pod, record):
+                self._places[key] = _Place(netns_id(handle), link.index)
+                return (link,)
+        return ()
+
+    def _drain(self) -> dict[str, tuple[LinkInfo, ...]] | None:
+        """Return the states in the queued events, or None if some were lost."""
+        keys = {place: key for key, place in self._places.items()}
+        states: dict[str, tuple[LinkInfo, ...]] = {}
+        for event in itertools.islice(self._events.pending(), _MAX_EVENTS) if self._events else ():
+            if event is None:
+                return None
+            key = keys.get(_Place(event.namespace, link_index(event.message)))
+            if key is None or event.message[_FAMILY] != socket.AF_UNSPEC:  # a bridge reports its ports in its own way
+                continue
+            if event.type == DELLINK:
+                states[key] = ()
+                self._places.pop(key, None)
+            else:
+                states[key] = (*states.get(key, ()), parse_link(event.message))
+        return states
+
+
+def _find(pod: Netlink, record: Record) -> LinkInfo | None:
+    """Its identity or its name is enough: the pod may change either."""
+    target = record.prepared.target if record.prepared else None
+    if not isinstance(target, Link) or record.attached is None:
+        return None
+    with contextlib.suppress(ForeignLink):
+        if link := find_target(pod, target, as_snapshot(record.snapshot) if record.snapshot else None):
+            return link
+    return pod.link(record.attached.interface)

@@ -1,0 +1,109 @@
+"""Watches the claimed devices, most of which a scan cannot see. Links send events; RDMA ports have to be polled."""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+import time
+from collections.abc import Iterable, Mapping
+
+from dragoman_hookspecs import DeviceError, HealthReport, Link, Record, WatchHealth
+from dragoman_kit.hardware.rdma import RdmaMover
+from dragoman_kit.hardware.rdma_only import RdmaOnly
+from dragoman_kit.pod import LinkWatcher
+from dragoman_netdev._claimed_device import ClaimedDevice, RdmaPorts
+
+_TICK_SECONDS = 0.5
+_PORT_SECONDS = 2.0
+_RENEW_SECONDS = 30.0
+
+
+class HealthWatch:
+    """Hooks add and remove devices from any thread. Only the thread of ``run`` reads and updates them."""
+
+    def __init__(self, mover: RdmaMover, rdma_only: RdmaOnly) -> None:
+        self._mover = mover
+        self._rdma_only = rdma_only
+        self._lock = threading.Lock()
+        self._devices: dict[str, ClaimedDevice] = {}
+
+    def add(self, record: Record) -> None:
+        """Watch a device that has just been prepared or attached."""
+        if _needs_watch(record):
+            with self._lock:
+                self._devices[record.allocation.device.name] = ClaimedDevice(record, attached_at=time.monotonic())
+
+    def restore(self, records: Iterable[Record]) -> None:
+        """Watch the devices of the agent's records. One that is already watched in a pod keeps its history."""
+        with self._lock:
+            for record in filter(_needs_watch, records):
+                known = self._devices.get(record.allocation.device.name)
+                if known is None or record.netns not in (None, known.record.netns):
+                    self._devices[record.allocation.device.name] = ClaimedDevice(record)
+
+    def remove(self, record: Record) -> None:
+        """Stop watching a device, unless another claim has it by now."""
+        with self._lock:
+            known = self._devices.get(record.allocation.device.name)
+            if known and known.record.allocation.claim_uid == record.allocation.claim_uid:
+                del self._devices[record.allocation.device.name]
+
+    def run(self, request: WatchHealth) -> None:
+        """Report changes, and renew all reports from a new reading, until stopped."""
+        devices: dict[str, ClaimedDevice] = {}
+        ports_at = renew_at = 0.0
+        with contextlib.closing(LinkWatcher()) as links:
+            while not request.stopped.wait(_TICK_SECONDS):
+                now = time.monotonic()
+                with self._lock:
+                    before, devices = devices, dict(self._devices)
+                due = {name for name, each in devices.items() if now >= renew_at or before.get(name) is not each}
+                if now >= renew_at:
+                    renew_at = now + _RENEW_SECONDS
+                if due or now >= ports_at:
+                    ports_at = now + _PORT_SECONDS
+                    # A port goes down before the event that the pod has set its link down, so that link is read too.
+                    due |= self._update_ports(devices, due)
+                reports = [before[name].final_report() for name in before.keys() - devices.keys()]
+                reports += _reports(links, devices, due, now)
+                if reports:
+                    request.report(reports)
+
+    def _update_ports(self, devices: Mapping[str, ClaimedDevice], due: set[str]) -> set[str]:
+        """Return the devices whose ports have changed."""
+        changed = set()
+        for name, device in devices.items():
+            if device.has_rdma:
+                before = device.ports
+                device.ports = self._read_ports(device, "" if name in due else before.device)
+                if device.ports != before:
+                    changed.add(name)
+        return changed
+
+    def _read_ports(self, device: ClaimedDevice, last_name: str) -> RdmaPorts:
+        """Try the RDMA device's last name first. udev may change it, but looking it up costs far more."""
+        record = device.record
+        with contextlib.suppress(DeviceError):  # the pod has ended
+            if last_name and (states := self._mover.port_states(last_name, record.netns)):
+                return RdmaPorts(last_name, states)
+            if device.has_link:
+                names = self._mover.current(record)
+            else:
+                names = [each.name for each in self._rdma_only.current(record)]
+            if names:
+                return RdmaPorts(names[0], self._mover.port_states(names[0], record.netns))
+        return RdmaPorts()
+
+
+def _needs_watch(record: Record) -> bool:
+    """Scans see a link until it is in its pod."""
+    if record.prepared is None:
+        return False
+    return not isinstance(record.prepared.target, Link) or bool(record.attached and record.netns)
+
+
+def _reports(links: LinkWatcher, devices: Mapping[str, ClaimedDevice], due: set[str], now: float) -> list[HealthReport]:
+    with_link = {name: each.record for name, each in devices.items() if each.has_link}
+    for name, changes in links.poll(with_link, reread=due).items():
+        devices[name].link_changed(changes, now)
+    return [report for name, each in devices.items() if (report := each.next_report(now, renew=name in due))]
