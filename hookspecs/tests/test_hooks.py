@@ -64,7 +64,7 @@ def test_every_request_belongs_to_a_hook() -> None:
     modules = {getattr(requests, name).__module__ for name in requests.__all__}
     modules |= {_link_plugins.__name__, _explainers.__name__}
     own = {each.__name__ for each in classes if dataclasses.is_dataclass(each) and each.__module__ in modules}
-    parts = {"MetadataClaim", "MetadataDevice", "PodDevice", "Attachment", "Pod"}
+    parts = {"MetadataClaim", "MetadataDevice", "PodDevice", "Attachment", "ClaimDevice", "DeviceDescription", "Pod"}
     of_explainers = {"ObjectKind", "ExplainSubject", "ExplainStatus", "NetworkSummary", "Cause", "Origin", "Fact"}
     assert own - parts - of_explainers == {
         request_of(name) for name, spec in SPECS.items() if inspect.signature(spec).parameters

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from dragoman_hookspecs.allocations import Allocation, JsonObject, Netns, Record
+from dragoman_hookspecs.devices import AttributeValue
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -108,3 +109,31 @@ class SweepLinks:
     """All of the plugin's links on this node, also those on their way in or out."""
 
     links: Sequence[Attachment]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClaimDevice:
+    """A device with or without a link, the type of its manager, and ``parameters`` as in ``Attachment``."""
+
+    record: Record
+    manager: str
+    parameters: Any = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DescribeClaim:
+    """The devices of one claim, in the order of the allocation, except lost ones and those with admin access."""
+
+    devices: Sequence[ClaimDevice]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeviceDescription:
+    """Result of ``describe_claim`` for one device. Where a name is taken, the value of the device's manager stays.
+
+    ``attributes``: added to the device's metadata, while that has fewer than 32.
+    ``env``: variables for the containers that have the device. They replace a container's own of the same name.
+    """
+
+    attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
+    env: Mapping[str, str] = field(default_factory=dict)

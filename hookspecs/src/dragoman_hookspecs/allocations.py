@@ -334,6 +334,18 @@ class Record:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class HeldDevice:
+    """A prepared device, the type of its manager, and the names of the running pods that have it.
+
+    The pods are in the claim's namespace. Only a device with nothing to attach can have several.
+    """
+
+    record: Record
+    manager: str
+    pods: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class NetworkData:
     """``networkData`` of claim status and metadata; limits: 256 bytes, 128 bytes, 16 addresses."""
 

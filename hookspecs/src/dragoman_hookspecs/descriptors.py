@@ -9,14 +9,14 @@ marked ``@hookimpl``, are the hooks.
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, fields
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any
 
 from dragoman_hookspecs._no_cluster import NoCluster
-from dragoman_hookspecs.allocations import Allocation, Parameters
+from dragoman_hookspecs.allocations import Allocation, HeldDevice, Parameters
 from dragoman_hookspecs.errors import Fault
 from dragoman_hookspecs.naming import json_key
 from dragoman_hookspecs.requests import Cluster
@@ -82,6 +82,7 @@ class Context:
     then its watches end with an error.
     ``metrics``: registers a function that returns Prometheus text, and replaces an earlier one. Another thread calls it
     for each scrape while the plugin runs.
+    ``device_metrics``: like ``metrics``, and in its place. The function gets the node's ``HeldDevice`` of all managers.
 
     A node plugin's problems show on its node and in the cluster's status. A controller's show in the cluster's status
     while it holds the Lease. Both also become events and metrics, and neither affects readiness.
@@ -100,6 +101,7 @@ class Context:
     cluster: Cluster = field(default_factory=NoCluster)
     metrics: Callable[[Callable[[], str]], None] = lambda _: None
     kubelet_root: Path = Path("/var/lib/kubelet")
+    device_metrics: Callable[[Callable[[Sequence[HeldDevice]], str]], None] = lambda _: None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -158,6 +160,7 @@ class LinkPlugin(Descriptor):
     ``order``: steps run from the lowest order to the highest, then by type, and are undone in reverse.
     ``concurrent``: how many calls for different links may overlap.
     ``locked``: a claim cannot drop the entry that its class has, and changes only what ``allowed`` names inside it.
+    ``needs_link``: a claim is refused if a device without a link names the plugin. Otherwise that device gets no steps.
     """
 
     type: str
@@ -167,6 +170,7 @@ class LinkPlugin(Descriptor):
     order: int = 0
     concurrent: int = 1
     locked: bool = False
+    needs_link: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -157,6 +157,6 @@ def test_an_error_of_the_metrics_function_shows_no_secret_of_the_settings(tmp_pa
     sections = Sections(others={"wall": {"password": "correct-horse"}})
     (plugin,) = load_descriptors([("wall", descriptor)], sections, context=lambda _: context)
     with pytest.raises(Exception) as caught:  # noqa: PT011 - redaction changes the class
-        plugin.metrics.render()
+        plugin.metrics.render(list)
     assert caught.typename == "KeyError"
     assert "correct-horse" not in repr(caught.value)

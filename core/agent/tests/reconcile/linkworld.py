@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from dragoman.hooks import Hooks
 from dragoman.plugins import Sections, load_descriptors
-from dragoman_hookspecs import Context, InvalidConfig, LinkPlugin, hookimpl
+from dragoman_hookspecs import Context, DeviceDescription, InvalidConfig, LinkPlugin, hookimpl
 from tests.fakes.node import opaque
 
 from .sandboxworld import run
@@ -22,6 +22,7 @@ class Painter:
     def __init__(self, name, world):
         self.name, self.world = name, world
         self.errors, self.painted, self.seen, self.sweeps = {}, {}, {}, []
+        self.describe = lambda _: DeviceDescription()
 
     def _note(self, hook, request):
         inside = request.link.record.prepared.target.identity in self.world.node.links.inside
@@ -47,6 +48,10 @@ class Painter:
     def after_attach(self, request):
         self._note("after_attach", request)
         self.painted[request.link.id] = colour(request.link)
+
+    @hookimpl
+    def describe_claim(self, request):
+        return [self.describe(each) for each in request.devices]
 
     @hookimpl
     def before_detach(self, request):

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman.builtin.claim_problems.tracker import ClaimProblems
-from dragoman_hookspecs import AttachPending, DeviceError, Pod, Prepared
+from dragoman_hookspecs import AttachPending, DeviceDescription, DeviceError, Pod, Prepared
 from tests.fakes.node import opaque
 
 from .linkworld import Colour, World
@@ -175,6 +175,28 @@ async def test_a_device_without_a_link_is_refused_only_if_it_names_a_plugin(worl
     assert "device dummy0 puts no link into the pod" in await refusal(world, PAINT)
     _, sandbox = await world.pod()
     assert (await gate(world.node, sandbox), world.calls) == (None, [])
+
+
+async def test_a_plugin_describes_an_attached_link_that_does_not_name_it_within_the_limit_of_attributes(world):
+    def describe(device):
+        attributes = {"deviceManager": "mine", "inPod": device.record.attached is not None}
+        return DeviceDescription(attributes=attributes | {f"filler{number}": number for number in range(32)})
+
+    await world.start(paint={})
+    world.painters["paint"].describe = describe
+    await world.pod()
+
+    [[device]] = world.node.hooks.written.values()
+    assert (device.attributes["inPod"], device.attributes["deviceManager"]) == ({"bool": True}, {"string": "dummy"})
+    assert len(device.attributes) == 32
+
+
+async def test_a_broken_description_fails_only_the_claims_that_name_the_plugin(world):
+    await world.start(paint={})
+    world.painters["paint"].describe = lambda _: "red"
+    assert "link plugin paint: describe_claim" in await refusal(world, PAINT)
+    _, sandbox = await world.pod()
+    assert await gate(world.node, sandbox) is None
 
 
 async def test_lost_work_is_reported_and_repaired_with_the_link_in_place(world):

@@ -7,7 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from dragoman_hookspecs._link_plugins import AdmitDevice, AttachLink, CheckLink, DetachLink, SweepLinks, VerifyLinks
+from dragoman_hookspecs._link_plugins import (
+    AdmitDevice,
+    AttachLink,
+    CheckLink,
+    DescribeClaim,
+    DetachLink,
+    DeviceDescription,
+    SweepLinks,
+    VerifyLinks,
+)
 from dragoman_hookspecs.allocations import JsonObject
 from dragoman_hookspecs.descriptors import LinkPlugin
 from dragoman_hookspecs.errors import InvalidConfig
@@ -73,6 +82,19 @@ def after_attach(request: AttachLink) -> None:
     May already be true: the work is done, or a part of it. In a repair the link is in use.
     Never: move, rename or delete the link.
     Raises: any error undoes the attachment, which is retried. The pod's containers wait meanwhile.
+    """
+
+
+@hook_of(LinkPlugin)
+def describe_claim(request: DescribeClaim) -> Sequence[DeviceDescription]:  # type: ignore[empty-body]
+    """Return, for each device in order, further metadata and variables for its containers. Optional.
+
+    When: whenever a claim's files are written: at prepare, after an attach or a change of addresses, and at start. It
+    is called for every claim, whether or not that names the plugin.
+    How often: any number of times.
+    May already be true: the containers run. They see new metadata at once, and new variables when they restart.
+    Never: change anything.
+    Raises: any error fails a claim that names the plugin. For another claim it is logged, and nothing is added.
     """
 
 

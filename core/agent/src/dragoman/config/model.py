@@ -93,6 +93,7 @@ class Limits:
     plan_link: Seconds = 5
     before_attach: Seconds = 10
     after_attach: Seconds = 10
+    describe_claim: Seconds = 5
     before_detach: Seconds = 10
     after_detach: Seconds = 10
     verify_links: Seconds = 10

@@ -26,6 +26,7 @@ _HARMLESS = frozenset(
         "check_link",
         "admit_device",
         "plan_link",
+        "describe_claim",
     }
 )
 """Hooks that change no device or file, however late they return."""
@@ -67,6 +68,7 @@ class Limits:
     plan_link: float = 5.0
     before_attach: float = 10.0
     after_attach: float = 10.0
+    describe_claim: float = 5.0
     before_detach: float = 10.0
     after_detach: float = 10.0
     verify_links: float = 10.0

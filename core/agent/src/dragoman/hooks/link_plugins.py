@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
 
 from dragoman.aio.locks import SharedLocks
-from dragoman.hooks.calls import PluginCalls, PluginMissing, PluginTimeout, about
+from dragoman.hooks.calls import About, PluginCalls, PluginMissing, PluginTimeout, about
 from dragoman.model.packages import package_note
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import (
@@ -15,8 +15,11 @@ from dragoman_hookspecs import (
     Attachment,
     AttachPending,
     CheckLink,
+    ClaimDevice,
+    DescribeClaim,
     Descriptor,
     DetachLink,
+    DeviceDescription,
     DeviceError,
     DragomanError,
     InvalidConfig,
@@ -118,6 +121,22 @@ class LinkHooks:
             waits = hook == "plan_link" and isinstance(error, AttachPending)
             raise (AttachPending if waits else DeviceError)(f"link plugin {plugin.type}: {error}") from error
         return plan
+
+    def describers(self, named: Collection[str]) -> list[LinkPlugin]:
+        """Return the plugins that describe a claim which names these. A disabled one still serves its own claims."""
+        able = (each for each in self.loaded().values() if self._calls(each).plugin.has("describe_claim"))
+        return [each for each in able if each.type in named or self._calls(each).plugin.enabled]
+
+    async def describe(self, plugin: LinkPlugin, devices: Sequence[ClaimDevice]) -> Sequence[DeviceDescription]:
+        """Return what the plugin adds to each device of one claim. Raises ``DeviceError``."""
+        await self._settled(calls := self._calls(plugin))
+        claim, request = about(devices[0].record.allocation).claim, DescribeClaim(devices=tuple(devices))
+        subject = About(claim=claim, key=claim)
+        try:
+            found: Sequence[DeviceDescription] = await calls.call("describe_claim", request, about=subject)
+        except DragomanError as error:
+            raise DeviceError(f"link plugin {plugin.type}: {error}") from error
+        return found
 
     def verifies(self, plugin: LinkPlugin) -> bool:
         """Return whether the plugin can verify its work."""

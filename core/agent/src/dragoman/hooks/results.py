@@ -11,6 +11,7 @@ from dragoman_hookspecs import (
     Attached,
     ContainerEdits,
     Device,
+    DeviceDescription,
     Fault,
     HealthReport,
     InvalidConfig,
@@ -42,6 +43,8 @@ _TYPES: dict[str, Any] = {
     "write_metadata": WrittenMetadata,
 }
 """Required result types. The other hooks return nothing or are checked separately."""
+_ONE_FOR_EACH = {"verify_links": ("links", str), "describe_claim": ("devices", DeviceDescription)}
+"""The request's list, and the type of the answer for each of its items."""
 
 
 def result_errors(hook: str, request: Any, result: Any) -> list[str]:
@@ -87,8 +90,9 @@ def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
         return _type_error(result, InvalidConfig) if result is not None else ()
     if hook in {"recover_devices", "verify_devices"}:
         return _answer_errors(request.records, result, Recovered if hook == "recover_devices" else Verified)
-    if hook == "verify_links":
-        return _listed(result, str) or _count_errors(request.links, result, "links")
+    if hook in _ONE_FOR_EACH:
+        asked, answer = _ONE_FOR_EACH[hook]
+        return _listed(result, answer) or _count_errors(getattr(request, asked), result, asked)
     expected = _TYPES.get(hook)
     if expected is None:
         return ()

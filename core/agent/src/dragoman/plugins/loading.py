@@ -278,8 +278,9 @@ def _create(
 
     def own_context() -> Context:
         base = replace(context(status.name), report_problems=reported.set)
-        on_node = not isinstance(descriptor, Controller | Commands)
-        return replace(base, cluster=cluster, metrics=metrics.set) if on_node else base
+        if isinstance(descriptor, Controller | Commands):
+            return base
+        return replace(base, cluster=cluster, metrics=metrics.set, device_metrics=metrics.set_for_devices)
 
     plugin = run_with_timeout("create", lambda: create(own_context(), settings), timeout)
     errors = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 
 from dragoman.model.errors import Unavailable
 from dragoman.plugins.redacting import redacted_errors
-from dragoman_hookspecs import Cluster, JsonObject
+from dragoman_hookspecs import Cluster, HeldDevice, JsonObject
 
 _NOT_RUNNING = "the plugin is not running: Context.cluster works from the hook start until the hook stop has returned"
 
@@ -94,10 +94,20 @@ class MetricsSource:
 
     def __init__(self, settings: object = None) -> None:
         self._settings = settings
-        self.render: Callable[[], str] | None = None
+        self.render: Callable[[Callable[[], Sequence[HeldDevice]]], str] | None = None
+        """Takes a function that lists the devices, which only some plugins need."""
 
     def set(self, render: Callable[[], str]) -> None:
         """Replace it, from any thread. Raises ``TypeError``."""
+        checked = self._checked(render)
+        self.render = lambda _: checked()
+
+    def set_for_devices(self, render: Callable[[Sequence[HeldDevice]], str]) -> None:
+        """Like ``set``, for a function that takes the node's devices."""
+        checked = self._checked(render)
+        self.render = lambda devices: checked(devices())
+
+    def _checked(self, render: Callable[..., str]) -> Callable[..., str]:
         if not callable(render):
             raise TypeError(f"metrics takes a function that returns Prometheus text, not {type(render).__name__}")
-        self.render = redacted_errors(self._settings)(render)
+        return redacted_errors(self._settings)(render)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from dragoman.hooks import PluginMissing
 from dragoman.model.allocations.descriptions import (
@@ -11,25 +12,31 @@ from dragoman.model.allocations.descriptions import (
     is_available,
     metadata_claim,
     metadata_device,
+    with_attributes,
 )
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.claims.claim import PreparedDevice, base_request
 from dragoman.model.claims.status import ClaimStatus
+from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import ContainerEdits, Metadata, Record
+from dragoman_hookspecs import ContainerEdits, DeviceDescription, Metadata, Record
 
 
 async def write_files(context: EngineContext, rows: Sequence[AllocationRow]) -> Mapping[str, tuple[str, ...]]:
     """Write a claim's metadata and device specs, and return the metadata's CDI ids by request. Idempotent."""
     devices, specs = [], {}
+    descriptions = await link_steps.describe(context, [row for row in rows if not (row.admin_access or row.failure)])
     for row in rows:
+        added = descriptions.get(row.key, DeviceDescription())
         attachment = context.ledger.attached(row.key)
         record = context.record(row, attachment)
         if row.admin_access or (attachment is None and context.redundant_link(row)):
             specs[row.key] = ContainerEdits()
         elif not row.failure:  # the device nodes of a lost device may be another device's by now
-            specs[row.key] = await context.hooks.container_edits(row.manager, record)
-        devices.append(metadata_device(row, attachment, await _metadata(context, row, record)))
+            edits = await context.hooks.container_edits(row.manager, record)
+            specs[row.key] = replace(edits, env={**added.env, **edits.env})
+        device = metadata_device(row, attachment, await _metadata(context, row, record))
+        devices.append(with_attributes(device, added.attributes))
     ids: dict[str, tuple[str, ...]] = {}
     for written in await context.hooks.write_metadata(metadata_claim(rows[0]), devices):
         for request, names in written.cdi_devices.items():

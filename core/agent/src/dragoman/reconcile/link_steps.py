@@ -10,7 +10,7 @@ from loguru import logger
 
 from dragoman.model.allocations.hook_records import decode_own, to_attachment
 from dragoman.model.allocations.plan import Planned, UnusableClaim
-from dragoman.model.allocations.records import AllocationRow, AttachmentRow, LinkPlan
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow, LinkPlan
 from dragoman.model.claims import link_plugins
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import (
@@ -18,7 +18,9 @@ from dragoman_hookspecs import (
     AttachLink,
     Attachment,
     CheckLink,
+    ClaimDevice,
     DetachLink,
+    DeviceDescription,
     DragomanError,
     Link,
     LinkPlugin,
@@ -51,7 +53,8 @@ async def check_config(context: EngineContext, planned: Planned) -> None:
 
 async def admit(context: EngineContext, row: AllocationRow) -> None:
     """Refuse a device that has turned out not to suit the link plugins. Raises ``UnusableClaim`` or ``DeviceError``."""
-    if (named := link_plugins.named(row.parameters)) and not isinstance(row.target, Link):
+    optional = {each.type for each in context.hooks.link_plugins.loaded().values() if not each.needs_link}
+    if (named := link_plugins.named(row.parameters).keys() - optional) and not isinstance(row.target, Link):
         raise UnusableClaim(
             f"request {row.key.request} names link plugin {min(named)}, but device {row.key.device} puts no link into "
             f"the pod; remove {link_plugins.KEY}, or list the other requests in that entry of config"
@@ -86,6 +89,33 @@ async def run(context: EngineContext, hook: str, row: AllocationRow, attachment:
     loaded = context.hooks.link_plugins.loaded() if attachment.link_plans else {}
     for plugin in (loaded[each.type] for each in attachment.link_plans):
         await context.hooks.link_plugins.step(plugin, hook, AttachLink(link=view(context, plugin, row, attachment)))
+
+
+async def describe(context: EngineContext, rows: Sequence[AllocationRow]) -> dict[AllocationKey, DeviceDescription]:
+    """Return what the plugins add to each of these devices of one claim. Raises ``DeviceError``."""
+    hooks, merged = context.hooks.link_plugins, {row.key: DeviceDescription() for row in rows}
+    named = {type_ for row in rows for type_ in link_plugins.named(row.parameters)}
+    for plugin in hooks.describers(named) if rows else ():
+        try:
+            descriptions = await hooks.describe(plugin, [_claim_device(context, plugin, row) for row in rows])
+        except DragomanError:
+            if plugin.type in named:
+                raise
+            continue  # logged by the call
+        for row, new in zip(rows, descriptions, strict=True):
+            old = merged[row.key]
+            attributes, env = {**old.attributes, **new.attributes}, {**old.env, **new.env}
+            merged[row.key] = DeviceDescription(attributes=attributes, env=env)
+    return merged
+
+
+def _claim_device(context: EngineContext, plugin: LinkPlugin, row: AllocationRow) -> ClaimDevice:
+    values = link_plugins.named(row.parameters).get(plugin.type)
+    return ClaimDevice(
+        record=context.record(row, context.ledger.attached(row.key)),
+        manager=row.manager,
+        parameters=None if values is None else decode_own(values, plugin.parameters),
+    )
 
 
 async def undo(

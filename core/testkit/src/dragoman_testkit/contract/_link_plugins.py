@@ -31,6 +31,7 @@ _OTHER_HOOKS = {
     "check_link",
     "admit_device",
     "plan_link",
+    "describe_claim",
     "before_detach",
     "after_detach",
     "verify_links",

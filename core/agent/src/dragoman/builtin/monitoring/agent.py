@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 
 from dragoman.aio.tasks import Background
 from dragoman.app.components import Components
@@ -16,8 +17,10 @@ from dragoman.builtin.monitoring.traffic import pod_links
 from dragoman.builtin.status.inspector import Inspector
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Call, Handler
+from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
 from dragoman.model.services import Claims, Sandboxes
+from dragoman_hookspecs import HeldDevice
 
 
 @hookimpl
@@ -78,6 +81,7 @@ class Monitoring:
     def _snapshot(self) -> Snapshot:
         agent, live, state = self._agent, self._agent.live, self._inspector.state()
         ledger = agent.ledger.opened
+        held_devices = self._held_devices()
         waiting = None
         if state.active:
             waiting = agent.builtins.use(peers.CLAIM_PROBLEMS, lambda claims: claims.tracker().pods_waiting())
@@ -91,8 +95,26 @@ class Monitoring:
             api_requests=agent.clients.kube.client.requests,
             links=list(pod_links(ledger)) if ledger and live.now.monitoring.traffic_counters else (),
             plugin_metrics=[
-                Source(each.status.name, each.metrics, render)
+                Source(each.status.name, each.metrics, partial(render, held_devices))
                 for each in agent.plugins
                 if each.cluster.is_open and (render := each.metrics.render)
             ],
         )
+
+    def _held_devices(self) -> Callable[[], Sequence[HeldDevice]]:
+        """Take the ledger's rows now, and leave their conversion to the plugins' threads."""
+        try:
+            context = self._agent.current.engine.context
+        except Unavailable:
+            return tuple
+        usable = (row for row in context.ledger.allocations() if row.serves_pods and not row.failure)
+        held = [(row, context.ledger.attached(row.key), context.users(row)) for row in usable]
+
+        def convert() -> Sequence[HeldDevice]:
+            devices = []
+            for row, attachment, sandboxes in held:
+                pods = tuple(sorted({each.pod_name for each in sandboxes}))
+                devices.append(HeldDevice(record=context.record(row, attachment), manager=row.manager, pods=pods))
+            return devices
+
+        return convert

@@ -2,15 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from dragoman.model.allocations import envelope
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.claim import Condition
 from dragoman.model.claims.status import DeviceStatus
 from dragoman.model.slices.attribute_json import attribute_json
-from dragoman_hookspecs import InPlace, JsonObject, Metadata, MetadataClaim, MetadataDevice, NetworkData, Problem
+from dragoman.model.slices.limits import ENTRIES_PER_DEVICE
+from dragoman_hookspecs import (
+    AttributeValue,
+    InPlace,
+    JsonObject,
+    Metadata,
+    MetadataClaim,
+    MetadataDevice,
+    NetworkData,
+    Problem,
+)
 
 _MAX_WARNINGS, _MAX_TEXT = 4, 400
 
@@ -55,6 +65,15 @@ def metadata_device(row: AllocationRow, attachment: AttachmentRow | None, metada
         attributes={name: attribute_json(value) for name, value in {**published, **metadata.attributes}.items()},
         network_data=_network_json(_network_data(row, attachment, metadata)),
     )
+
+
+def with_attributes(device: MetadataDevice, added: Mapping[str, AttributeValue]) -> MetadataDevice:
+    """Add link plugins' attributes as far as the API's limit allows. Those that the device has stay."""
+    attributes = dict(device.attributes)
+    for name, value in added.items():
+        if len(attributes) < ENTRIES_PER_DEVICE:
+            attributes.setdefault(name, attribute_json(value))
+    return replace(device, attributes=attributes)
 
 
 def is_available(row: AllocationRow, attachment: AttachmentRow | None) -> bool:
