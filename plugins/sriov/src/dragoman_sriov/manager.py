@@ -18,6 +18,7 @@ from dragoman_hookspecs import (
     DeviceError,
     ForeignLink,
     FreeDevice,
+    HeldDevice,
     InPlace,
     InvalidConfig,
     Inventory,
@@ -72,6 +73,7 @@ class Sriov(NetdevManager[SriovSettings]):
         self._provisioner = Provisioner(context.host.sys, settings, self._holdings, self._kernel.write)
         self._rescan = threading.Event()
         self._provisioning_problems: Sequence[Problem] = ()
+        context.device_metrics(self._metrics)
 
     @hookimpl
     def start(self, request: Start) -> None:
@@ -238,6 +240,11 @@ class Sriov(NetdevManager[SriovSettings]):
             if held.prepared is None or not pci.link_names(self._kernel.sys, held.plan.address):
                 raise
             return held.prepared.state
+
+    def _metrics(self, devices: Sequence[HeldDevice]) -> str:
+        from dragoman_sriov._counters import Scrape  # noqa: PLC0415 - commands need not load Prometheus's client
+
+        return Scrape(self._kernel, [each for each in devices if each.manager == self.type]).text()
 
     def _inspect(self) -> Inspection:
         return Inspection(self._kernel, self.context.host)

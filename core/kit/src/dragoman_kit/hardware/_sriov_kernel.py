@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Protocol
 
-from dragoman_kit.hardware import vf_settings
+from dragoman_kit.hardware import _vf_counters, vf_settings
+from dragoman_kit.hardware._vf_counters import VfCounters
 from dragoman_kit.hardware.vf_settings import VfSettings
 from dragoman_kit.netlink import Rtnl
 
@@ -27,6 +28,9 @@ class SriovKernel(Protocol):
 
     def set_vf(self, pf: int, index: int, change: VfSettings) -> None:
         """See ``vf_settings.set_vf``."""
+
+    def vf_counters(self, pf: int) -> Mapping[int, VfCounters]:
+        """Return the traffic counters of a PF's VFs, by their numbers."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,3 +52,8 @@ class LinuxKernel:
         """Write settings of one VF."""
         with Rtnl() as netlink:
             vf_settings.set_vf(netlink, pf, index, change)
+
+    def vf_counters(self, pf: int) -> Mapping[int, VfCounters]:
+        """Read the traffic counters of all VFs of a PF."""
+        with Rtnl() as netlink:
+            return _vf_counters.read(netlink, pf)

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Self
 
 from dragoman_kit import netns
+from dragoman_kit.hardware import VfCounters
 from dragoman_kit.hardware.vf_settings import NO_MAC, VfSettings
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import crashes
@@ -110,6 +111,17 @@ class SimulatedCard:
                 raise refuse(code)
             self.configure(index, change)
             vf.resetting = self.profile.reset_requests
+
+    def vf_counters(self, pf: int) -> Mapping[int, VfCounters]:
+        """Return what ``set_counters`` has set, and zeros for the other VFs."""
+        with self._operation():
+            self._require_pf(pf)
+            self.listings += 1
+            return {index: vf.counters for index, vf in enumerate(self._vfs)}
+
+    def set_counters(self, index: int, counters: VfCounters) -> None:
+        """Let the PF report this traffic for a VF."""
+        self._vfs[index].counters = counters
 
     def path(self, index: int) -> Path:
         """Return the sysfs folder of a VF."""

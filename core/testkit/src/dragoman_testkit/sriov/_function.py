@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from dragoman_kit.hardware import VfCounters
 from dragoman_kit.hardware.vf_settings import NO_GUID, NO_MAC, VfSettings
 from dragoman_kit.host import identity
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -44,6 +45,7 @@ class Function:
         self.settings = machine.profile.defaults
         self.own_mac = NO_MAC
         self.resetting = 0
+        self.counters = VfCounters()
         self.driver: str | None = None
         self.link: LinkInfo | None = None
         self.rdma_name: str | None = None

@@ -1,0 +1,54 @@
+"""The metrics of VFs under vfio. They have no link, so only their PF counts their traffic."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass, fields
+
+from prometheus_client import generate_latest
+from prometheus_client.metrics_core import CounterMetricFamily, Metric
+
+from dragoman_hookspecs import DeviceError, HeldDevice
+from dragoman_kit.hardware import SriovKernel, VfCounters
+from dragoman_sriov.holdings import Holding
+from dragoman_sriov.sysfs import Pf
+
+_LABELS = ("namespace", "pod", "claim", "device")
+
+
+@dataclass(frozen=True, slots=True)
+class Scrape:
+    """One reading of the manager's devices. It asks each PF once, and takes none of the manager's locks."""
+
+    kernel: SriovKernel
+    devices: Sequence[HeldDevice]
+
+    def text(self) -> str:
+        """Return Prometheus text."""
+        return generate_latest(self).decode()
+
+    def collect(self) -> Iterable[Metric]:
+        """Return the metrics, for Prometheus's client."""
+        families = {each.name: _family(each.name) for each in fields(VfCounters)}
+        read = functools.cache(self._read)
+        for device in (each for each in self.devices if each.record.plan):
+            allocation, plan = device.record.allocation, Holding.of(device.record).plan
+            counters = read(plan.pf).get(plan.index) if plan.vfio else None
+            if counters is None or counters == VfCounters():  # zeros may mean that the driver does not count
+                continue
+            pod = device.pods[0] if len(device.pods) == 1 else ""
+            for name, value in asdict(counters).items():
+                families[name].add_metric((allocation.claim_namespace, pod, allocation.claim_name, plan.address), value)
+        return [each for each in families.values() if each.samples]
+
+    def _read(self, address: str) -> Mapping[int, VfCounters]:
+        try:
+            index = Pf.at(self.kernel.sys, address).link_number("ifindex")
+            return {} if index is None else self.kernel.vf_counters(index)
+        except (OSError, DeviceError):
+            return {}  # the verification reports a PF that is gone
+
+
+def _family(name: str) -> CounterMetricFamily:
+    return CounterMetricFamily(f"dragoman_vf_{name}", f"The PF's counter {name} of a VF under vfio.", labels=_LABELS)
