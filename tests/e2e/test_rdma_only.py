@@ -6,7 +6,7 @@ from contextlib import suppress
 import pytest
 
 from dragoman_testkit.rdma import SimulatedRdma
-from dragoman_testkit.sysfs import FakeSysfs
+from dragoman_testkit.sysfs import FakeSysfs, write_files
 from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.asyncio
@@ -33,13 +33,23 @@ async def test_specs_status_and_slices_follow_an_rdma_device_through_a_rename_an
     def is_published_as(name):
         return trial.published()[DEVICE]["attributes"]["rdmaDevice"] == {"string": name}
 
-    trial.start_pod("app")
+    trial.start_pod("app", {"linkPlugins": {"rdma": {"deviceLists": ["nccl"]}}})
     await eventually(lambda: "uverbs0" in specs(), "the claim is prepared")
     await trial.attached("app")
+
+    assert "NCCL_IB_HCA==mlx5_0:1" in specs()
+    write_files(tmp_path / "class/infiniband/mlx5_0/ports/1/hw_counters", tx_bytes=7)
+
+    async def is_counted():
+        sample = 'dragoman_rdma_transmit_bytes_total{device="mlx5_0",namespace="default",pod="app",port="1"} 7'
+        return sample in await trial.agent.ask("metrics")
+
+    await eventually(is_counted, "the pod's traffic is exported")
 
     rdma.rename("mlx5_0", "ibp1s0")
     await trial.until(lambda: is_published_as("ibp1s0"), "the slice has udev's name")
     await eventually(lambda: "ibp1s0" in specs(), "the variable has udev's name")
+    await eventually(lambda: "NCCL_IB_HCA==ibp1s0:1" in specs(), "the device list has udev's name")
 
     rdma.remove("ibp1s0")
     rdma.add("mlx5_0", tmp_path / "devices")

@@ -30,6 +30,7 @@ FOREIGN_TEXT = {
     "dragoman_multus/_syntax_faults.py": "Python's JSON parser",
     "dragoman_multus/_status/annotation.py": "the API server",
     "dragoman_policy/_controller/peer_sets.py": "the API server",
+    "dragoman_rdma/_gids.py": "the kernel",
     "dragoman_testkit/sandbox/demo/_crash.py": "the runtime",
 }
 """The modules that read text which is not ours, with its author. Our own messages never belong here."""

@@ -86,6 +86,13 @@ groups:
         annotations:
           summary: The agent on {{ $labels.node }} reports {{ $labels.reason }}
           description: Run `dragoman status --cluster`.
+      - alert: DragomanRdmaRetransmissions
+        expr: sum by (node, device, namespace, pod) (rate(dragoman_rdma_retransmissions_total[5m])) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: RDMA device {{ $labels.device }} on {{ $labels.node }} keeps sending packets again
+          description: Packets are lost on the way. Check the cable, the traffic class, and PFC and ECN on the switches.
   # The chart leaves this group out if the release runs no controller.
   - name: dragoman-controller
     rules:

@@ -2,6 +2,6 @@
 deviceManagerConfigs: [bond, bridge, dummy, ipvlan, macvlan, netdev, nodeTag, rxQueue, sriov, vlan]
 managerTypes: [bond, bridge, dummy, ipvlan, macvlan, netdev, nodeTag, rxQueue, sr-iov, vlan]
 pluginConfigs: [addressController, addressPools, clusterConfig, cniIpam, endpoints, metadata, multus, multusStatus, nodeAccess,
-  numa, policy, policyController, poolStatus, sourceCheck]
+  numa, policy, policyController, poolStatus, rdma, sourceCheck]
 plugins: [addresses, bond, bridge, cluster-config, connectivity, dummy, endpoints, explain, ipvlan, macvlan, metadata, multus,
-  netdev, node-access, numa, policy, pool-status, rxqueue, sriov, vlan]
+  netdev, node-access, numa, policy, pool-status, rdma, rxqueue, sriov, vlan]

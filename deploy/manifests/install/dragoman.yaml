@@ -597,7 +597,7 @@ spec:
       message: >-
         parameter leaveDown must be true or false
     - expression: >-
-        variables.parameters.all(p, !("linkPlugins" in p) || (((p["linkPlugins"] == null || type(p["linkPlugins"]) ==
+        variables.parameters.all(p, !("linkPlugins" in p) || ((((p["linkPlugins"] == null || type(p["linkPlugins"]) ==
         map && p["linkPlugins"].all(v0, p["linkPlugins"][v0] == null || type(p["linkPlugins"][v0]) == map &&
         p["linkPlugins"][v0].all(v1, true))) && (type(p["linkPlugins"]) != map || !("nodeAccess" in p["linkPlugins"])
         || p["linkPlugins"]["nodeAccess"] == null || type(p["linkPlugins"]["nodeAccess"]) == map &&
@@ -629,12 +629,25 @@ spec:
         string(p["linkPlugins"]["sourceCheck"]["dhcpServer"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
         && (!("netRaw" in p["linkPlugins"]["sourceCheck"]) || type(p["linkPlugins"]["sourceCheck"]["netRaw"]) ==
         string && ["allow", "refuse"].exists(c, c.lowerAscii() ==
-        p["linkPlugins"]["sourceCheck"]["netRaw"].lowerAscii()))))
+        p["linkPlugins"]["sourceCheck"]["netRaw"].lowerAscii())))) && (type(p["linkPlugins"]) != map || !("rdma" in
+        p["linkPlugins"]) || p["linkPlugins"]["rdma"] == null || type(p["linkPlugins"]["rdma"]) == map &&
+        p["linkPlugins"]["rdma"].all(k, k in ["deviceLists", "tos", "trafficClass"]) && (!("deviceLists" in
+        p["linkPlugins"]["rdma"]) || type(p["linkPlugins"]["rdma"]["deviceLists"]) == list &&
+        p["linkPlugins"]["rdma"]["deviceLists"].all(v0, type(v0) == string && ["nccl", "ucx", "nvshmem"].exists(c,
+        c.lowerAscii() == v0.lowerAscii()))) && (!("tos" in p["linkPlugins"]["rdma"]) ||
+        p["linkPlugins"]["rdma"]["tos"] == null || (type(p["linkPlugins"]["rdma"]["tos"]) == int ||
+        (type(p["linkPlugins"]["rdma"]["tos"]) == string || type(p["linkPlugins"]["rdma"]["tos"]) == double) &&
+        string(p["linkPlugins"]["rdma"]["tos"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && (!("trafficClass" in
+        p["linkPlugins"]["rdma"]) || p["linkPlugins"]["rdma"]["trafficClass"] == null ||
+        (type(p["linkPlugins"]["rdma"]["trafficClass"]) == int || (type(p["linkPlugins"]["rdma"]["trafficClass"]) ==
+        string || type(p["linkPlugins"]["rdma"]["trafficClass"]) == double) &&
+        string(p["linkPlugins"]["rdma"]["trafficClass"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))))
       message: >-
         parameter linkPlugins must be a map, each value a map, each value any value; nodeAccess: {enabled: true or
         false}; policy: {}; sourceCheck: {addresses: a list, each item a prefix without host bits, or an IP address;
         routed: a list, each item a prefix without host bits, or an IP address; macs: a list, each item a MAC address
-        such as 02:00:00:00:00:01; router: true or false; dhcpServer: true or false; netRaw: allow or refuse}
+        such as 02:00:00:00:00:01; router: true or false; dhcpServer: true or false; netRaw: allow or refuse}; rdma:
+        {deviceLists: a list, each item nccl or ucx or nvshmem; tos: a whole number; trafficClass: a whole number}
     - expression: >-
         variables.parameters.all(p, !("linkState" in p) || p["linkState"] == null || type(p["linkState"]) == string &&
         ["auto", "enable", "disable"].exists(c, c.lowerAscii() == p["linkState"].lowerAscii()))

@@ -130,6 +130,14 @@ async def parent_has_no_address_for_node_access(node):
     await node.running("app")
 
 
+@fault("TrafficClassNotSet", naming=["no RDMA device of its own", "default/app"])
+async def link_with_a_traffic_class_has_no_rdma_device(node):
+    node.apply(objects.device_class("lossless", objects.manager_is("dummy"), {"linkPlugins": {"rdma": {"tos": 96}}}))
+    await node.running_pod("app", "lossless")
+    yield
+    await node.recreate("app", "dummy")
+
+
 @not_attached("has no network namespace of its own", naming=["default/app"])
 async def pod_uses_the_host_network(node):
     pod_of(node, "dummy", hostNetwork=True)

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import functools
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -23,9 +24,11 @@ from dragoman_kit.netlink._genl import messages, open_socket
 from dragoman_kit.netlink._link_snapshot import as_snapshot
 
 __all__ = [
+    "Access",
     "Instance",
     "RdmaDevice",
     "RdmaMover",
+    "access_of",
     "devices",
     "from_state",
     "instances",
@@ -37,6 +40,8 @@ __all__ = [
 
 STATE_KEY = "rdmaDevices"
 """The key that ``to_state`` adds to a device's state."""
+_SHARED_NODES_KEY = "rdmaNodes"
+"""The key under which a link's state has the character devices of its parent."""
 
 # rdma_netlink.h: a message type is the client (RDMA_NL_NLDEV) in the upper bits and the command in the lower ten.
 _NETLINK_RDMA = 20
@@ -65,6 +70,17 @@ class Instance:
     name: str
     parent: str
     nodes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Access:
+    """The current names of the RDMA devices that a prepared device gives to a pod.
+
+    ``shared``: they are those of a link's parent, which the node and other claims use too.
+    """
+
+    names: tuple[str, ...] = ()
+    shared: bool = False
 
 
 def devices(sys: Path) -> list[RdmaDevice]:
@@ -176,6 +192,24 @@ def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
     found = [each for each in known if each.parent in parents or None in parents]
     # The name decides only if the hardware is unknown, or has further devices for its other links.
     return [each for each in found if each.name in names] if None in parents or len(found) > len(names) else found
+
+
+def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
+    """Return the RDMA devices of each record, with or without a link. Reads nothing for a record that has none."""
+    known = functools.cache(lambda: instances(sys))
+    name_of = functools.cache(lambda node: _read(sys / "class/infiniband_verbs" / Path(node).name / "ibdev"))
+    found = []
+    for record in records:
+        state = record.prepared.state if record.prepared else {}
+        if nodes := state.get(_SHARED_NODES_KEY):
+            found.append(Access(names=tuple(sorted(filter(None, map(name_of, nodes)))), shared=True))
+        elif prepared_names(record):
+            found.append(Access(names=tuple(each.name for each in of_record(known(), record))))
+        elif parents := {each.parent for each in from_state(state)}:
+            found.append(Access(names=tuple(each.name for each in known() if each.parent in parents)))
+        else:
+            found.append(Access())
+    return found
 
 
 class RdmaMover:

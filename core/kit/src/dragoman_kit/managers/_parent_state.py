@@ -9,10 +9,11 @@ from pathlib import Path
 
 from dragoman_hookspecs import Allocation, AttributeValue, DeviceError, Prepared
 from dragoman_kit.hardware import rdma
+from dragoman_kit.hardware.rdma import _SHARED_NODES_KEY
 from dragoman_kit.host import host_links, parents
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 
-_ATTRIBUTES, _RDMA_NODES = "parentAttributes", "rdmaNodes"
+_ATTRIBUTES = "parentAttributes"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,11 +36,11 @@ class ParentState:
     def of(cls, prepared: Prepared | None) -> ParentState:
         """Read what ``store`` added."""
         state = prepared.state if prepared else {}
-        return cls(attributes=state.get(_ATTRIBUTES, {}), rdma_nodes=tuple(state.get(_RDMA_NODES, ())))
+        return cls(attributes=state.get(_ATTRIBUTES, {}), rdma_nodes=tuple(state.get(_SHARED_NODES_KEY, ())))
 
     def store(self, prepared: Prepared) -> Prepared:
         """Return ``prepared`` with this state in place of an earlier one."""
-        own = {_ATTRIBUTES: dict(self.attributes), _RDMA_NODES: list(self.rdma_nodes)}
+        own = {_ATTRIBUTES: dict(self.attributes), _SHARED_NODES_KEY: list(self.rdma_nodes)}
         others = {key: value for key, value in prepared.state.items() if key not in own}
         return replace(prepared, state=others | {key: value for key, value in own.items() if value})
 

@@ -1,0 +1,105 @@
+"""The metrics of the RDMA devices that claims hold."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import NamedTuple
+
+from prometheus_client import generate_latest
+from prometheus_client.metrics_core import CounterMetricFamily, Metric
+
+from dragoman_hookspecs import HeldDevice, Netns
+from dragoman_kit.hardware import rdma
+from dragoman_rdma import _sysfs
+
+_LABELS = ("namespace", "pod", "device", "port")
+_TOTALS = {
+    "transmit_bytes": "Bytes that an RDMA port has sent.",
+    "receive_bytes": "Bytes that an RDMA port has received.",
+    "retransmissions": "Timeouts and sequence errors after which an RDMA port has sent packets again.",
+}
+_BYTES = {
+    "transmit_bytes": {"port_xmit_data": 4, "tx_bytes": 1, "sent_bytes": 1},
+    "receive_bytes": {"port_rcv_data": 4, "rx_bytes": 1, "rcvd_bytes": 1},
+}
+"""The drivers' names for each total, with their unit in bytes. The first that a port has counts."""
+_RETRANSMISSIONS = (
+    *("local_ack_timeout_err", "packet_seq_err", "implied_nak_seq_err", "roce_adp_retrans"),  # mlx5
+    *("to_retransmits", "seq_err_naks_rcvd"),  # bnxt_re
+    "retrans_pkts",  # EFA
+    "RetransSegs",  # irdma
+    "completer_retry_err",  # rxe
+)
+
+
+class _Owner(NamedTuple):
+    """The only pod that has a device; empty for a shared one."""
+
+    namespace: str = ""
+    pod: str = ""
+    netns: Netns | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Scrape:
+    """One reading of the node's devices. It reads each counter once, and shares no lock with the hooks."""
+
+    sys: Path
+    devices: Sequence[HeldDevice]
+
+    def text(self) -> str:
+        """Return Prometheus text."""
+        return generate_latest(self).decode()
+
+    def collect(self) -> Iterable[Metric]:
+        """Return the metrics, for Prometheus's client."""
+        totals = {name: CounterMetricFamily(f"dragoman_rdma_{name}", _TOTALS[name], labels=_LABELS) for name in _TOTALS}
+        raw = CounterMetricFamily(
+            "dragoman_rdma_counter", "A counter of an RDMA port, as its driver names it.", labels=(*_LABELS, "counter")
+        )
+        for owner, names in self._by_owner().items():
+            for (device, port), counters in self._read(names, owner.netns).items():
+                labels = (owner.namespace, owner.pod, device, port)
+                for name, value in _totals(counters):
+                    totals[name].add_metric(labels, value)
+                for name, value in sorted(counters.items()):
+                    raw.add_metric((*labels, name), value)
+        return [each for each in (*totals.values(), raw) if each.samples]
+
+    def _by_owner(self) -> dict[_Owner, set[str]]:
+        found: dict[_Owner, set[str]] = {}
+        accesses = rdma.access_of(self.sys, (each.record for each in self.devices))
+        for device, access in zip(self.devices, accesses, strict=True):
+            owner = _Owner()
+            if len(device.pods) == 1 and not access.shared:
+                owner = _Owner(device.record.allocation.claim_namespace, device.pods[0], device.record.netns)
+            if access.names:
+                found.setdefault(owner, set()).update(access.names)
+        return found
+
+    def _read(self, devices: Iterable[str], netns: Netns | None) -> dict[tuple[str, str], dict[str, int]]:
+        """Return the counters by device and port; none if the pod has ended."""
+        found = {}
+        with contextlib.suppress(FileNotFoundError), _sysfs.devices_folder(self.sys, netns) as folder:
+            for device in sorted(devices):
+                for port in _sysfs.ports(folder / device):
+                    found[device, port.name] = _counters(port)
+        return found
+
+
+def _counters(port: Path) -> dict[str, int]:
+    files = (*_sysfs.children(port / "counters"), *_sysfs.children(port / "hw_counters"))
+    texts = {file.name: _sysfs.read(file) for file in files if file.name != "lifespan"}  # a setting of the cache
+    return {name: int(text) for name, text in texts.items() if text.isdecimal()}
+
+
+def _totals(counters: Mapping[str, int]) -> Iterator[tuple[str, int]]:
+    """Yield the totals that the driver has counters for."""
+    for total, units in _BYTES.items():
+        if name := next((each for each in units if each in counters), None):
+            yield total, counters[name] * units[name]
+    if events := [counters[name] for name in _RETRANSMISSIONS if name in counters]:
+        yield "retransmissions", sum(events)

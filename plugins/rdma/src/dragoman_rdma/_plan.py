@@ -1,0 +1,91 @@
+"""What a link's traffic class was before, and which parameters this node cannot honour."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Iterable, Iterator
+
+import msgspec
+
+from dragoman_hookspecs import Attachment, Problem
+from dragoman_kit.wording import some
+from dragoman_rdma._parameters import TOS, TRAFFIC_CLASS, RdmaParameters
+from dragoman_rdma._traffic_class import TrafficClasses
+
+
+class Obstacle(enum.Enum):
+    """Why a parameter is not applied. The ledger stores the values."""
+
+    NO_DEVICE = "noDevice"
+    NO_CONFIGFS = "noConfigfs"
+    NO_DRIVER = "noDriver"
+    READ_ONLY = "readOnly"
+
+
+_CAUSE_AND_ADVICE = {
+    Obstacle.NO_DEVICE: (
+        "the link has no RDMA device of its own",
+        "select devices with the attribute rdma, or remove the traffic class; then recreate the pods",
+    ),
+    Obstacle.NO_CONFIGFS: (
+        "tos needs /sys/kernel/config/rdma_cm, which the agent does not see",
+        "load rdma_cm and mount configfs on the node, and give the agent /sys with the chart value "
+        "plugins.rdma.writableSysfs=true; then restart the agent and recreate the pods",
+    ),
+    Obstacle.NO_DRIVER: (
+        "trafficClass (tc in a definition) needs NVIDIA's own driver",
+        "set the class in the application, as with NCCL_IB_TC, and remove that key; then recreate the pods",
+    ),
+    Obstacle.READ_ONLY: (
+        "the agent's /sys is read-only",
+        "set the chart value plugins.rdma.writableSysfs=true; then recreate the pods",
+    ),
+}
+_IF_MISSING = {TOS: Obstacle.NO_CONFIGFS, TRAFFIC_CLASS: Obstacle.NO_DRIVER}
+
+
+class Plan(msgspec.Struct, frozen=True, omit_defaults=True):
+    """``before`` has the host's value of each setting that the plugin looks after, by the key of its parameter."""
+
+    before: dict[str, int] = {}
+    obstacles: tuple[Obstacle, ...] = ()
+
+    @classmethod
+    def of(cls, link: Attachment) -> Plan:
+        """Read a link's stored plan."""
+        return msgspec.convert(link.plan, cls)
+
+    def wanted(self, parameters: RdmaParameters) -> dict[str, int]:
+        """Return the values that the device must have in the pod."""
+        return {key: parameters.classes.get(key, value) for key, value in self.before.items()}
+
+
+def create(kernel: TrafficClasses, device: str | None, parameters: RdmaParameters) -> Plan:
+    """Plan for a link's own RDMA device, which is on the host. Raises ``OSError``."""
+    if device is None:
+        return Plan(obstacles=(Obstacle.NO_DEVICE,) if parameters.classes else ())
+    before, obstacles = {}, []
+    # A move resets tos, so the host's value is carried along even without the parameter.
+    for key in sorted({TOS, *parameters.classes}):
+        is_read_only = kernel.is_read_only(device, key)
+        if not is_read_only and (value := kernel.read(device, key)) is not None:
+            before[key] = value
+        elif key in parameters.classes:
+            obstacles.append(Obstacle.READ_ONLY if is_read_only else _IF_MISSING[key])
+    return Plan(before, tuple(obstacles))
+
+
+def problems(links: Iterable[Attachment]) -> Iterator[Problem]:
+    """Yield one problem for each obstacle that these links have met."""
+    pods: dict[Obstacle, dict[str, str]] = {}
+    for link in links:
+        for obstacle in Plan.of(link).obstacles:
+            pods.setdefault(obstacle, {})[link.pod.uid] = f"{link.pod.namespace}/{link.pod.name}"
+    for obstacle, names in pods.items():
+        cause, advice = _CAUSE_AND_ADVICE[obstacle]
+        yield Problem(
+            reason="TrafficClassNotSet",
+            message=f"RDMA packets of pod {some(sorted(names.values()))} may lack their traffic class: {cause}",
+            advice=advice,
+            pod_uids=tuple(sorted(names)),
+        )

@@ -1,0 +1,141 @@
+"""The hooks."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Sequence
+
+import msgspec
+
+from dragoman_hookspecs import (
+    AttachLink,
+    Attachment,
+    CheckLink,
+    Context,
+    DescribeClaim,
+    DetachLink,
+    DeviceDescription,
+    DeviceError,
+    Fault,
+    HeldDevice,
+    InvalidConfig,
+    JsonObject,
+    Link,
+    SweepLinks,
+    VerifyLinks,
+    hookimpl,
+)
+from dragoman_kit.hardware import rdma
+from dragoman_kit.netlink import step
+from dragoman_rdma import _plan, _workload
+from dragoman_rdma._parameters import TYPE, RdmaSettings
+from dragoman_rdma._plan import Plan
+from dragoman_rdma._traffic_class import TrafficClasses
+
+
+class Rdma:
+    """The steps set the traffic class. RDMA devices are looked up by their hardware each time, as names change."""
+
+    def __init__(self, context: Context, settings: RdmaSettings) -> None:
+        self._context = context
+        self._sys = context.host.sys
+        self._classes = TrafficClasses(self._sys)
+        self._links: dict[str, Attachment] = {}
+        """By id, for the report of problems."""
+        self._links_lock = threading.Lock()
+        if settings.counters:
+            context.device_metrics(self._metrics)
+
+    @hookimpl
+    def check_link(self, request: CheckLink) -> InvalidConfig | None:
+        """Refuse a traffic class for an RDMA device that the pod shares."""
+        if not (request.parameters.classes and getattr(request.allocation.parameters.own, "parent_rdma", False)):
+            return None
+        message = "would change the parent's RDMA device for all who share it; set the class on the node, or use a VF"
+        return InvalidConfig(Fault(f"linkPlugins.{TYPE}.{key}", message) for key in request.parameters.classes)
+
+    @hookimpl
+    def describe_claim(self, request: DescribeClaim) -> Sequence[DeviceDescription]:
+        """Return the device lists and GID indexes."""
+        for device in request.devices:
+            prepared, name = device.record.prepared, device.record.allocation.device.name
+            if device.parameters and device.parameters.classes and prepared and not isinstance(prepared.target, Link):
+                self._context.logger.warning("device %s has no link, so its RoCE traffic class is not set", name)
+        with step("read the claim's RDMA devices"):
+            return _workload.describe(self._sys, request.devices)
+
+    @hookimpl
+    def plan_link(self, request: AttachLink) -> JsonObject:
+        """Record the traffic class that the device has on the host."""
+        [device] = self._own_devices([request.link])
+        with step(f"read the traffic class of RDMA device {device}"):
+            plan = _plan.create(self._classes, device, request.link.parameters)
+        stored: JsonObject = msgspec.json.decode(msgspec.json.encode(plan))
+        return stored
+
+    @hookimpl
+    def before_attach(self, request: AttachLink) -> None:
+        """Set the traffic class."""
+        link = request.link
+        [device] = self._own_devices([link])
+        if device:
+            self._write(device, Plan.of(link).wanted(link.parameters))
+        with self._links_lock:
+            self._links[link.id] = link
+            self._report()
+
+    after_attach = before_attach  # in exclusive mode, the move hides trafficClass and resets tos
+
+    @hookimpl
+    def after_detach(self, request: DetachLink) -> None:
+        """Restore the traffic class."""
+        link = request.link
+        with self._links_lock:
+            self._links.pop(link.id, None)
+            self._report()
+        [device] = self._own_devices([link])
+        if device and (before := Plan.of(link).before):
+            if not rdma.RdmaMover(self._sys).is_on_host(device):
+                raise DeviceError(f"RDMA device {device} is not back on the host yet")
+            self._write(device, before)
+
+    @hookimpl
+    def verify_links(self, request: VerifyLinks) -> list[str]:
+        """Report a traffic class that has changed. The manager reports a device that is gone."""
+        devices = zip(request.links, self._own_devices(request.links), strict=True)
+        return [self._difference(link, device) if device else "" for link, device in devices]
+
+    @hookimpl
+    def sweep_links(self, request: SweepLinks) -> None:
+        """Report the problems of just these links, also after a restart."""
+        with self._links_lock:
+            self._links = {link.id: link for link in request.links}
+            self._report()
+
+    def _own_devices(self, links: Sequence[Attachment]) -> list[str | None]:
+        """Return the RDMA device that each link has to itself."""
+        accesses = rdma.access_of(self._sys, (link.record for link in links))
+        return [None if each.shared else min(each.names, default=None) for each in accesses]
+
+    def _write(self, device: str, values: dict[str, int]) -> None:
+        for key, value in values.items():
+            with step(f"set {key} of RDMA device {device}"):
+                self._classes.write(device, key, value)
+
+    def _difference(self, link: Attachment, device: str) -> str:
+        asked = link.parameters.classes
+        for key in sorted(asked.keys() & Plan.of(link).before.keys()):
+            try:
+                if self._classes.read(device, key) not in (None, asked[key]):
+                    return f"{key} of RDMA device {device} is no longer {asked[key]}"
+            except OSError as error:
+                return f"{key} of RDMA device {device} cannot be read: {error}"
+        return ""
+
+    def _report(self) -> None:
+        self._context.report_problems(list(_plan.problems(self._links.values())))
+
+    def _metrics(self, devices: Sequence[HeldDevice]) -> str:
+        from dragoman_rdma._counters import Scrape  # noqa: PLC0415 - commands need not load Prometheus's client
+
+        return Scrape(self._sys, devices).text()

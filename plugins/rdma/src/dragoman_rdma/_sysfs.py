@@ -1,0 +1,75 @@
+"""Reads an RDMA device's ports in sysfs, on the host or in a pod."""
+
+from __future__ import annotations
+
+import contextlib
+import ctypes
+import os
+from collections.abc import Iterator
+from pathlib import Path
+
+from dragoman_hookspecs import Netns
+from dragoman_kit import netns as namespaces
+from dragoman_kit.hardware import rdma
+
+# mount.h. These system calls have the same numbers on every architecture that Kubernetes supports.
+_FSOPEN, _FSCONFIG, _FSMOUNT = 430, 431, 432
+_CLOEXEC, _CREATE, _READ_ONLY = 1, 6, 1
+
+_libc = ctypes.CDLL(None, use_errno=True)
+
+
+@contextlib.contextmanager
+def devices_folder(sys: Path, netns: Netns | None) -> Iterator[Path]:
+    """Yield ``class/infiniband`` as a pod sees it, or the host. Raises ``FileNotFoundError`` if the pod has ended.
+
+    The body runs in the pod's namespace, because some drivers show a GID only to the namespace of its link.
+    """
+    with contextlib.ExitStack() as stack:
+        if netns is not None:
+            handle = stack.enter_context(namespaces.opened(netns))
+            stack.enter_context(namespaces.entered(handle))
+            if rdma.is_exclusive(sys):
+                mount = _mount_sysfs()
+                stack.callback(os.close, mount)
+                sys = Path(f"/proc/self/fd/{mount}")
+        yield sys / "class/infiniband"
+
+
+def ports(device: Path) -> list[Path]:
+    """Return the folders of a device's ports in order; none if the device is gone."""
+    return sorted(children(device / "ports"), key=lambda port: int(port.name))
+
+
+def children(folder: Path) -> list[Path]:
+    """List a folder, which a driver may lack."""
+    try:
+        return list(folder.iterdir())
+    except FileNotFoundError:
+        return []
+
+
+def read(path: Path) -> str:
+    """Return a file's text, or "". The kernel fails the read of an empty GID entry or an unsupported counter."""
+    try:
+        return path.read_bytes().decode(errors="replace").strip()
+    except OSError:
+        return ""
+
+
+def _mount_sysfs() -> int:
+    """Return a descriptor of the sysfs of this thread's namespace. It has no mount point, so a crash leaves nothing."""
+    configuration = _call(_FSOPEN, b"sysfs", _CLOEXEC)
+    try:
+        _call(_FSCONFIG, configuration, _CREATE, None, None, 0)
+        return _call(_FSMOUNT, configuration, _CLOEXEC, _READ_ONLY)
+    finally:
+        os.close(configuration)
+
+
+def _call(number: int, *arguments: bytes | int | None) -> int:
+    result: int = _libc.syscall(number, *arguments)
+    if result < 0:
+        code = ctypes.get_errno()
+        raise OSError(code, f"{os.strerror(code)} (mounting the pod's sysfs)")
+    return result

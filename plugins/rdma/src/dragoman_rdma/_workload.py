@@ -1,0 +1,70 @@
+"""What a container learns of its RDMA devices: the libraries' variables, and metadata."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from dragoman_hookspecs import ClaimDevice, DeviceDescription, Record
+from dragoman_kit.hardware import rdma
+from dragoman_rdma import _gids, _sysfs
+
+_VARIABLES = {"nccl": ("NCCL_IB_HCA", "="), "ucx": ("UCX_NET_DEVICES", ""), "nvshmem": ("NVSHMEM_HCA_LIST", "")}
+"""Each library's variable, and how its value starts. Without "=", NCCL takes mlx5_1 to mean mlx5_10 too."""
+_GID_SECONDS = 0.5
+
+
+@dataclass(frozen=True, slots=True)
+class _Facts:
+    """``ports`` have the form ``mlx5_0:1``."""
+
+    ports: Sequence[str] = ()
+    gid_indexes: Mapping[str, int] = field(default_factory=dict)
+
+
+def describe(sys: Path, devices: Sequence[ClaimDevice]) -> list[DeviceDescription]:
+    """Describe a claim's devices. Each has the whole lists, because the last value wins. Raises ``OSError``."""
+    records, deadline = [each.record for each in devices], time.monotonic() + _GID_SECONDS
+    accesses = rdma.access_of(sys, records)
+    facts = [_read(sys, record, access, deadline) for record, access in zip(records, accesses, strict=True)]
+
+    lists: dict[str, list[str]] = {}
+    for device, found in zip(devices, facts, strict=True):
+        for library in _libraries(device, found):
+            lists.setdefault(library, []).extend(found.ports)
+
+    descriptions = []
+    for device, found in zip(devices, facts, strict=True):
+        env = dict(_variable(library, lists[library]) for library in _libraries(device, found))
+        descriptions.append(DeviceDescription(attributes=found.gid_indexes, env=env))
+    return descriptions
+
+
+def _libraries(device: ClaimDevice, facts: _Facts) -> Sequence[str]:
+    return device.parameters.device_lists if device.parameters and facts.ports else ()
+
+
+def _variable(library: str, ports: Sequence[str]) -> tuple[str, str]:
+    name, prefix = _VARIABLES[library]
+    return name, prefix + ",".join(dict.fromkeys(ports))
+
+
+def _read(sys: Path, record: Record, access: rdma.Access, deadline: float) -> _Facts:
+    if not access.names:
+        return _Facts()
+    try:
+        with _sysfs.devices_folder(sys, record.netns) as folder:
+            ports = {name: _ports(folder / name, record) for name in access.names}
+            first = ports[access.names[0]]  # the device that the attribute rdmaDevice names
+            indexes = _gids.attributes(first, record.attached, deadline) if record.attached else {}
+    except FileNotFoundError:
+        return _Facts()  # the pod has ended
+    return _Facts([f"{name}:{port.name}" for name in ports for port in ports[name]], indexes)
+
+
+def _ports(device: Path, record: Record) -> list[Path]:
+    """Return a device's ports. A link on a parent uses only the parent's."""
+    ports, parent = _sysfs.ports(device), record.allocation.device.attributes.get("parentIfName")
+    return [port for port in ports if _sysfs.read(port / "gid_attrs/ndevs/0") == parent] or ports

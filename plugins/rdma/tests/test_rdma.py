@@ -1,0 +1,234 @@
+"""The hooks on a sysfs of plain files. The lab runs them on the kernel's."""
+
+import shutil
+from dataclasses import replace
+
+import pytest
+from prometheus_client.parser import text_string_to_metric_families
+
+import dragoman_hookspecs as specs
+from dragoman_kit.managers import StackedParameters
+from dragoman_rdma import plugin
+from dragoman_testkit.bench import allocate, context
+from dragoman_testkit.contract import LinkBench, LinkPluginContract
+from dragoman_testkit.rdma import SimulatedRdma
+from dragoman_testkit.sysfs import write_files
+
+ALL_LISTS = plugin.parameters(device_lists=("nccl", "ucx", "nvshmem"))
+IPV4_GID, IPV6_GID = "0000:0000:0000:0000:0000:ffff:c000:0201", "2001:0db8:0000:0000:0000:0000:0000:0001"
+
+
+class Node:
+    """Has mlx5_1 and mlx5_2, whose tos is 8."""
+
+    def __init__(self, folder):
+        self.sys, self.problems, self._scrapes = folder / "sys", [], []
+        self.rdma = SimulatedRdma(self.sys)
+        for number in (1, 2):
+            (function := self.sys / f"devices/0000:0{number}:00.0").mkdir(parents=True)
+            self.rdma.add(f"mlx5_{number}", function, link_layer="Ethernet")
+            write_files(self.tos(number).parent, default_roce_tos=8)
+        self.device = self.sys / "class/infiniband/mlx5_1"
+        base = context(folder, specs.HostPaths(sys=self.sys))
+        self.context = replace(base, report_problems=self.problems.append, device_metrics=self._scrapes.append)
+        self.start()
+
+    def start(self):
+        self.bench = LinkBench(plugin.create(self.context, plugin.settings()), 30)
+
+    def tos(self, number=1):
+        return self.sys / f"kernel/config/rdma_cm/mlx5_{number}/ports/1/default_roce_tos"
+
+    def add_gid(self, index, gid, kind="RoCE v2", link="net1"):
+        for folder, text in (("gids", gid), ("gid_attrs/types", kind), ("gid_attrs/ndevs", link)):
+            write_files(self.device / "ports/1" / folder, **{str(index): text})
+
+    def describe(self, *devices):
+        listed = [specs.ClaimDevice(record=each, manager="any", parameters=parameters) for each, parameters in devices]
+        return self.bench.call("describe_claim", specs.DescribeClaim(devices=listed))
+
+    def attach(self, device, **parameters):
+        link = specs.Attachment(
+            id="1",
+            pod=specs.Pod(namespace="default", name="app", uid="uid"),
+            netns=specs.Netns(path="", cookie=""),
+            interface="net1",
+            manager="any",
+            record=device,
+            parameters=plugin.parameters(**parameters),
+        )
+        self.bench.repair(link := self.bench.plan(link))
+        return link
+
+    def detach(self, link):
+        self.bench.call("after_detach", specs.DetachLink(link=link, netns=None))
+
+    def scrape(self, *devices):
+        text = self._scrapes[-1]([specs.HeldDevice(record=each, manager="any", pods=pods) for each, pods in devices])
+        return {each.name.removeprefix("dragoman_rdma_"): each.samples for each in text_string_to_metric_families(text)}
+
+
+@pytest.fixture
+def node(tmp_path):
+    return Node(tmp_path)
+
+
+def plain(*ips, **state):
+    return specs.Record(
+        allocation=allocate(specs.Device(name="nic", identity="nic"), specs.Parameters()),
+        prepared=specs.Prepared(target=specs.Link(name="eth1", identity="nic"), state=state),
+        attached=specs.Attached(interface="net1", ips=ips) if ips else None,
+    )
+
+
+def own(number=1):
+    companions = (specs.Companion(kind="rdma", name=f"mlx5_{number}"),)
+    target = specs.Link(name="eth1", identity=f"pci:0000:0{number}:00.0", companions=companions)
+    return replace(plain(), prepared=specs.Prepared(target=target))
+
+
+def shared(*ips):
+    return plain(*ips, rdmaNodes=["/dev/infiniband/rdma_cm", "/dev/infiniband/uverbs0"])
+
+
+class TestContract(LinkPluginContract):
+    descriptor = plugin
+
+    @pytest.fixture(autouse=True)
+    def _node(self, node):
+        self.node = node
+
+    def context(self, folder):
+        return self.node.context
+
+    def parameters(self):
+        return plugin.parameters(tos=96)
+
+    def describe_link(self, link):
+        companions = own(link.host_name[-1]).prepared.target.companions
+        prepared = specs.Prepared(target=replace(link.record.prepared.target, companions=companions))
+        return replace(link, record=replace(link.record, prepared=prepared))
+
+    def observe_host(self, state_dir):
+        return [int(self.node.tos(number).read_text()) for number in (1, 2)]
+
+    def simulate_drift(self, link):
+        self.node.tos(link.host_name[-1]).write_text("0")
+
+    @pytest.mark.xfail(strict=True, reason="the node's class is in the plan, which is gone if the undo was skipped")
+    def test_a_sweep_removes_leftovers_and_keeps_the_rest(self, restart, link, other, state):
+        super().test_a_sweep_removes_leftovers_and_keeps_the_rest(restart, link, other, state)
+
+
+def test_the_lists_have_each_device_once_in_the_order_of_the_requests_and_by_its_present_name(node):
+    node.rdma.rename("mlx5_2", "roce2")
+    *with_rdma, without = node.describe(*((each, ALL_LISTS) for each in (own(2), shared(), shared(), plain())))
+    names = "roce2:1,mlx5_1:1"
+    expected = {"NCCL_IB_HCA": f"={names}", "UCX_NET_DEVICES": names, "NVSHMEM_HCA_LIST": names}
+    assert ([each.env for each in with_rdma], without.env) == ([expected] * 3, {})
+
+
+def test_a_list_has_only_the_devices_that_ask_for_it(node):
+    found = node.describe((own(1), None), (own(2), plugin.parameters(device_lists=("nccl",))))
+    assert [each.env for each in found] == [{}, {"NCCL_IB_HCA": "=mlx5_2:1"}]
+
+
+def test_a_link_on_one_of_two_ports_lists_its_own(node):
+    write_files(node.device / "ports/2/gid_attrs/ndevs", **{"0": "eth2"})
+    device = specs.Device(name="mv", identity="mv", attributes={"parentIfName": "eth2"})
+    [found] = node.describe((replace(shared(), allocation=allocate(device, specs.Parameters())), ALL_LISTS))
+    assert found.env["UCX_NET_DEVICES"] == "mlx5_1:2"
+
+
+@pytest.mark.parametrize(
+    ("ips", "expected"),
+    [
+        (["2001:db8::1/64", "192.0.2.1/24"], {"rdmaGidIndex": 5, "rdmaGidIndexIPv6": 11}),
+        (["2001:db8::1/64"], {"rdmaGidIndex": 11, "rdmaGidIndexIPv6": 11}),
+        (["192.0.2.9/24"], {}),
+    ],
+)
+def test_the_gid_index_is_that_of_the_links_address_for_roce_v2(node, ips, expected):
+    node.add_gid(3, IPV4_GID, link="other")
+    node.add_gid(4, IPV4_GID, kind="IB/RoCE v1")
+    node.add_gid(5, IPV4_GID)
+    node.add_gid(11, IPV6_GID)
+    assert node.describe((shared(*ips), None))[0].attributes == expected
+
+
+def test_a_gid_that_may_be_another_pods_is_left_out(node):
+    node.add_gid(3, IPV4_GID)
+    node.add_gid(5, IPV4_GID)
+    assert node.describe((shared("192.0.2.1/24"), None))[0].attributes == {}
+
+
+@pytest.mark.parametrize(("before", "restored"), [("Global tclass=32", "32"), ("dst_ip=192.0.2.0/24,tclass=16", "-1")])
+def test_the_class_of_nvidias_driver_is_set_and_restored(node, before, restored):
+    write_files(node.device / "tc/1", traffic_class=before)
+    file = node.device / "tc/1/traffic_class"
+    link = node.attach(own(), traffic_class=106)
+    assert (file.read_text(), node.problems[-1]) == ("106", [])
+    file.write_text("Global tclass=106\n")  # as the driver shows it
+    assert node.bench.verify(link) == [""]
+    node.detach(link)
+    assert file.read_text() == restored
+
+
+def test_a_class_that_the_driver_lacks_is_a_problem_until_the_pod_ends_also_after_a_restart(node):
+    link = node.attach(own(), tos=96, traffic_class=96)
+    [problem] = node.problems[-1]
+    assert (problem.pod_uids, node.tos().read_text()) == (("uid",), "96")
+    assert "NVIDIA's own driver" in problem.message
+    node.problems.clear()
+    node.start()
+    node.bench.sweep(link)
+    node.detach(link)
+    assert node.problems == [[problem], []]
+
+
+def test_a_node_without_configfs_has_a_problem_only_if_tos_is_set(node):
+    shutil.rmtree(node.sys / "kernel")
+    node.attach(own())
+    assert node.problems[-1] == []
+    node.attach(own(), tos=96)
+    assert "mount configfs" in node.problems[-1][0].advice
+
+
+def test_the_class_of_a_shared_device_is_refused_and_never_written(node):
+    allocation = replace(shared().allocation, parameters=specs.Parameters(own=StackedParameters(parent_rdma=True)))
+    request = specs.CheckLink(allocation=allocation, manager="macvlan", parameters=plugin.parameters(tos=0))
+    assert [each.path for each in node.bench.plugin.check_link(request).faults] == ["linkPlugins.rdma.tos"]
+    assert node.bench.plugin.check_link(replace(request, parameters=ALL_LISTS)) is None
+    node.attach(shared(), tos=96)
+    assert int(node.tos().read_text()) == 8
+
+
+def test_a_class_is_one_byte():
+    with pytest.raises(specs.InvalidConfig, match=r"tos: .* not -1; trafficClass: .* not 256"):
+        plugin.parameters(tos=-1, traffic_class=256)
+
+
+@pytest.mark.parametrize(
+    ("devices", "namespace", "pod"),
+    [
+        ([(own(), ("a",)), (plain(), ("b",))], "default", "a"),
+        ([(own(), ("a", "b"))], "", ""),
+        ([(shared(), ("a",)), (shared(), ("b",))], "", ""),
+    ],
+)
+def test_counters_name_a_pod_only_if_it_has_the_device_to_itself(node, devices, namespace, pod):
+    write_files(node.device / "ports/1/counters", port_xmit_data=10, symbol_error="N/A (no PMA)")
+    write_files(node.device / "ports/1/hw_counters", rx_bytes=7, packet_seq_err=2, roce_adp_retrans=3, lifespan=12)
+    found = node.scrape(*devices)
+
+    raw = {each.labels["counter"]: each.value for each in found.pop("counter")}
+    assert raw == {"port_xmit_data": 10, "rx_bytes": 7, "packet_seq_err": 2, "roce_adp_retrans": 3}
+    labels = {"namespace": namespace, "pod": pod, "device": "mlx5_1", "port": "1"}
+    totals = {name: (sample.labels, sample.value) for name, [sample] in found.items()}
+    assert totals == {"transmit_bytes": (labels, 40), "receive_bytes": (labels, 7), "retransmissions": (labels, 5)}
+
+
+def test_a_driver_without_counters_and_a_pod_that_has_ended_have_no_series(node):
+    write_files(node.device / "ports/1/counters", port_xmit_data=10)
+    ended = replace(own(1), netns=specs.Netns(path=str(node.sys / "gone"), cookie=""))
+    assert node.scrape((ended, ("a",)), (own(2), ("b",))) == {}
