@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
-from dragoman_multus import _go_json
+from dragoman_multus import _go_json, _rdma
 from dragoman_multus._chained import rate_limit
 from dragoman_multus._go_json import Cidr, Fields, Findings, Ip, Unsupported, parse_cidr, parse_ip, shown
 from dragoman_multus._names import NETWORKS_ANNOTATION
@@ -111,6 +111,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     guid = entry.parsed("infiniband-guid", entry.text("infiniband-guid"), values.GUID.parse, values.GUID.expected)
     tuning = tuple(key for key in _TUNING_ARGUMENTS if arguments.raw(key) is not None)
     maps_ports = bool(entry.raw("portMappings"))
+    _rdma.warn_of_arguments(arguments)
     entry.finish("Multus")
     return Attachment(
         network=network,

@@ -10,6 +10,7 @@ from dragoman_hookspecs import Fault, JsonObject
 from dragoman_multus._go_json import Fields, parse_ip, shown
 from dragoman_multus._links import mtu
 from dragoman_multus._network import Network, SourceRouting, StaysWithMultus
+from dragoman_multus._rdma import link_plugins
 
 _U32 = 2**32 - 1
 _MIN_RATE, _MAX_RATE = 8000, 10**13
@@ -131,7 +132,7 @@ def _rdma(plugin: Fields, network: Network) -> Network:
     plugin.section("args").section("cni").drop("only concerns the CNI plugin's own log", "debug")
     if network.link.plugin not in ("sriov", "ib-sriov", "host-device"):
         plugin.error("type", f"rdma needs a PCI device, which {network.link.plugin} does not give the pod")
-    return network
+    return _with(network, {"linkPlugins": link_plugins(plugin)})
 
 
 READERS: Mapping[str, Callable[[Fields, Network], Network]] = {
