@@ -194,3 +194,18 @@ def test_a_gateway_outside_the_subnet_is_the_cause_if_a_route_uses_it(written, r
     spec = {"devices": {"requests": [{"name": "net1", "exactly": {"deviceClassName": CLASS}}]}}
     causes = explained(admit(pod(), ()), [lan], stuck=True, claims=[CLAIM | {"spec": spec, "status": status}])
     assert any("10.111.0.1 of network shop/lan is outside" in each.text for each in causes) is is_named
+
+
+@pytest.mark.parametrize(
+    ("link", "reason", "named"),
+    [
+        ("data", "FailedCreatePodSandBox", True),
+        ("eth0", "FailedCreatePodSandBox", False),
+        ("data", "FailedMount", False),
+    ],
+)
+def test_a_sandbox_that_fails_is_explained_by_the_sysctl_of_an_extra_link(link, reason, named):
+    native, name = pod(""), f"net.ipv4.conf.{link}.rp_filter"
+    native["spec"]["securityContext"] = {"sysctls": [{"name": name, "value": "0"}]}
+    event = {"kind": "Event", "metadata": {"namespace": "shop"}, "involvedObject": {"uid": "u"}, "reason": reason}
+    assert any(name in each.text for each in explained(native, [event], stuck=True, claims=[CLAIM])) is named

@@ -13,6 +13,7 @@ from collections.abc import Collection
 from typing import Final
 
 from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_multus import _sysctls
 from dragoman_multus._links import BRIDGE_RESOURCE
 from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._workloads import require_node
@@ -29,7 +30,7 @@ POD_CLAIM_NAME: Final = "resource.kubernetes.io/pod-claim-name"
 POLICY: Final = "multus-convert"
 """The end of the MutatingAdmissionPolicy's name."""
 MAX_LENGTH: Final = 8192
-"""Of the annotation, in characters. The policy's hash must fit into 63 bits and into CEL's cost limit."""
+"""Of the networks and sysctls, in characters. The policy's hash must fit into 63 bits and into CEL's cost limit."""
 
 _ALPHABET: Final = '"{}[],:/@ .-_' + string.digits + string.ascii_letters + r"\+=*;"
 _ANY_TAINT: Final = {"operator": "Exists", "effect": "NoSchedule"}
@@ -43,8 +44,9 @@ _TEMPLATE: Final = re.compile("multus-[0-9]+")
 _LONGHORN_LINK: Final = re.compile(r'("interface"\s*:\s*"|@\s*)lhnet[12]\s*("|,|$)')
 
 
-def template_name(text: str) -> str:
-    """Return the name of the ResourceClaimTemplate for an annotation. Running pods depend on this function."""
+def template_name(networks: str, sysctls: str = "") -> str:
+    """Return the name of the ResourceClaimTemplate for a pod's annotations. Running pods depend on this function."""
+    text = networks + sysctls
     spread = ((at * 128 + 2 + _ALPHABET.find(each)) * 1583458089 % 2147483647 for at, each in enumerate(text))
     return f"multus-{sum((x * x % 2147483629) ** 2 % 999999999999989 for x in spread)}"
 
@@ -72,8 +74,9 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
     metadata["annotations"][REQUEST_ANNOTATION] = text
     if removed := _replace_limits(pod["spec"], resources):
         metadata["annotations"][LIMITS_ANNOTATION] = ",".join(removed)
+    template = template_name(text, _move_sysctls(pod, text))
     others = [claim for claim in pod["spec"].get("resourceClaims") or () if not named_template(claim)]
-    pod["spec"]["resourceClaims"] = [*others, {"name": POD_CLAIM, "resourceClaimTemplateName": template_name(text)}]
+    pod["spec"]["resourceClaims"] = [*others, {"name": POD_CLAIM, "resourceClaimTemplateName": template}]
     if node := pod["spec"].pop("nodeName", ""):
         require_node(pod["spec"], node)
         pod["spec"]["tolerations"] = [*(pod["spec"].get("tolerations") or ()), dict(_ANY_TAINT)]
@@ -120,6 +123,17 @@ def _without_claim(pod: JsonObject) -> JsonObject:
         if claims := (container.get("resources") or {}).get("claims"):
             claims[:] = [claim for claim in claims if claim["name"] != POD_CLAIM]
     return pod
+
+
+def _move_sysctls(pod: JsonObject, networks: str) -> str:
+    """Move those of the extra links to our annotation, and return it. A copy of a converted pod has it already."""
+    annotations = pod["metadata"]["annotations"]
+    if text := str(annotations.get(_sysctls.ANNOTATION) or "") + _sysctls.encode(_sysctls.take(pod["spec"], networks)):
+        annotations[_sysctls.ANNOTATION] = text
+    if len(networks + text) > MAX_LENGTH:
+        both = f"the annotation {NETWORKS_ANNOTATION} and the sysctls of its links"
+        raise DragomanError(f"{both} are together longer than {MAX_LENGTH} characters")
+    return text
 
 
 def _replace_limits(spec: JsonObject, resources: Collection[str]) -> list[str]:

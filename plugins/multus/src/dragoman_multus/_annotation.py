@@ -70,8 +70,10 @@ def parse_annotation(text: str, namespace: str) -> tuple[Attachment, ...]:
 
 
 def located(fault: Fault, pod: str) -> Fault:
-    """Return an error or note about the annotation with its location. ``pod`` is the prefix of the pod's paths."""
+    """Return an error or note about a pod with its location. ``pod`` is the prefix of the pod's paths."""
     own = fault.location or fault.path
+    if own.startswith(("spec.", "metadata.")):
+        return replace(fault, location=pod + own)
     rest = own.removeprefix(_PATH) if own.startswith(_PATH) else ""
     return replace(fault, location=f"{pod}metadata.annotations.{NETWORKS_ANNOTATION}{rest}")
 

@@ -13,7 +13,7 @@ from typing import Final
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
 from dragoman_kit.commands.manifests import runs_several_pods
 from dragoman_kit.wording import similar_names
-from dragoman_multus import _addressing, _annotation, _translate
+from dragoman_multus import _addressing, _annotation, _sysctls, _translate
 from dragoman_multus._claims import claim_spec
 from dragoman_multus._controller.conflicts import Footprints, footprint
 from dragoman_multus._go_json import Unsupported, shown
@@ -89,19 +89,19 @@ class _Checker:
             faults = [ConfigWarning("networks", "ignored, as by Multus, because of hostNetwork")]
         else:
             try:
-                faults = self._attachments(text, body)
+                faults = self._attachments(text, body, part(pod, "spec"))
             except InvalidConfig as error:
                 faults = [_unserved(each) if isinstance(each, Unsupported) else each for each in error.faults]
         yield from (_annotation.located(each, prefix) for each in faults)
 
-    def _attachments(self, text: str, workload: JsonObject) -> list[Fault]:
+    def _attachments(self, text: str, workload: JsonObject, spec: JsonObject) -> list[Fault]:
         """Return the warnings. Raises ``InvalidConfig``."""
         namespace = str(part(workload, "metadata").get("namespace") or "")
         attachments = _annotation.parse_annotation(text, namespace or "default")
         given = {each.network: self._given(each.network, namespace) for each in attachments}
         networks = {name: network for name, found in given.items() if found and (network := self._networks[found])}
         if len(networks) == len(given):
-            notes = claim_spec(attachments, networks, "").notes
+            notes = claim_spec(attachments, networks, "", _sysctls.of_attachments(spec, text)).notes
         else:
             notes = tuple(note for each in attachments for note in each.notes)
         warnings: list[Fault] = [each for each in notes if isinstance(each, ConfigWarning)]

@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from ipaddress import IPv4Interface, IPv6Interface, ip_network
 
-from dragoman_hookspecs import Fault, JsonObject
-from dragoman_multus import _addressing, _bonds, _cluster_routes, _ipam
+from dragoman_hookspecs import Fault, JsonObject, merge_parameters
+from dragoman_multus import _addressing, _bonds, _cluster_routes, _ipam, _sysctls
 from dragoman_multus._annotation import MAX_ATTACHMENTS, Attachment
 from dragoman_multus._go_json import Fields, Findings, Unsupported
 from dragoman_multus._names import class_name, tag_class_name
@@ -27,8 +27,14 @@ class Claim:
     notes: tuple[Fault, ...] = ()
 
 
-def claim_spec(attachments: Sequence[Attachment], networks: Mapping[NetworkName, Network], driver: str) -> Claim:
+def claim_spec(
+    attachments: Sequence[Attachment],
+    networks: Mapping[NetworkName, Network],
+    driver: str,
+    sysctls: Sequence[_sysctls.Sysctl] = (),
+) -> Claim:
     """Return the claim of a pod. Raises ``InvalidConfig``, also if ``networks`` lacks one that is attached."""
+    _sysctls.check_links(sysctls, [each.interface for each in attachments])
     findings, requests, configs = Findings(), [], []
     gateways = [gateway for each in attachments for gateway in each.default_route or ()]
     if len({gateway.version for gateway in gateways}) < len(gateways):
@@ -43,7 +49,11 @@ def claim_spec(attachments: Sequence[Attachment], networks: Mapping[NetworkName,
             entry.error("", f"there is no translated NetworkAttachmentDefinition {attachment.network}")
             continue
         parameters = _parameters(entry, attachment, network, moves_default=moves_default)
-        merged = class_parameters(network) | parameters
+        of_link = [each for each in sysctls if each.link == attachment.interface]
+        parameters |= _sysctls.parameters(of_link, network, findings)
+        merged = merge_parameters([class_parameters(network), parameters])
+        for fault in () if findings.errors else parameter_faults(merged, complete=True):
+            entry.error("", f"gives an invalid parameter {fault}", Unsupported)
         is_kept |= _cluster_routes.PARAMETER in merged
         if _cluster_routes.takes_default(network, merged):
             path = entry.path("default-route" if attachment.default_route else "")
@@ -88,11 +98,7 @@ def _parameters(entry: Fields, attachment: Attachment, network: Network, *, move
     if not set(changed.pop("gatewayAddresses", ())) <= set(of_class.get("gatewayAddresses", ())):
         message = f"would add a gateway address to the node's bridge; list the subnet in {network.name}"
         entry.error("ips", message, Unsupported)
-    found |= changed
-    if not entry.findings.errors:
-        for fault in parameter_faults(of_class | found, complete=True):
-            entry.error("", f"gives an invalid parameter {fault}", Unsupported)
-    return found
+    return found | changed
 
 
 def _check_gateways(entry: Fields, attachment: Attachment, network: Network, parameters: JsonObject) -> None:

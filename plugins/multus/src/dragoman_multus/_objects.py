@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from ipaddress import ip_network
 
 from dragoman_hookspecs import JsonObject
-from dragoman_multus import _addressing, _node_tags
+from dragoman_multus import _addressing, _node_tags, _sysctls
 from dragoman_multus._names import class_name, label, pool_name, resource_attributes, tag_class_name, tag_name
 from dragoman_multus._network import Network, Range
 
@@ -71,7 +71,7 @@ def class_parameters(network: Network) -> JsonObject:
 
 
 def _allowed(network: Network) -> JsonObject:
-    """Allow what a pod's annotation can set under Multus. ``default-route`` changes the routes."""
+    """Allow what a pod can set under Multus. ``default-route`` changes the routes."""
     allowed: JsonObject = {"podIfName": {}, "routes": {}} | ({"members": {}} if network.link.members else {})
     allowed |= {parameter: {} for key, parameter in PARAMETER_OF_KEY.items() if key in network.accepts}
     if "ipam-claim-reference" in network.accepts:
@@ -83,7 +83,7 @@ def _allowed(network: Network) -> JsonObject:
     elif network.ipam.plugin in ("static", "whereabouts"):
         allowed["addresses"] = {} if network.ipam.addresses or network.ipam.ranges else {"required": True}
         allowed |= {"rules": {}} if network.source_routing and network.source_routing.table else {}
-    return allowed
+    return allowed | {name: {} for name in _sysctls.allowed(network)}
 
 
 def _selectors(required: Mapping[str, str], optional: Mapping[str, str], driver: str) -> list[JsonObject]:

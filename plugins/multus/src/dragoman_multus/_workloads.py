@@ -9,6 +9,7 @@ from typing import Any
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.wording import similar_names
+from dragoman_multus import _sysctls
 from dragoman_multus._annotation import located, parse_annotation
 from dragoman_multus._claims import claim_spec
 from dragoman_multus._go_json import Findings, shown
@@ -145,8 +146,10 @@ class Workloads:
             self.users.setdefault(attachment.network, set()).add(namespace)
         if missing := [each.network for each in attachments if each.network not in self._networks]:
             raise InvalidConfig(Fault("", f"{name} {self._why_missing(name)}") for name in dict.fromkeys(missing))
-        claim = claim_spec(attachments, self._networks, self._driver)
+        sysctls = [*_sysctls.decode(str(annotations.pop(_sysctls.ANNOTATION, ""))), *_sysctls.take(spec, text)]
+        claim = claim_spec(attachments, self._networks, self._driver, sysctls)
         findings.notes += claim.notes
+        findings.notes += (Fault(_sysctls.PATH, f"{each.name} is set through the claim instead") for each in sysctls)
         # A template's spec is immutable, so another spec needs another name.
         owner = str(metadata.get("name") or metadata.get("generateName") or "pod")
         name = label(owner, json.dumps(claim.spec), shown=1)

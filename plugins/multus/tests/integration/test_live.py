@@ -29,6 +29,17 @@ async def test_a_pod_waits_with_a_reason_until_its_network_is_correct(world):
         await world.until(lambda: not world.names(TEMPLATES))
 
 
+async def test_a_pods_sysctls_reach_its_claim_once_the_definition_has_those_that_it_may_not_set(world):
+    sysctls = [{"name": f"net.ipv4.conf.net1.{leaf}", "value": "1"} for leaf in ("arp_ignore", "forwarding")]
+    world.define(LAN)
+    world.pod("web", "default/lan", securityContext={"sysctls": sysctls})
+    async with world.controller():
+        await world.until(lambda: "its sysctl net.ipv4.conf.net1.forwarding can be set only" in world.events("web"))
+        world.define({"plugins": [LAN, {"type": "tuning", "sysctl": {"net.ipv4.conf.IFNAME.forwarding": "1"}}]})
+        (config,) = (await world.until(lambda: world.claim("web")))["spec"]["devices"]["config"]
+    assert config["opaque"]["parameters"] == {"podIfName": "net1", "interfaceSysctlIPv4": {"arp_ignore": "1"}}
+
+
 async def test_running_pods_keep_their_devices_and_pool_whatever_happens_to_the_definition(world):
     world.define(LAN)
     world.pod("web", "default/lan")

@@ -53,10 +53,10 @@ class World:
         exists = name in self.names(DEFINITIONS, namespace)
         (self.api.update if exists else self.api.create)(body | {"spec": {"config": json.dumps(config)}})
 
-    def pod(self, name, networks, namespace="a", limits=None, labels=None):
+    def pod(self, name, networks, namespace="a", limits=None, labels=None, **more):
         metadata = {"name": name, "namespace": namespace, "annotations": {"k8s.v1.cni.cncf.io/networks": networks}}
         metadata["labels"] = labels or {}
-        spec = {"containers": [{"name": "app", "resources": {"limits": limits}}]}
+        spec = {"containers": [{"name": "app", "resources": {"limits": limits}}], **more}
         pod = admit({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}, list(limits or ()))
         return self.api.create(pod)["spec"]["resourceClaims"][0]["resourceClaimTemplateName"]
 

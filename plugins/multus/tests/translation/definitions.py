@@ -3,6 +3,8 @@
 import copy
 import json
 
+from dragoman_kit.commands.manifests import Manifest
+from dragoman_multus._convert import Options, convert
 from dragoman_multus._names import NETWORKS_ANNOTATION, RESOURCE_ANNOTATION
 from dragoman_multus._objects import device_class
 from dragoman_multus._translate import translate
@@ -38,6 +40,10 @@ def class_config(translated):
 def parameters(translated):
     common = ("locked", "allowed", "reportAs", "addressFrom")
     return {key: value for key, value in class_config(translated).items() if key not in common}
+
+
+def last(*bodies, **options):
+    return convert([Manifest("file", body) for body in bodies], Options(driver=DRIVER, **options))[-1]
 
 
 def paths(faults):

@@ -6,20 +6,14 @@ from click.testing import CliRunner
 
 from dragoman_hookspecs import DragomanError
 from dragoman_kit import documents
-from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._command import command
-from dragoman_multus._convert import Options, convert
 
-from .definitions import DRIVER, MACVLAN, definition, manifest, paths, pod, template
+from .definitions import MACVLAN, definition, last, manifest, paths, pod, template
 
 BLUE, OVERLAY = definition(MACVLAN), definition({"type": "flannel"}, name="overlay")
 FAST = definition({"type": "sriov"}, name="fast", resource="example.com/fast")
 LONGHORN = "Longhorn still needs Multus"
 SERVICE = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": {"clusterIP": "None"}}
-
-
-def last(*bodies, **options):
-    return convert([Manifest("file", body) for body in bodies], Options(driver=DRIVER, **options))[-1]
 
 
 @pytest.mark.parametrize(

@@ -342,7 +342,8 @@ def test_other_plugins_are_refused_by_name(plugins, message):
 )
 def test_the_class_allows_only_what_an_annotation_can_set(plugins, expected):
     config = class_config(network(*plugins))
-    assert (config["locked"], set(config["allowed"])) == (["*"], {"podIfName", "routes", *expected})
+    allowed = {name for name in config["allowed"] if not name.startswith("interfaceSysctl")}
+    assert (config["locked"], allowed) == (["*"], {"podIfName", "routes", *expected})
 
 
 KEYS = "master mode mtu vlan vlanId vlanTrunk id dns args cni ips sysctl table isGateway device kernelpath ipam range"

@@ -49,7 +49,7 @@ def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:
         if unused := sorted(set(pod.limits) - request.resources):
             message = f"its limit for {', '.join(unused)} was removed, but none of its networks gives it such a device"
             yield "ResourceLimitRemoved", message
-    if differ(pod.text, pod.requested, pod.template.namespace):
+    if differ(pod.text.networks, pod.requested, pod.template.namespace):
         message = f"its annotation {NETWORKS_ANNOTATION} was changed, but only a new pod gets other networks"
         yield "NetworkChangeNeedsNewPod", f"{message}: recreate the pod, or restart or migrate its virtual machine"
     if pod.is_longhorn:

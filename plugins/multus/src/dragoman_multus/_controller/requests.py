@@ -10,14 +10,14 @@ from dataclasses import dataclass
 from http import HTTPStatus
 
 from dragoman_hookspecs import Context, Fault, InvalidConfig, JsonObject
-from dragoman_multus import _persistent_ips, _quotas
+from dragoman_multus import _persistent_ips, _quotas, _sysctls
 from dragoman_multus._annotation import parse_annotation
 from dragoman_multus._claims import claim_spec
 from dragoman_multus._controller.conflicts import ParentTaken
 from dragoman_multus._controller.networks import Networks, Unavailable
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._controller.status import Outcome
-from dragoman_multus._controller.watches import Watches
+from dragoman_multus._controller.watches import RequestText, Watches
 from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._network import NetworkName
 from dragoman_multus._not_offered import NotOffered
@@ -26,12 +26,12 @@ from dragoman_multus._refusal import RefusalCause
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Request:
-    """The claim for the annotation ``text``, with its notes and the extended resources that it replaces.
+    """The claim for ``text``, with its notes and the extended resources that it replaces.
 
     ``is_pending``: the class of one of its networks is not up to date yet.
     """
 
-    text: str
+    text: RequestText
     spec: JsonObject
     notes: tuple[Fault, ...]
     resources: frozenset[str]
@@ -52,7 +52,7 @@ class Requests:
     watches: Watches
     networks: Networks
 
-    def of(self, text: str, namespace: str, *, for_guest: bool = False) -> Request | None:
+    def of(self, text: RequestText, namespace: str, *, for_guest: bool = False) -> Request | None:
         """Return None until each network has had its first pass. Raises ``Unavailable``.
 
         ``for_guest``: one of the pods is a virtual machine's.
@@ -65,6 +65,8 @@ class Requests:
         try:
             return self._translate(text, namespace, for_guest=for_guest)
         except InvalidConfig as error:
+            if all(isinstance(each, _sysctls.SysctlRefused) for each in error.faults):
+                raise Unavailable("; ".join(f"its sysctl {each.message}" for each in error.faults)) from error
             message = f"the annotation {NETWORKS_ANNOTATION} is refused: {error}"
             raise Unavailable(message, RefusalCause.INVALID_ANNOTATION) from error
         except Unavailable:
@@ -74,15 +76,15 @@ class Requests:
             self.context.logger.exception("cannot translate an annotation in namespace %s", namespace)
             raise Unavailable(f"dragoman-multus has a bug: {error!r}") from error
 
-    def _translate(self, text: str, namespace: str, *, for_guest: bool) -> Request | None:
-        attachments = parse_annotation(text, namespace)
+    def _translate(self, text: RequestText, namespace: str, *, for_guest: bool) -> Request | None:
+        attachments = parse_annotation(text.networks, namespace)
         if not attachments:
             raise InvalidConfig.at("networks", "is empty")
         outcomes = {each.network: self.networks.find(each.network, namespace) for each in attachments}
         networks = {name: each.network for name, each in outcomes.items() if each.network}
         if len(networks) < len(outcomes):
             return None
-        claim = claim_spec(attachments, networks, self.context.driver_name)
+        claim = claim_spec(attachments, networks, self.context.driver_name, _sysctls.decode(text.sysctls))
         unreferenced = _persistent_ips.unreferenced(attachments, networks) if for_guest else []
         if unreferenced and self.settings.coexist:
             raise Unavailable(_persistent_ips.refusal(unreferenced[0]))

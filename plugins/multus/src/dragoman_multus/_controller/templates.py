@@ -10,7 +10,7 @@ from http import HTTPStatus
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, api_path
 from dragoman_kit.controllers import Notice, WorkQueue
-from dragoman_multus._admission import MAX_LENGTH, REQUEST_ANNOTATION, template_name
+from dragoman_multus._admission import MAX_LENGTH, template_name
 from dragoman_multus._controller import notices
 from dragoman_multus._controller.definitions import DRIVER_LABEL
 from dragoman_multus._controller.missing_claims import MissingClaims
@@ -21,6 +21,7 @@ from dragoman_multus._controller.watches import (
     CLAIM_ANNOTATION,
     Claim,
     Pod,
+    RequestText,
     Template,
     TemplateName,
     Watches,
@@ -36,7 +37,7 @@ from dragoman_multus._refusal import Refusal
 class _State:
     """A template, its pods and what it should be. Without ``request`` and ``refusal``, that is not known yet."""
 
-    text: str | None
+    text: RequestText | None
     stored: Template | None
     pods: Sequence[Pod]
     waiting_claims: Sequence[Claim]
@@ -105,7 +106,7 @@ class Templates:
 
     def _texts(self) -> Iterator[tuple[TemplateName, str]]:
         for index in (self._watches.pods, self._watches.templates):
-            yield from ((name, each.text) for name, each in index.snapshot().items())
+            yield from ((name, each.text.networks) for name, each in index.snapshot().items())
 
     def _users(self, network: NetworkName) -> set[TemplateName]:
         # JSON can spell a name with escapes.
@@ -114,7 +115,7 @@ class Templates:
     def _state(self, name: TemplateName) -> _State:
         pods, stored = self._watches.pods.get(name), self._watches.templates.first(name)
         texts = dict.fromkeys([*([stored.text] if stored else []), *(pod.text for pod in pods)])
-        text = next((each for each in texts if len(each) <= MAX_LENGTH and template_name(each) == name.name), None)
+        text = next((each for each in texts if _leads_to(each, name)), None)
         request, refusal, for_guest = None, None, any(pod.is_virtual_machine for pod in pods)
         try:
             request = None if text is None else self._requests.of(text, name.namespace, for_guest=for_guest)
@@ -160,7 +161,7 @@ class Templates:
         metadata = {
             "name": name.name,
             "labels": {DRIVER_LABEL: self._context.driver_name},
-            "annotations": {REQUEST_ANNOTATION: request.text, **hashed},
+            "annotations": request.text.annotations | hashed,
         }
         body = {
             "apiVersion": DRA_VERSION,
@@ -189,6 +190,10 @@ class Templates:
     def _delete(self, template: Template) -> None:
         with _unless_changed():
             self._cluster.delete(_template_path(template.name), uid=template.uid)
+
+
+def _leads_to(text: RequestText, name: TemplateName) -> bool:
+    return len(text.networks + text.sysctls) <= MAX_LENGTH and template_name(text.networks, text.sysctls) == name.name
 
 
 @contextmanager

@@ -10,6 +10,7 @@ from typing import Any, Final, NamedTuple, TypeVar
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
 from dragoman_kit.causes import NodeCauses
 from dragoman_kit.controllers import Index, Informer
+from dragoman_multus import _sysctls
 from dragoman_multus._admission import (
     CONVERTED_LABEL,
     LIMITS_ANNOTATION,
@@ -49,6 +50,23 @@ class TemplateName(NamedTuple):
     name: str
 
 
+class RequestText(NamedTuple):
+    """The annotations from which a template is generated. Its pods have them, and so does the template."""
+
+    networks: str
+    sysctls: str
+
+    @classmethod
+    def of(cls, body: JsonObject) -> RequestText:
+        """Read a pod or a template."""
+        return cls(annotation(body, REQUEST_ANNOTATION), annotation(body, _sysctls.ANNOTATION))
+
+    @property
+    def annotations(self) -> dict[str, str]:
+        """What ``of`` reads."""
+        return {REQUEST_ANNOTATION: self.networks} | ({_sysctls.ANNOTATION: self.sysctls} if self.sysctls else {})
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Claim:
     """A claim for devices of these networks. ``created`` is by the API server's clock, and sorts as text.
@@ -71,14 +89,14 @@ class Claim:
 class Pod:
     """A converted pod that has not ended.
 
-    ``text`` is its annotation, and ``requested`` what somebody has changed it to. ``limits`` were removed.
+    ``requested`` is what somebody has changed the networks in ``text`` to. ``limits`` were removed.
     ``awaited_claim`` is the claim that its status names, as long as it waits for a node.
     """
 
     name: str
     uid: str
     template: TemplateName
-    text: str
+    text: RequestText
     requested: str
     limits: tuple[str, ...]
     has_node: bool
@@ -94,7 +112,7 @@ class Template:
     name: TemplateName
     uid: str
     created: str
-    text: str
+    text: RequestText
     claim_hash: str
 
 
@@ -214,7 +232,7 @@ def _template(body: JsonObject) -> Template:
         name=TemplateName(body["metadata"]["namespace"], body["metadata"]["name"]),
         uid=body["metadata"]["uid"],
         created=body["metadata"]["creationTimestamp"],
-        text=annotation(body, REQUEST_ANNOTATION),
+        text=RequestText.of(body),
         claim_hash=annotation({"metadata": body["spec"].get("metadata") or {}}, CLAIM_ANNOTATION),
     )
 
@@ -224,7 +242,7 @@ def _pod(body: JsonObject) -> Pod | None:
     claim = next(filter(named_template, body["spec"].get("resourceClaims") or ()), None)
     if claim is None or status.get("phase") in ("Succeeded", "Failed"):
         return None
-    annotations, text = metadata.get("annotations") or {}, annotation(body, REQUEST_ANNOTATION)
+    annotations, text = metadata.get("annotations") or {}, RequestText.of(body)
     has_node = bool(body["spec"].get("nodeName"))
     generated = {each["name"]: each.get("resourceClaimName", "") for each in status.get("resourceClaimStatuses") or ()}
     return Pod(

@@ -9,6 +9,7 @@ from dragoman_multus._explain.origins import explain_origins
 from dragoman_multus._explain.refusals import explain_refusal
 from dragoman_multus._explain.routes import explain_refused_gateways, explain_routes
 from dragoman_multus._explain.status import explain_status
+from dragoman_multus._explain.sysctls import explain_sysctls
 from dragoman_multus._explain.warnings import ConflictExplainer, explain_events
 
 
@@ -17,6 +18,7 @@ def register(request: RegisterExplainers) -> None:
     for explainer in (explain_origins, explain_refusal, explain_offers, explain_annotation, explain_routes):
         request.add(explainer)
     request.add(explain_refused_gateways)
+    request.add(explain_sysctls)
     request.add(explain_events)
     request.add(ConflictExplainer())
     request.add_status(explain_status)

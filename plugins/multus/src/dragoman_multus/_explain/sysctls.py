@@ -1,0 +1,35 @@
+"""Adds to ``dragoman explain`` that a pod's sandbox fails on the sysctl of a link which arrives later."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from dragoman_hookspecs import Cause, ExplainSubject
+from dragoman_kit.commands.kinds import EVENTS
+from dragoman_multus import _sysctls
+from dragoman_multus._explain.origins import template_of
+from dragoman_multus._workloads import part
+
+_IN_DEFINITION: Final = "the definition's tuning plugin"
+_IN_CLAIM: Final = "interfaceSysctlIPv4 or interfaceSysctlIPv6 of the claim, or in podSysctls of its class"
+
+
+def explain_sysctls(request: ExplainSubject) -> Iterator[Cause]:
+    """Yield the sysctls that no conversion has taken from the pod, as with a hand-written claim."""
+    early = [each for each in _sysctls.of_pod(part(request.subject, "spec")) if each.is_of_extra_link]
+    if not (early and request.stuck and request.claims and _sandbox_failed(request)):
+        return
+    place = _IN_DEFINITION if template_of(request.subject) else _IN_CLAIM
+    for sysctl in early:
+        yield Cause(
+            text=f"the runtime writes its sysctl {sysctl.name} before any link of a claim exists",
+            advice=f"remove it from securityContext, set it in {place}, and recreate the pod",
+        )
+
+
+def _sandbox_failed(request: ExplainSubject) -> bool:
+    metadata = request.subject["metadata"]
+    events = request.objects.list(EVENTS, metadata["namespace"]) or ()
+    own = (each for each in events if part(each, "involvedObject").get("uid") == metadata.get("uid"))
+    return any(each.get("reason") == "FailedCreatePodSandBox" for each in own)
