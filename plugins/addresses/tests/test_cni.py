@@ -31,14 +31,14 @@ from dragoman_testkit.contract.addresses import RunningProvider
 LOGGING = """echo "$CNI_COMMAND $CNI_ARGS $(cat)" >> "$0.log"; echo '{"ips": [{"address": "192.0.2.9/24"}]}'"""
 
 
-def provider(folder, script=None, state="state", **network):
+def provider(folder, script=None, state="state", source="storage", **network):
     binary = folder / "ipam"
     if script:
         binary.write_text(f"#!/bin/sh\n{script}\n")
         binary.chmod(0o755)
     context = Context(node_name="node-1", driver_name="net.example.com", state_dir=folder / state, cdi_dir=folder)
     settings = CniSettings(networks=(CniNetwork(name="storage", binary=binary, **network),))
-    return RunningProvider(cni_provider, context, settings, "storage")
+    return RunningProvider(cni_provider, context, settings, source)
 
 
 @pytest.mark.parametrize(
@@ -94,6 +94,36 @@ def test_a_refused_claim_never_reaches_the_plugin(tmp_path):
     parameters = replace(allocation.parameters, ipam_claim=IpamClaim(name="web"))
     with pytest.raises(DeviceError, match="cannot keep addresses for an IPAMClaim"):
         running.assign(replace(request, allocation=replace(allocation, parameters=parameters)))
+    assert not (tmp_path / "ipam.log").exists()
+
+
+def test_nv_ipam_gets_the_pools_and_addresses_that_a_claim_chooses_also_after_a_lost_state_folder(tmp_path):
+    running = provider(tmp_path, LOGGING, source="storage/cidrpool/rail-4,rail-6", nv_ipam_pools=("rail-?",))
+    allocation = (request := running.request()).allocation
+    parameters = replace(allocation.parameters, requested_addresses=("192.0.2.9",))
+    lease = running.assign(replace(request, allocation=replace(allocation, parameters=parameters)))
+    restarted = provider(tmp_path, state="lost")
+    restarted.call("recover_addresses", RecoverAddresses(leases=[lease]))
+    restarted.release(lease)
+
+    add, delete = (json.loads(line.split(" ", 2)[2]) for line in (tmp_path / "ipam.log").read_text().splitlines())
+    assert add["ipam"] == delete["ipam"] == {"type": "ipam", "poolName": "rail-4,rail-6", "poolType": "cidrpool"}
+    assert add["runtimeConfig"] == {"ips": ["192.0.2.9"]}
+
+
+@pytest.mark.parametrize(
+    ("source", "pod", "message"),
+    [
+        ("storage/ippool/rail-1,other", "web", "does not allow the pool other"),
+        ("storage/rail-1", "web", "must be NETWORK"),
+        ("storage/ippool/rail-1/x", "web", "must be NETWORK"),
+        ("storage/ippool/rail-1", "", "reserved for no pod"),
+    ],
+)
+def test_a_refused_choice_of_pools_never_reaches_nv_ipam(tmp_path, source, pod, message):
+    running = provider(tmp_path, LOGGING, source=source, nv_ipam_pools=("rail-*",))
+    with pytest.raises(DeviceError, match=message):
+        running.assign(replace(running.request(), pod_name=pod))
     assert not (tmp_path / "ipam.log").exists()
 
 

@@ -249,3 +249,23 @@ def test_a_definition_serves_its_own_namespace_and_those_of_its_rule():
 def test_an_invalid_rule_is_refused_with_its_path(rule):
     with pytest.raises(InvalidConfig, match=rf"rules\.team\.{next(iter(rule))}\[0\]"):
         decode(MultusSettings, {"rules": {"team": rule}})
+
+
+def test_each_pool_of_nv_ipam_needs_permission():
+    config, rule = (
+        MACVLAN | {"ipam": {"type": "nv-ipam", "poolName": "team-4,all-6"}},
+        RULE | {"nvIpamPools": ["team-*"]},
+    )
+    message = refusal(config, rule=rule)
+    assert "may not use the nv-ipam pool all-6;" in message
+    assert not refusal(config, rule=advised(message))
+    assert "pool other" in refusal(config | {"args": {"cni": {"poolNames": ["other"]}}}, rule=advised(message))
+    assert not refusal(config, "default")
+
+
+def test_a_pod_asks_nv_ipam_only_for_addresses_in_the_rules_subnets():
+    settings = decode(MultusSettings, {"namespaces": ["*"], "rules": {"team": RULE | {"nvIpamPools": ["net"]}}})
+    spec = {"config": json.dumps(MACVLAN | {"ipam": {"type": "nv-ipam"}})}
+    found = evaluate({"metadata": {"name": "net", "namespace": "team"}, "spec": spec}, settings, "net.dragoman.dev")
+    (config,) = found.objects[-1]["spec"]["config"]
+    assert config["opaque"]["parameters"]["allowed"]["requestedAddresses"] == {"within": RULE["subnets"]}

@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from pkgutil import resolve_name
 
+from dragoman_addresses.cni._source import source_error
 from dragoman_addresses.settings import CniSettings, ControllerSettings, PoolSettings, pool_name_error
-from dragoman_hookspecs import AddressProvider, Commands, Context, Controller, rules
+from dragoman_hookspecs import AddressProvider, Commands, Context, Controller
 
 
 def _lazy(name: str) -> Callable[[Context, object], object]:
@@ -33,7 +34,7 @@ cni_provider = AddressProvider(
     settings=CniSettings,
     create=_lazy("cni.provider:CniProvider"),
     concurrent=8,
-    check_source=rules.dns_label,
+    check_source=source_error,
 )
 plugin = (
     pool_provider,

@@ -70,6 +70,8 @@ class CniNetwork:
     """Run the plugin once the link is in the pod; by default only `dhcp` is."""
     timeout_seconds: Seconds = 25
     """How long one run of the plugin may take. With `needsLink`, ADD gets at least 300 s."""
+    nv_ipam_pools: tuple[str, ...] = ()
+    """The pools of nv-ipam that claims may choose. Names may have the wildcards `*` and `?`."""
 
     def __post_init__(self) -> None:
         if message := rules.dns_label(self.name):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
-from dragoman_multus import _go_json, _rdma
+from dragoman_multus import _go_json, _nv_ipam, _rdma
 from dragoman_multus._chained import rate_limit
 from dragoman_multus._go_json import Cidr, Fields, Findings, Ip, Unsupported, parse_cidr, parse_ip, shown
 from dragoman_multus._names import NETWORKS_ANNOTATION
@@ -24,7 +24,7 @@ class Attachment:
 
     ``interface`` is the requested name, or ``net`` and the position. ``ips`` may lack the prefix length.
     ``default_route`` is None if the entry lacks the key. ``replaces_addresses``: the ``ips`` came from ``cni-args``.
-    ``tuning`` names the keys of ``cni-args`` that the tuning plugin would apply.
+    ``tuning`` names the keys of ``cni-args`` that the tuning plugin would apply, and ``nv_ipam`` those of nv-ipam.
     """
 
     network: NetworkName
@@ -38,6 +38,7 @@ class Attachment:
     maps_ports: bool = False
     replaces_addresses: bool = False
     tuning: tuple[str, ...] = ()
+    nv_ipam: tuple[str, ...] = ()
     notes: tuple[Fault, ...] = ()
 
 
@@ -112,6 +113,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     limit = rate_limit(entry.section("bandwidth"))
     guid = entry.parsed("infiniband-guid", entry.text("infiniband-guid"), values.GUID.parse, values.GUID.expected)
     tuning = tuple(key for key in _TUNING_ARGUMENTS if arguments.raw(key) is not None)
+    nv_ipam = tuple(key for key in _nv_ipam.ARGUMENTS if _nv_ipam.is_given(arguments, key))
     maps_ports = bool(entry.raw("portMappings"))
     _rdma.warn_of_arguments(arguments)
     entry.finish("Multus")
@@ -127,6 +129,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
         maps_ports=maps_ports,
         replaces_addresses=bool(from_arguments and not ips),
         tuning=tuning,
+        nv_ipam=nv_ipam,
         notes=tuple(entry.findings.notes),
     )
 

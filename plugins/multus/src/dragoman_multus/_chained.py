@@ -66,8 +66,8 @@ def _sbr(plugin: Fields, network: Network) -> Network:
     table, gateways = plugin.number("table", 1, _U32), plugin.each("gateways", parse_ip, "a list of IP addresses")
     if len({each.version for each in gateways}) < len(gateways):
         plugin.error("gateways", "takes one address of each IP family")
-    if table and network.ipam.plugin == "dhcp":
-        plugin.error("table", "cannot be combined with dhcp; remove it, and a table is chosen")
+    if table and network.ipam.is_external:
+        plugin.error("table", f"cannot be combined with {network.ipam.plugin}; remove it, and a table is chosen")
     if not network.ipam.plugin:
         plugin.note("type", "sbr has no effect on a link without addresses")
         return network

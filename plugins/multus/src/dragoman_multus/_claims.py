@@ -85,8 +85,9 @@ def _tag_requests(attached: Sequence[Network], findings: Findings) -> list[JsonO
 
 def _parameters(entry: Fields, attachment: Attachment, network: Network, *, moves_default: bool) -> JsonObject:
     found = _link_parameters(entry, attachment, network)
-    if attachment.ips and network.ipam.plugin == "host-local":
+    if attachment.ips and network.ipam.takes_requests:
         found["requestedAddresses"] = _requested(entry, attachment, network)
+    _check_nv_ipam(entry, attachment, network, moves_default=moves_default)
     of_class = class_parameters(network)
     own: JsonObject = {"routes": []} | _addressing.parameters(_with_ips(entry, attachment, network))
     if moves_default:
@@ -99,6 +100,17 @@ def _parameters(entry: Fields, attachment: Attachment, network: Network, *, move
         message = f"would add a gateway address to the node's bridge; list the subnet in {network.name}"
         entry.error("ips", message, Unsupported)
     return found | changed
+
+
+def _check_nv_ipam(entry: Fields, attachment: Attachment, network: Network, *, moves_default: bool) -> None:
+    for key in attachment.nv_ipam:
+        if network.ipam.pools:
+            message = "a pod can pass only ips to nv-ipam; for other pools, use a definition that names them"
+            entry.error(f"cni-args.{key}", message, Unsupported)
+        else:
+            entry.warn(f"cni-args.{key}", f"ignored, as under Multus, because {network.name} does not use nv-ipam")
+    if network.ipam.pools and moves_default and attachment.default_route is None and not network.source_routing:
+        entry.note("", "if its nv-ipam pool has a default route, default-route of another entry does not remove that")
 
 
 def _check_gateways(entry: Fields, attachment: Attachment, network: Network, parameters: JsonObject) -> None:
@@ -142,7 +154,7 @@ def _link_parameters(entry: Fields, attachment: Attachment, network: Network) ->
 
 def _requested(entry: Fields, attachment: Attachment, network: Network) -> list[str]:
     addresses = [each.ip if isinstance(each, IPv4Interface | IPv6Interface) else each for each in attachment.ips]
-    for address in addresses:
+    for address in () if network.ipam.is_external else addresses:
         if not any(address in span.subnet for span in network.ipam.ranges):
             subnets = ", ".join(dict.fromkeys(str(span.subnet) for span in network.ipam.ranges))
             entry.error("ips", f"{address} is in no range of {network.name}, which has {subnets}")
@@ -157,7 +169,7 @@ def _with_ips(entry: Fields, attachment: Attachment, network: Network) -> Networ
     """Return the network as if its definition listed the pod's static addresses."""
     ipam = network.ipam
     if ipam.plugin not in ("static", "whereabouts"):
-        if attachment.ips and ipam.plugin != "host-local":
+        if attachment.ips and not ipam.takes_requests:
             entry.note("ips", f"ignored, as under Multus, because {network.name} has no IPAM plugin that takes them")
         return network
     given = [Address(address=each) for each in attachment.ips if isinstance(each, IPv4Interface | IPv6Interface)]

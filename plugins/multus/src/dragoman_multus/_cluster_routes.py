@@ -30,7 +30,9 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
     network = replace(network, keeps_cluster_routes=keeps)
     is_routed = network.ipam.plugin and network.parameters.get("driver") != "vfio-pci"
     # A route such as 10.0.0.0/8 may take Services too, and a subnet may contain nodes. Only the author can know that.
-    is_asked = annotated and keeps and is_routed and not _has_source_routed_default(network, parameters)
+    # The routes in a pool of nv-ipam are unknown here.
+    may_take = annotated or network.ipam.pools
+    is_asked = may_take and keeps and is_routed and not _has_source_routed_default(network, parameters)
     if not (takes_default(network, parameters) or is_asked):
         return network
     if keeps:
@@ -57,7 +59,8 @@ def note(path: str, link: str, definition: str) -> DefaultRouteMoved:
 def _has_source_routed_default(network: Network, parameters: JsonObject) -> bool:
     """The parameter would make such a route the default of the whole pod."""
     routes = (*parameters.get("routes", ()), *_addressing.pool_routes(network))
-    return "sourceRouting" in parameters and any(not ip_network(each["destination"]).prefixlen for each in routes)
+    has_default = any(not ip_network(each["destination"]).prefixlen for each in routes)
+    return "sourceRouting" in parameters and (has_default or bool(network.ipam.pools))
 
 
 def _preferred(network: Network, parameters: JsonObject) -> Iterator[Subnet]:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import combinations
 
+from dragoman_multus import _nv_ipam
 from dragoman_multus._go_json import Cidr, Fields, Ip, Subnet, parse_cidr, parse_ip, shown
 from dragoman_multus._network import Address, Ipam, Range, Route
 
@@ -276,4 +277,5 @@ READERS: Mapping[str, Callable[[Fields, str], Ipam]] = {
     "host-local": _host_local,
     "whereabouts": _whereabouts,
     "dhcp": _dhcp,
+    _nv_ipam.NAME: _nv_ipam.read,
 }

@@ -102,14 +102,26 @@ class Ipam:
     """Where addresses come from.
 
     ``space`` names the set of networks among which an address is unique: ``network_name`` for whereabouts, and the
-    configuration's name for host-local.
+    configuration's name for host-local. ``pools`` and ``pool_type`` are those of nv-ipam.
     """
 
-    plugin: Literal["", "static", "host-local", "whereabouts", "dhcp"] = ""
+    plugin: Literal["", "static", "host-local", "whereabouts", "dhcp", "nv-ipam"] = ""
     addresses: tuple[Address, ...] = ()
     ranges: tuple[Range, ...] = ()
     routes: tuple[Route, ...] = ()
     space: str = ""
+    pools: tuple[str, ...] = ()
+    pool_type: str = ""
+
+    @property
+    def takes_requests(self) -> bool:
+        """Whether a pod's ``ips`` choose among the plugin's own addresses."""
+        return self.plugin in ("host-local", "nv-ipam")
+
+    @property
+    def is_external(self) -> bool:
+        """Whether another program decides subnets, gateways and routes, so that they are unknown here."""
+        return self.plugin in ("dhcp", "nv-ipam")
 
     @property
     def gateways(self) -> list[tuple[Subnet, Ip | None]]:

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from ipaddress import ip_network
 
 from dragoman_hookspecs import JsonObject
-from dragoman_multus import _addressing, _node_tags, _sysctls
+from dragoman_multus import _addressing, _node_tags, _nv_ipam, _sysctls
 from dragoman_multus._names import class_name, label, pool_name, resource_attributes, tag_class_name, tag_name
 from dragoman_multus._network import Network, Range
 
@@ -67,6 +67,8 @@ def _device_class(name: str, spec: JsonObject) -> JsonObject:
 def class_parameters(network: Network) -> JsonObject:
     """Return the parameters of the class, without its rules."""
     source = {"addressFrom": {"pool": pool_name(network.name)}} if network.ipam.ranges else {}
+    if network.ipam.pools:
+        source = {"addressFrom": {"cni": _nv_ipam.source(network.ipam)}}
     return network.parameters | source | _addressing.parameters(network)
 
 
@@ -78,7 +80,7 @@ def _allowed(network: Network) -> JsonObject:
         allowed["ipamClaim.name"] = {}
     if network.keeps_cluster_routes or (network.source_routing and not network.source_routing.table):
         allowed["keepClusterRoutes"] = {}
-    if network.ipam.plugin == "host-local":
+    if network.ipam.takes_requests:
         allowed["requestedAddresses"] = {}
     elif network.ipam.plugin in ("static", "whereabouts"):
         allowed["addresses"] = {} if network.ipam.addresses or network.ipam.ranges else {"required": True}

@@ -28,7 +28,7 @@ _OVERLAYS: Final = {
     "weave-net": "Weave",
     "antrea": "Antrea",
 }
-_OTHER_IPAM: Final = ("spiderpool", "nv-ipam", "calico-ipam", "azure-vnet-ipam", "kube-ipam")
+_OTHER_IPAM: Final = ("spiderpool", "calico-ipam", "azure-vnet-ipam", "kube-ipam")
 _OTHER_PLUGINS: Final = (
     *("ptp", "tap", "dummy", "loopback", "vxlan", "macvtap", "ipvtap", "ipoib", "veth", "sf", "userspace", "vhostuser"),
     *(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dragoman_hookspecs import JsonObject
 
-_ANY = {key: ["*"] for key in ("parents", "bridges", "devices", "resources", "privileged", "usableBy")}
+_ANY = {key: ["*"] for key in ("parents", "bridges", "devices", "resources", "nvIpamPools", "privileged", "usableBy")}
 
 KINDS = (
     {

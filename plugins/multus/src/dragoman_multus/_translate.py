@@ -16,6 +16,7 @@ from dragoman_multus import (
     _ipam,
     _links,
     _node_access,
+    _nv_ipam,
     _persistent_ips,
     _plugin_types,
 )
@@ -178,8 +179,10 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
     parameters = {key: value for key, value in main.parameters.items() if value is not None}
     if parameters.get("leaveDown") and ipam.plugin:
         plugin.error("disableContainerInterface", "cannot be combined with ipam")
-    if main.is_gateway and ipam.plugin == "dhcp":
+    if main.is_gateway and ipam.is_external:
         message = "with dhcp, the bridge would take the address of the network's router; remove this key"
+        if ipam.plugin == _nv_ipam.NAME:
+            message = "the bridge cannot take its address from nv-ipam; give it one on each node, and remove this key"
         plugin.error("isDefaultGateway" if main.is_default_gateway else "isGateway", message)
     for subnet, gateway in ipam.gateways if main.is_gateway else ():
         if gateway and gateway.version != subnet.version:
@@ -188,7 +191,7 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
         name=name,
         link=main.link,
         parameters=parameters | {"reportAs": report},
-        ipam=_with_arguments(plugin.section("args").section("cni"), ipam),
+        ipam=_with_arguments(plugin, ipam),
         is_gateway=main.is_gateway and bool(ipam.plugin),
         is_default_gateway=main.is_default_gateway and bool(ipam.plugin),
         accepts=frozenset(key for key, accepted in accepts.items() if accepted),
@@ -196,12 +199,13 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
     )
 
 
-def _with_arguments(arguments: Fields, ipam: Ipam) -> Ipam:
-    if ipam.plugin == "host-local":
+def _with_arguments(plugin: Fields, ipam: Ipam) -> Ipam:
+    arguments = plugin.section("args").section("cni")
+    if ipam.takes_requests:
         arguments.refuse("would give every pod the same address; use ips in the pod's annotation", "ips")
     if ipam.plugin == "static" and (ips := arguments.each("ips", parse_cidr, "a list of addresses with prefix length")):
         return replace(ipam, addresses=tuple(Address(address=each) for each in ips))
-    return ipam
+    return _nv_ipam.with_arguments(plugin, ipam) if ipam.plugin == _nv_ipam.NAME else ipam
 
 
 def _dns(plugin: Fields) -> JsonObject:

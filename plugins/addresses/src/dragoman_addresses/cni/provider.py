@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from fnmatch import fnmatchcase
 
+from dragoman_addresses.cni._source import Source, source_error
 from dragoman_addresses.cni.background import BackgroundAdd
 from dragoman_addresses.cni.journal import Journal
 from dragoman_addresses.cni.protocol import NO_NETNS, Invocation
@@ -51,7 +53,7 @@ class CniProvider:
         for orphan in recorded - {lease.id for lease in request.leases}:
             self._try_delete(orphan)
         for lease in request.leases:
-            if lease.id not in recorded and lease.assigned and lease.source in self._networks:
+            if lease.id not in recorded and lease.assigned and Source.of(lease.source).network in self._networks:
                 invocation = self._invocation(lease, **lease.assigned.state)
                 ips = [{"address": address} for address in lease.assigned.addresses]
                 self._journal.record(invocation.after({"ips": ips}) if ips else invocation)
@@ -69,6 +71,10 @@ class CniProvider:
         interface = request.allocation.parameters.pod_if_name or f"dra{lease.id[:12]}"
         state = {"interface": interface, "args": _args(request)}
         invocation = self._invocation(lease, **state)
+        if Source.of(lease.source).pools:
+            _check_pools(request, network)
+            requested = {"runtimeConfig": {"ips": list(request.allocation.parameters.requested_addresses)}}
+            invocation = replace(invocation, config=invocation.config | requested)
         if invocation.config["ipam"]["type"] == "dhcp" if network.needs_link is None else network.needs_link:
             return AssignedAddresses(needs_link=True, state=state)
         return replace(self._journal.add(invocation, NO_NETNS), state=state)
@@ -137,16 +143,16 @@ class CniProvider:
             self._logger.warning("%s; it is retried when the agent next starts", error)
 
     def _network(self, lease: AddressLease) -> CniNetwork:
-        if lease.source not in self._networks:
+        if (name := Source.of(lease.source).network) not in self._networks:
             raise DeviceError(
-                f"CNI network {lease.source} is not in pluginConfigs.cniIpam.networks of this node "
+                f"CNI network {name} is not in pluginConfigs.cniIpam.networks of this node "
                 f"(it has: {', '.join(sorted(self._networks)) or 'none'}); add it, or correct addressFrom"
             )
-        return self._networks[lease.source]
+        return self._networks[name]
 
     def _invocation(self, lease: AddressLease, interface: str, args: str) -> Invocation:
         network = self._network(lease)
-        ipam = {"type": network.binary.name, **network.ipam}
+        ipam = {"type": network.binary.name, **network.ipam, **Source.of(lease.source).ipam}
         return Invocation(
             binary=str(network.binary),
             config={"cniVersion": network.cni_version, "name": network.name, "type": "dragoman", "ipam": ipam},
@@ -155,6 +161,17 @@ class CniProvider:
             args=args,
             timeout=network.timeout_seconds,
         )
+
+
+def _check_pools(request: AssignAddresses, network: CniNetwork) -> None:
+    """Raise ``DeviceError`` unless the claim may use the pools of nv-ipam that it names."""
+    if message := source_error(request.lease.source):
+        raise DeviceError(f"addressFrom.cni: {message}")
+    for pool in Source.of(request.lease.source).pools:
+        if not any(fnmatchcase(pool, each) for each in network.nv_ipam_pools):
+            raise DeviceError(f"CNI network {network.name} does not allow the pool {pool}; add it to nvIpamPools")
+    if not request.pod_name:
+        raise DeviceError("the claim is reserved for no pod, so nv-ipam would free its address; give each pod a claim")
 
 
 def _args(request: AssignAddresses) -> str:

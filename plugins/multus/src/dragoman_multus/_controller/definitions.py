@@ -75,8 +75,9 @@ def _generate(
     device_class = _objects.device_class(network, driver)
     parameters = device_class["spec"]["config"][0]["opaque"]["parameters"]
     # A tenant can write its own claims, so the class and the pool enforce who uses them, and with which addresses.
-    if rule and rule.subnets != ALL_SUBNETS and "addresses" in parameters["allowed"]:
-        parameters["allowed"]["addresses"]["within"] = [str(ip_network(each, strict=False)) for each in rule.subnets]
+    chosen = "requestedAddresses" if network.ipam.pools else "addresses"
+    if rule and rule.subnets != ALL_SUBNETS and chosen in parameters["allowed"]:
+        parameters["allowed"][chosen]["within"] = [str(ip_network(each, strict=False)) for each in rule.subnets]
     if rule and rule.source_check:
         _demand_source_check(parameters, network, rule)
     if users != (ALL,):

@@ -76,6 +76,9 @@ def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
         yield from _vlans_outside(network, rule)
     subnets = [span(ip_network(each)) for each in rule.subnets]
     yield from _addresses_outside(network, subnets)
+    for pool in network.ipam.pools:
+        if not any(fnmatchcase(pool, each) for each in rule.nv_ipam_pools):
+            yield _Violation(f"the nv-ipam pool {pool}", "nv_ipam_pools", [pool])
     if ALL not in rule.privileged:
         limits_ipv4 = any(without([_ALL_IPV4], subnets))
         needed = _privileges(network, limits_ipv4=limits_ipv4, checks_sources=rule.source_check is not None)

@@ -67,6 +67,8 @@ class NamespaceRule:
     """VLAN IDs and ranges such as `100-199`, also for trunks; 0 is the untagged network."""
     subnets: tuple[Network, ...] = ALL_SUBNETS
     """The networks that hold every address which a definition gives to a pod or to the node."""
+    nv_ipam_pools: tuple[str, ...] = ()
+    """The pools of nv-ipam. `subnets` does not limit the addresses that they assign."""
     privileged: tuple[Privilege, ...] = ()
     """The settings that weaken isolation or change the node."""
     usable_by: tuple[str, ...] = ()
@@ -95,7 +97,7 @@ def _check_namespaces(path: str, names: tuple[str, ...]) -> None:
 
 
 def _shared(*privileged: Privilege) -> NamespaceRule:
-    lists = dict.fromkeys(("parents", "bridges", "devices", "resources", "usable_by"), (ALL,))
+    lists = dict.fromkeys(("parents", "bridges", "devices", "resources", "nv_ipam_pools", "usable_by"), (ALL,))
     return NamespaceRule(**lists, vlans=("0-4094",), privileged=privileged, source_check=None)
 
 

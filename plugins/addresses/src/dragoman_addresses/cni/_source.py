@@ -1,0 +1,41 @@
+"""The value of ``addressFrom.cni``: ``NETWORK``, or ``NETWORK/TYPE/POOL[,POOL]`` for nv-ipam."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from dragoman_hookspecs import JsonObject, rules
+
+_POOL_TYPES = ("ippool", "cidrpool")
+
+
+@dataclass(frozen=True, slots=True)
+class Source:
+    """An entry of the settings, and the pools of nv-ipam that a claim chooses there."""
+
+    network: str
+    pool_type: str = ""
+    pools: tuple[str, ...] = ()
+
+    @classmethod
+    def of(cls, text: str) -> Source:
+        """Split any text; ``source_error`` checks it."""
+        network, slash, choice = text.partition("/")
+        pool_type, _, pools = choice.partition("/")
+        return cls(network, pool_type, tuple(pools.split(",")) if slash else ())
+
+    @property
+    def ipam(self) -> JsonObject:
+        """The keys that it adds to the entry's ``ipam``."""
+        return {"poolName": ",".join(self.pools), "poolType": self.pool_type} if self.pools else {}
+
+
+def source_error(text: str) -> str | None:
+    """Return why no node can serve this source, or None."""
+    source = Source.of(text)
+    is_valid = (
+        source.pool_type in _POOL_TYPES and len(source.pools) <= 2 and not any(map(rules.dns_subdomain, source.pools))
+    )
+    if source.pools and not is_valid:
+        return f"{text!r} must be NETWORK, or NETWORK/ippool/POOL or NETWORK/cidrpool/POOL with one or two pools"
+    return rules.dns_label(source.network)
