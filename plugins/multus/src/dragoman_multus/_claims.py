@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from ipaddress import IPv4Interface, IPv6Interface, ip_network
 
 from dragoman_hookspecs import Fault, JsonObject, merge_parameters
-from dragoman_multus import _addressing, _bonds, _cluster_routes, _ipam, _sysctls
+from dragoman_multus import _addressing, _bonds, _cluster_routes, _ipam, _limits, _sysctls
 from dragoman_multus._annotation import MAX_ATTACHMENTS, Attachment
 from dragoman_multus._go_json import Fields, Findings, Unsupported
 from dragoman_multus._names import class_name, tag_class_name
@@ -52,8 +52,8 @@ def claim_spec(
         of_link = [each for each in sysctls if each.link == attachment.interface]
         parameters |= _sysctls.parameters(of_link, network, findings)
         merged = merge_parameters([class_parameters(network), parameters])
-        for fault in () if findings.errors else parameter_faults(merged, complete=True):
-            entry.error("", f"gives an invalid parameter {fault}", Unsupported)
+        if not findings.errors:
+            _check_parameters(entry, parameters, merged)
         is_kept |= _cluster_routes.PARAMETER in merged
         if _cluster_routes.takes_default(network, merged):
             path = entry.path("default-route" if attachment.default_route else "")
@@ -67,6 +67,13 @@ def claim_spec(
     if len(configs) == len(attachments):
         _bonds.connect(devices, attachments, networks, findings)
     return Claim(spec={"devices": devices}, notes=findings.check())
+
+
+def _check_parameters(entry: Fields, of_claim: JsonObject, merged: JsonObject) -> None:
+    for fault in parameter_faults(merged, complete=True):
+        entry.error("", f"gives an invalid parameter {fault}", Unsupported)
+    if message := _limits.too_large(of_claim):
+        entry.error("", message, Unsupported)
 
 
 def _tag_requests(attached: Sequence[Network], findings: Findings) -> list[JsonObject]:

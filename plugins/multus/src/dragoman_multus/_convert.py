@@ -9,17 +9,17 @@ from functools import cached_property, partial
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.commands.manifests import Manifest, same
 from dragoman_kit.networks import NetworkState, NetworkStatus
-from dragoman_multus import _longhorn, _numa, _objects, _quota_check, _resources, _sriov_networks, _workloads
+from dragoman_multus import _longhorn, _numa, _objects, _policies, _quota_check, _resources, _sriov_networks, _workloads
 from dragoman_multus._controller.conflicts import Footprint, Footprints, footprint, with_precedence
 from dragoman_multus._go_json import Fields, Findings
-from dragoman_multus._names import class_name, network_of
+from dragoman_multus._names import network_of
 from dragoman_multus._needed_values import needed_values
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._quotas import Quota
 from dragoman_multus._translate import located, name_of, translate
 
 DEFINITION, POLICY, QUOTA = "NetworkAttachmentDefinition", "SriovNetworkNodePolicy", "ResourceQuota"
-NETWORK_POLICY, _POLICY_FOR = "MultiNetworkPolicy", "k8s.v1.cni.cncf.io/policy-for"
+NETWORK_POLICY = "MultiNetworkPolicy"
 KINDS = (DEFINITION, *_sriov_networks.PLUGINS, POLICY)
 """The kinds that are converted, besides ConfigMaps and whatever has pods."""
 
@@ -121,8 +121,8 @@ class _Converter:
         return self._workloads.convert if _workloads.mentions_multus(body) else None
 
     def _policy_step(self, body: JsonObject) -> _Step | None:
-        named = [each for each in _policy_networks(body, self._options.namespace) if each in self._networks]
-        return partial(_keep_policy, named) if named else None
+        named = [each for each in _policies.networks(body, self._options.namespace) if each in self._networks]
+        return partial(_policies.convert, named) if named or _policies.has_other_version(body) else None
 
     def _why_missing(self, name: NetworkName) -> str:
         if name in self._blocked:
@@ -218,23 +218,6 @@ def _why_unconvertible(body: JsonObject) -> str:
 
 def _refuse(reason: str, _body: JsonObject, _findings: Findings) -> Sequence[JsonObject]:
     raise InvalidConfig.at("", reason)
-
-
-def _policy_networks(body: JsonObject, namespace: str) -> list[NetworkName]:
-    own = str(_workloads.part(body, "metadata").get("namespace") or namespace)
-    entries = str(_workloads.part(body, "metadata", "annotations").get(_POLICY_FOR) or "").split(",")
-    names = (each.rpartition("/") for each in entries)
-    return [NetworkName(scope.strip() or own, name.strip()) for scope, _, name in names]
-
-
-def _keep_policy(networks: Sequence[NetworkName], body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
-    """Each class reports its definition's name, so the policy holds as it is, also for the pods of Multus."""
-    message = (
-        f"applies unchanged to DeviceClass {', '.join(map(class_name, networks))}, also without the definition; "
-        "unless multus.namespaces is set, it is enforced only with the chart value plugins.policy.enforce=true"
-    )
-    findings.notes.append(Fault("", message))
-    return [body]
 
 
 def _quota(body: JsonObject, namespace: str) -> Quota:

@@ -42,12 +42,11 @@ def config_fragment(name: str, settings: JsonObject, node_labels: JsonObject | N
 
 def device_class(network: Network, driver: str) -> JsonObject:
     """Return the DeviceClass."""
-    parameters = class_parameters(network) | {"locked": ["*"], "allowed": _allowed(network)}
     link = network.link
     required, optional = resource_attributes(link.resource_name) if link.resource_name else (link.attributes, {})
     spec = {
         "selectors": _selectors(required, optional, driver),
-        "config": [{"opaque": {"driver": driver, "parameters": parameters}}],
+        "config": [{"opaque": {"driver": driver, "parameters": class_config(network)}}],
     }
     return _device_class(class_name(network.name), spec)
 
@@ -62,6 +61,11 @@ def tag_class(network: Network, driver: str) -> JsonObject | None:
 
 def _device_class(name: str, spec: JsonObject) -> JsonObject:
     return {"apiVersion": DRA_VERSION, "kind": "DeviceClass", "metadata": {"name": name}, "spec": spec}
+
+
+def class_config(network: Network) -> JsonObject:
+    """Return the parameters of the class, with its rules."""
+    return class_parameters(network) | {"locked": ["*"], "allowed": _allowed(network)}
 
 
 def class_parameters(network: Network) -> JsonObject:

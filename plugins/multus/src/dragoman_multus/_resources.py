@@ -116,7 +116,7 @@ def of_config_map(body: Fields) -> list[Resource]:
             continue
         config = Fields(_go_json.parse(text, f"data.{key}"), body.findings)
         # The operator writes one configuration for each node.
-        nodes = {"kubernetes.io/hostname": key} if name == _PER_NODE_CONFIG_MAP and key != "config.json" else {}
+        nodes = _of_node(key) if name == _PER_NODE_CONFIG_MAP and key != "config.json" else {}
         for position, entry in enumerate(config.sections("resourceList")):
             resource = _resource_name(entry, entry.text("resourcePrefix"))
             source = label(resource, namespace, name, key, str(position), shown=1)
@@ -124,6 +124,16 @@ def of_config_map(body: Fields) -> list[Resource]:
         config.finish("the device plugin")
     body.findings.check()
     return found
+
+
+def _of_node(name: str) -> JsonObject:
+    labels = {"kubernetes.io/hostname": name}
+    try:
+        LabelSelector(match_labels=labels)
+    except InvalidConfig:
+        message = "no label can hold this node's name; convert the operator's node policies instead"
+        raise InvalidConfig.at(f"data.{name}", message) from None
+    return labels
 
 
 def _devices(entry: Fields, position: int) -> tuple[list[JsonObject], list[JsonObject]]:

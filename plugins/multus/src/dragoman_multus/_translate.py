@@ -14,6 +14,7 @@ from dragoman_multus import (
     _cluster_routes,
     _go_json,
     _ipam,
+    _limits,
     _links,
     _node_access,
     _nv_ipam,
@@ -89,6 +90,7 @@ def translate(definition: JsonObject, namespace: str = "default", *, keep_cluste
         Fault("spec.config", f"gives an invalid parameter {fault}")
         for fault in parameter_faults(class_parameters(network))
     )
+    findings.errors += _limits.of_network(network, main.path("ipam"))
     findings.check()
     return network
 

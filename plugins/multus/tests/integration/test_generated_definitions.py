@@ -1,5 +1,6 @@
 """Whatever ``convert`` accepts gives output that passes ``config check``, for random definitions and pods."""
 
+import bisect
 import json
 import os
 import random
@@ -18,6 +19,8 @@ MAC = "02:00:00:00:00:07"
 V4, V6 = ["192.0.2.0/24", "192.0.2.0/30", "192.0.2.5/29", "192.0.2.0/31"], ["2001:db8::/64", "2001:db8::/126"]
 IPS = [*(f"192.0.2.{n}" for n in (0, 1, 1, 2, 2, 3, 6, 255)), "198.51.100.1", "2001:db8::1", "fe80::1", "0.0.0.0"]
 ADDRESSES = ["192.0.2.2/24", "192.0.2.1/32", "192.0.2.0/24", "2001:db8::2/64", "198.51.100.9/24"]
+SYSCTLS = ["net.ipv4.conf.net1.rp_filter", "net.ipv6.conf.net1.disable_ipv6", "net/ipv6/conf/red/accept_dad"]
+RESOURCES = ["fast", "Fast_1", "a" * 63]
 
 
 class Generator(random.Random):
@@ -52,6 +55,7 @@ class Generator(random.Random):
                 ("whereabouts", self.shared_range() | shared),
                 ("whereabouts", {"ipRanges": self.several(self.shared_range)()} | shared),
                 ("dhcp", {}),
+                ("nv-ipam", self.some(poolName=["a", "a.b,c", "A b", "a" * 253], poolType=["CIDRPool"])),
             ]
         )
         return {"type": kind, **keys} | self.some(routes=self.several(self.route))
@@ -109,7 +113,39 @@ class Generator(random.Random):
         options |= {"interface": ["net2", "red", "lo", "a{n}"], "ipam-claim-reference": ["vm", "Not a name"]}
         entries = [{"name": self.choice(networks)} | self.some(**options) for _ in range(self.randint(1, 3))]
         metadata = {"name": name, "annotations": {"k8s.v1.cni.cncf.io/networks": json.dumps(entries)}}
-        return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [{"name": "app"}]}}
+        sysctl = {"name": self.choice(SYSCTLS), "value": self.choice(["0", "1", "on"])}
+        spec = {"containers": [{"name": "app"}]} | self.some(securityContext=[{"sysctls": [sysctl]}], nodeName=["a"])
+        return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
+
+    def pfs(self):
+        names = self.several(
+            lambda: self.choice(["eth1", "eth1#0-3", "eth2#2,9-70", "a*", "a" * 16, "a b", "eth1#3,3"])
+        )
+        return self.some(pfNames=names, rootDevices=[["0000:3b:00.0"], ["3b:00.1#1"]])
+
+    def node_policy(self, name):
+        spec = {"resourceName": self.choice(RESOURCES), "numVfs": self.choice([1, 8, 65535])}
+        spec["nicSelector"] = self.pfs() | self.some(vendor=["8086"], deviceID=["0x154c"])
+        spec |= self.some(mtu=[68, 9000], deviceType=["vfio-pci"], isRdma=[True], linkType=["ib"], priority=[0, 99])
+        spec |= self.some(needVhostNet=[True], externallyManaged=[True], nodeSelector=[{"a": ""}])
+        return {"kind": "SriovNetworkNodePolicy", "metadata": {"name": name}, "spec": spec}
+
+    def resource(self):
+        selectors = self.pfs() | self.some(vendors=[["15b3"]], pciAddresses=[["3b:02.0"]], linkTypes=[["ether"]])
+        selectors |= self.some(drivers=[["iavf"], ["vfio-pci", "igb_uio"], ["a/b"]], isRdma=[True], needVhostNet=[True])
+        prefix = self.some(resourcePrefix=["example.com", f"{'a' * 63}.example.com"])
+        return {"resourceName": self.choice(RESOURCES), "selectors": selectors} | prefix
+
+    def device_plugin(self, namespace):
+        key = self.choice(["config.json", "node-1", f"{'a' * 60}.example.com"])
+        data = {key: json.dumps({"resourceList": self.several(self.resource)()})}
+        return {"kind": "ConfigMap", "metadata": {"name": "device-plugin-config", "namespace": namespace}, "data": data}
+
+    def policy(self, name, networks):
+        version = self.choice(["v1beta1", "v1beta2", "v1"])
+        metadata = {"name": name, "annotations": {"k8s.v1.cni.cncf.io/policy-for": self.choice(networks)}}
+        header = {"apiVersion": f"k8s.cni.cncf.io/{version}", "kind": "MultiNetworkPolicy"}
+        return header | {"metadata": metadata, "spec": {"podSelector": {}}}
 
 
 def accepted(bodies):
@@ -124,8 +160,71 @@ def test_the_output_passes_config_check(tmp_path, seed):
     names = [each["metadata"]["name"] for each in definitions]
     results = accepted([*definitions, *(generator.pod(f"p{n}", names) for n in range(COUNT))])
     assert min(len(names), len(results) - len(names)) > COUNT / 10
-    (file := tmp_path / "native.yaml").write_text(
+    policies = accepted(generator.policy(f"m{n}", names) for n in range(6))
+    assert_valid(tmp_path, [*results, *policies])
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_the_output_for_resources_passes_config_check(tmp_path, seed):
+    generator = Generator(seed)
+    results = accepted(
+        create(f"r{n}") for n in range(20) for create in (generator.node_policy, generator.device_plugin)
+    )
+    assert len(results) > 5
+    assert_valid(tmp_path, results)
+
+
+def hosts(count):
+    return [f"10.0.{n // 100}.{n % 100 * 2 + 3}" for n in range(count)]
+
+
+def routes(count):
+    return [{"dst": f"172.16.{n // 250}.{n % 250}/32"} for n in range(count)]
+
+
+def network(*chained, name="long", **main):
+    config = json.dumps({"plugins": [{"type": "macvlan", "master": "eth1"} | main, *chained]})
+    return {"kind": "NetworkAttachmentDefinition", "metadata": {"name": name}, "spec": {"config": config}}
+
+
+def pooled(**keys):
+    return network(ipam={"type": "whereabouts", "range": "10.0.0.0/16", **keys})
+
+
+def in_ranges(count, **keys):
+    return network(
+        ipam={"type": "host-local", "ranges": [[{"subnet": f"10.{n}.0.0/24"} for n in range(count)]], **keys}
+    )
+
+
+GROWING = {
+    "exclusions": lambda n: pooled(exclude=hosts(n)),
+    "exclusions and a router": lambda n: pooled(exclude=hosts(n), routes=[{"dst": "0.0.0.0/0", "gw": "10.0.9.1"}]),
+    "routes of the class": lambda n: pooled(gateway="10.0.0.1", routes=routes(n)),
+    "routes of the pool": lambda n: in_ranges(2, routes=routes(n)),
+    "ranges": in_ranges,
+    "addresses": lambda n: pooled(addresses=[{"address": f"{each}/16"} for each in hosts(n)]),
+    "search domains": lambda n: network(dns={"search": [f"<{each}>.example.com" for each in hosts(n)]}),
+    "sysctls": lambda n: network({"type": "tuning", "sysctl": {f"net.core.setting_{i}": "1" for i in range(n)}}),
+    "name": lambda n: network(name="a" * n),
+}
+
+
+def test_the_largest_definitions_that_are_accepted_pass_config_check(tmp_path):
+    results = []
+    for number, (what, create) in enumerate(GROWING.items()):
+        largest = bisect.bisect(range(1, 512), False, key=lambda n, create=create: not accepted([create(n)]))
+        assert 15 <= largest < 511, what
+        body = create(largest)
+        body["metadata"]["namespace"] = f"space-{number}"  # as long as "default"
+        results += accepted([body])
+    assert len(results) == len(GROWING)
+    assert_valid(tmp_path, results)
+
+
+def assert_valid(folder, results):
+    (file := folder / "native.yaml").write_text(
         "\n---\n".join(to_yaml(one) for each in results for one in each.objects)
     )
     checked = CliRunner().invoke(main, ["config", "check", str(file)])
-    assert (checked.stdout, checked.exit_code) == ("", 0)
+    assert (checked.stdout, checked.exit_code) == ("", 0), checked.stdout

@@ -246,10 +246,18 @@ def test_input_without_anything_of_multus_is_an_error():
 
 @pytest.mark.parametrize(("networks", "notes"), [("blue", 1), ("other, apps/blue", 1), ("shop/blue", 0)])
 def test_a_policy_stays_as_it_is_because_the_class_reports_its_definition(networks, notes):
-    policy = manifest("MultiNetworkPolicy")
+    policy = manifest("MultiNetworkPolicy", apiVersion="k8s.cni.cncf.io/v1beta1")
     policy["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/policy-for": networks}
     result = last(BLUE, policy)
     assert (result.objects, result.errors) == ([policy], ())
     assert ["DeviceClass multus.apps.blue" in each.message for each in result.notes] == [True] * notes
     (config,) = last(BLUE).objects[-1]["spec"]["config"]
     assert config["opaque"]["parameters"]["reportAs"]["name"] == "apps/blue"
+
+
+def test_a_policy_gets_the_version_that_is_served_if_its_own_has_the_same_fields():
+    served, same, unknown = (
+        manifest("MultiNetworkPolicy", apiVersion=f"k8s.cni.cncf.io/{each}") for each in ("v1beta1", "v1beta2", "v1")
+    )
+    assert (last(same).objects, paths(last(same).notes)) == ([served], ["apiVersion"])
+    assert paths(last(unknown).errors) == ["apiVersion"]

@@ -13,7 +13,7 @@ from . import test_convert, test_report
 from .definitions import MACVLAN, definition, manifest
 
 BLUE = definition(MACVLAN)
-POLICY = manifest("MultiNetworkPolicy")
+POLICY = manifest("MultiNetworkPolicy", apiVersion="k8s.cni.cncf.io/v1beta1")
 PLURALS = {
     "NetworkAttachmentDefinition": "definitions",
     "MultiNetworkPolicy": "multi_networkpolicies",
