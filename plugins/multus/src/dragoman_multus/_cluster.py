@@ -12,7 +12,7 @@ from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.networks import STATUS_ANNOTATION, NetworkStatus
 from dragoman_multus._convert import DEFINITION, POLICY
-from dragoman_multus._workloads import mentions_multus
+from dragoman_multus._workloads import limits, mentions_multus
 
 CRD: Final = "CustomResourceDefinition"
 
@@ -90,8 +90,13 @@ def read(survey: Survey, namespace: str | None) -> Iterator[Manifest]:
     bodies = [*_definitions(survey), *survey.list(POLICY), *survey.config_maps("sriovdp-config")]
     for workload in _WORKLOADS:
         listed = survey.list(workload.kind, namespace)
-        bodies += (each for each in listed if not _has_listed_owner(each) and mentions_multus(each))
+        bodies += (each for each in listed if not _has_listed_owner(each) and _may_be_affected(each))
     return (Manifest("the cluster", body) for body in bodies)
+
+
+def _may_be_affected(workload: JsonObject) -> bool:
+    """A pod may take a device plugin's VF without any network."""
+    return mentions_multus(workload) or any("/" in name for name in limits(workload))
 
 
 def _definitions(survey: Survey) -> Iterator[JsonObject]:

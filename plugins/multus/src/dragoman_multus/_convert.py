@@ -9,10 +9,20 @@ from functools import cached_property, partial
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.commands.manifests import Manifest, same
 from dragoman_kit.networks import NetworkState, NetworkStatus
-from dragoman_multus import _longhorn, _numa, _objects, _policies, _quota_check, _resources, _sriov_networks, _workloads
+from dragoman_multus import (
+    _longhorn,
+    _numa,
+    _objects,
+    _pod_notes,
+    _policies,
+    _quota_check,
+    _resources,
+    _sriov_networks,
+    _workloads,
+)
 from dragoman_multus._controller.conflicts import Footprint, Footprints, footprint, with_precedence
 from dragoman_multus._go_json import Fields, Findings
-from dragoman_multus._names import network_of
+from dragoman_multus._names import NETWORKS_ANNOTATION, network_of
 from dragoman_multus._needed_values import needed_values
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._quotas import Quota
@@ -118,7 +128,18 @@ class _Converter:
     def _workload_step(self, body: JsonObject) -> _Step | None:
         if reason := _why_unconvertible(body):
             return partial(_refuse, reason)
-        return self._workloads.convert if _workloads.mentions_multus(body) else None
+        notes = list(_pod_notes.find(body, self._options.namespace, self._networks, self._is_replaced))
+        return partial(self._workload, notes) if notes or _workloads.mentions_multus(body) else None
+
+    def _workload(self, notes: Sequence[Fault], body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
+        findings.notes += notes
+        return self._workloads.convert(body, findings)
+
+    def _is_replaced(self, resource: str) -> bool:
+        if "/" not in resource:
+            return False
+        is_defined = not self._resources.isdisjoint((resource, _bare(resource)))
+        return is_defined or any(each.link.resource_name == resource for each in self._networks.values())
 
     def _policy_step(self, body: JsonObject) -> _Step | None:
         named = [each for each in _policies.networks(body, self._options.namespace) if each in self._networks]
@@ -211,6 +232,9 @@ def _generates_networks(body: JsonObject) -> bool:
 def _why_unconvertible(body: JsonObject) -> str:
     if _longhorn.uses_multus(body):
         return _longhorn.NEEDS_MULTUS
+    annotations = _workloads.part(body, "metadata", "annotations")
+    if "kubernetes.io/config.mirror" in annotations and annotations.get(NETWORKS_ANNOTATION):
+        return "a static pod cannot have claims, so it needs Multus; to move it, run it from a DaemonSet"
     if _generates_networks(body):
         return "generates networks; convert what it generates, as kubectl get -o yaml shows it"
     return ""

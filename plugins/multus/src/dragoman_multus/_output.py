@@ -13,7 +13,7 @@ from dragoman_hookspecs import Cluster, Fault, JsonObject
 from dragoman_kit.commands import manifests
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
-from dragoman_multus import _cluster, _policy_notes, _programs
+from dragoman_multus import _cluster, _daemon_notes, _policy_notes, _programs
 from dragoman_multus._convert import KINDS, Options, Result, convert
 from dragoman_multus._row import Row
 
@@ -36,13 +36,13 @@ def of_files(files: Sequence[Path], options: Options, form: str | None) -> Outpu
         results = convert(given, options)
         objects = list({json.dumps(body): body for result in results for body in result.objects}.values())
         text = _manifests(objects, form)
-        policy_notes = list(_policy_notes.of_files(given, options.namespace))
+        other_notes = [*_policy_notes.of_files(given, options.namespace), *_daemon_notes.of_files(given)]
     relevant = [result for result in results if result.concerns_multus]
-    if not relevant and not policy_notes:
+    if not relevant and not other_notes:
         seen = {kind for each in given if isinstance(kind := each.body.get("kind"), str)}
         raise manifests.none_of(files, (*KINDS, "device plugin ConfigMap", "annotated workload"), seen)
     messages = [line for result in relevant for line in _messages(result)]
-    messages += (_message("Note", manifest, note) for manifest, note in policy_notes)
+    messages += (_message("Note", manifest, note) for manifest, note in other_notes)
     if failed := sum(bool(result.errors) for result in relevant):
         messages.append(f"{failed} of {len(relevant)} objects could not be converted, and are printed unchanged.")
     return Output(text=text, messages=messages, complete=not failed)

@@ -11,7 +11,7 @@ from itertools import chain
 from typing import Final
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
-from dragoman_multus import _advice, _longhorn, _policy_notes, _quota_check
+from dragoman_multus import _advice, _daemon_notes, _longhorn, _policy_notes, _quota_check
 from dragoman_multus._admission import REQUEST_ANNOTATION
 from dragoman_multus._cluster import Survey
 from dragoman_multus._convert import DEFINITION, POLICY, QUOTA
@@ -45,6 +45,7 @@ def find(survey: Survey, namespace: str | None) -> Iterator[Row]:
     ):
         if found := next(chain(_running(survey, workload), objects), None):
             yield Row.of(found, program, notes=advice)
+    yield from _daemon_notes.of_cluster(survey)
     yield from _admission(survey)
     yield from _whereabouts(survey)
 

@@ -185,7 +185,8 @@ def _attach(spec: JsonObject, template: str, resources: Mapping[str, str], findi
             )
     if node := spec.pop("nodeName", None):
         require_node(spec, node)
-        findings.notes.append(Fault("nodeName", "became a node affinity, because only the scheduler allocates claims"))
+        message = "became a node affinity, because only the scheduler allocates claims"
+        findings.notes.append(Fault("nodeName", f"{message}; the pod must now tolerate that node's taints"))
 
 
 def _holders(

@@ -304,3 +304,25 @@ def test_a_pod_with_two_charged_classes_of_one_resource_still_gets_a_replacement
     classes = [manifest("DeviceClass", f"multus.apps.{name}", None, spec=spec) for name in ("fast", "faster")]
     [row] = programs(definitions=[FAST, FASTER], resourcequotas=[quota("2")], deviceclasses=classes)
     assert (row["canMove"], [list(each["spec"]["hard"]) for each in row["replacements"]]) == (True, [KEYS])
+
+
+def test_what_multus_and_the_device_plugin_do_unasked_is_named_in_a_cluster_and_in_files(tmp_path):
+    settings = json.dumps({"defaultNetworks": ["storage"], "namespaceIsolation": False})
+    config_maps = [
+        manifest("ConfigMap", "multus-daemon-config", data={"daemon-config.json": settings, "start.sh": "exit"}),
+        manifest("ConfigMap", "sriovdp-config", data={"config.json": '{"resourceList": []}'}),
+    ]
+    daemon = manifest(
+        "DaemonSet", "kube-multus-ds", spec={"template": template("", {"args": ["--namespace-isolation=true"]})}
+    )
+    (file := tmp_path / "all.yaml").write_text("\n---\n".join(map(documents.to_yaml, [*config_maps, daemon])))
+    for result in (run(configmaps=config_maps, daemonsets=[daemon]), run("-f", str(file))):
+        for words in ('defaultNetworks is ["storage"]', "--namespace-isolation:", "Without the device plugin"):
+            assert words in result.output
+        assert ("namespaceIsolation is" in result.output, result.exit_code) == (False, 0)
+
+
+@pytest.mark.parametrize(("resource", "kinds"), [(RESOURCE, ["Pod"]), ("example.com/gpu", [])])
+def test_a_pod_that_takes_a_vf_without_a_network_is_listed(resource, kinds):
+    rows = report(definitions=[FAST], pods=[pod("", {"resources": {"limits": {resource: "1"}}})])
+    assert [row["kind"] for row in rows[1:]] == kinds
