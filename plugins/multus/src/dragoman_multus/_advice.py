@@ -98,7 +98,7 @@ KUBEVIRT: Final = (
         "event NetworkChangeNeedsNewPod."
     ),
     (
-        "Migrate or restart the VM after such a change. Moved pods do not need the bridge marker. List definitions "
+        "After such a change, restart the VM. Moved pods do not need the bridge marker. List definitions "
         "with allowPersistentIPs in multus.leftToMultus until Multus is gone, or their VMs wait."
     ),
 )

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from ipaddress import IPv4Interface, IPv6Interface, ip_network
 
 from dragoman_hookspecs import Fault, JsonObject, merge_parameters
-from dragoman_multus import _addressing, _bonds, _cluster_routes, _ipam, _limits, _sysctls
+from dragoman_multus import _addressing, _bonds, _cluster_routes, _ipam, _limits, _persistent_ips, _sysctls
 from dragoman_multus._annotation import MAX_ATTACHMENTS, Attachment
 from dragoman_multus._go_json import Fields, Findings, Unsupported
 from dragoman_multus._names import class_name, tag_class_name
@@ -40,6 +40,7 @@ def claim_spec(
     if len({gateway.version for gateway in gateways}) < len(gateways):
         message = "default-route takes one gateway of each IP family in the whole pod"
         findings.errors.append(Unsupported("networks", message))
+    findings.errors += _persistent_ips.repeated_references(attachments, networks)
     moves_default = any(each.default_route is not None for each in attachments)
     moved, is_kept = list[Fault](), False
     for index, attachment in enumerate(attachments):

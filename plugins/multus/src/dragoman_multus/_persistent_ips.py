@@ -7,7 +7,7 @@ still run.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import ClassVar, Final
 
@@ -38,6 +38,9 @@ def read(config: Fields, main: Fields, network: Network) -> Network:
         else:
             places[0].note(_KEY, message)
         return network
+    if not config.flag(_KEY):
+        message = "KubeVirt's ipam-extensions does not read it here, so virtual machines get no IPAMClaim"
+        main.warn(_KEY, f"{message}; move it to the top of the configuration, beside plugins")
     name = config.text("name") or network.name.name
     parameters = network.parameters | {"ipamClaim": {"network": name}}
     return replace(network, parameters=parameters, accepts=network.accepts | {_REFERENCE})
@@ -57,6 +60,25 @@ def unreferenced(attachments: Sequence[Attachment], networks: Mapping[NetworkNam
     return [name for name in plain if _REFERENCE in networks[name].accepts]
 
 
+def repeated_references(attachments: Sequence[Attachment], networks: Mapping[NetworkName, Network]) -> Iterator[Fault]:
+    """Yield an error for each entry that names the IPAMClaim of an earlier one."""
+    users: dict[str, Attachment] = {}
+    for index, attachment in enumerate(attachments):
+        network = networks.get(attachment.network)
+        if not (attachment.ipam_claim and network and _REFERENCE in network.accepts):
+            continue
+        if (first := users.setdefault(attachment.ipam_claim, attachment)) is attachment:
+            continue
+        advice = "give each its own IPAMClaim"
+        if first.network == attachment.network:
+            advice = (
+                "KubeVirt's ipam-extensions gives all interfaces on one definition the same reference, so give each "
+                "interface of a virtual machine its own definition"
+            )
+        message = f"the interfaces {first.interface} and {attachment.interface} both name IPAMClaim {first.ipam_claim}"
+        yield Fault(f"networks[{index}].{_REFERENCE}", f"{message}, which keeps the addresses of one; {advice}")
+
+
 def refusal(network: NetworkName) -> str:
     """Return why a virtual machine without the reference waits while Multus may still run."""
     return f"{network} has {_KEY}, but this pod has no {_REFERENCE}: {_why_hidden(network)}"
@@ -64,8 +86,12 @@ def refusal(network: NetworkName) -> str:
 
 def warning(network: NetworkName) -> Fault:
     """Return the note for a virtual machine without the reference, where the webhook could have added one."""
-    message = f"{network} has {_KEY}, but this pod has no {_REFERENCE}, so it loses its address in a migration"
-    return NotPersistent("networks", f"{message}; install KubeVirt's ipam-extensions and restart the virtual machine")
+    return NotPersistent(
+        "networks",
+        f"{network} has {_KEY}, but this pod was created without {_REFERENCE}, so it loses its address in a migration; "
+        f"check that KubeVirt's ipam-extensions runs and that {_KEY} is at the top of the definition's configuration, "
+        "then restart the virtual machine",
+    )
 
 
 def is_virtual_machine(pod: JsonObject) -> bool:

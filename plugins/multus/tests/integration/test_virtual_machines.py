@@ -22,3 +22,16 @@ async def test_beside_multus_it_waits_unlike_other_pods_and_otherwise_it_runs_wi
         await world.until(lambda: "AddressNotPersistent" in world.events("web") and world.status() == "Ready")
         assert set(world.names(TEMPLATES)) == {*served, waiting}
     assert world.events("container") == world.events("db") == ""
+
+
+async def test_a_reference_that_is_added_to_its_pod_later_leads_to_a_restart_and_no_migration(world):
+    world.define(LAN | {"allowPersistentIPs": True})
+    world.pod("web", "default/lan", labels=LAUNCHER)
+    pod = world.api.get("pods", "web", "a")
+    referenced = json.dumps([{"name": "lan", "namespace": "default", "ipam-claim-reference": "web.lan"}])
+    pod["metadata"]["annotations"]["k8s.v1.cni.cncf.io/networks"] = referenced
+    world.api.update(pod)
+    async with world.controller(coexist=False):
+        await world.until(lambda: "NetworkChangeNeedsNewPod" in world.events("web"))
+    assert "or restart its virtual machine" in world.events("web")
+    assert "migrate" not in world.events("web")
