@@ -138,6 +138,9 @@ class MemoryLinks:
         if await self.find_inside(link, netns):
             self.take_out(link.identity)
 
+    async def set_muted(self, netns: Netns, interface: str, *, muted: bool) -> None:
+        """Do nothing: these links carry no traffic."""
+
     def host_addresses(self) -> tuple[str, ...]:
         """Return no addresses."""
         return ()

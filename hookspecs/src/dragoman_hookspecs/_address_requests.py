@@ -69,3 +69,10 @@ class DetachAddresses:
 
     lease: AddressLease
     netns: Netns | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckStandby:
+    """A lease whose addresses were assigned as ``shared``."""
+
+    lease: AddressLease

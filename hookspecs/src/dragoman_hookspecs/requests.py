@@ -5,6 +5,7 @@ from __future__ import annotations
 from dragoman_hookspecs._address_requests import (
     AssignAddresses,
     AttachAddresses,
+    CheckStandby,
     DetachAddresses,
     RecoverAddresses,
     ReleaseAddresses,
@@ -50,6 +51,7 @@ __all__ = [
     "CheckConfig",
     "CheckObjects",
     "CheckParameters",
+    "CheckStandby",
     "Cluster",
     "Connect",
     "Connection",

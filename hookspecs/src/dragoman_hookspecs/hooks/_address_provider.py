@@ -70,3 +70,15 @@ def detach_addresses(request: req.DetachAddresses) -> None:
     Never: move or delete the link.
     Raises: anything is logged, and the device is detached regardless.
     """
+
+
+@hook_of(AddressProvider)
+def check_standby(request: req.CheckStandby) -> bool:  # type: ignore[empty-body]
+    """Return whether another link still serves the addresses. Until that ends, core mutes this link. Optional.
+
+    When: before ``attach_device``, if ``assign_addresses`` set ``shared``.
+    How often: again every few seconds until it returns False, and after a restart.
+    May already be true: ``recover_addresses`` has not run yet. Return True while the answer is unknown.
+    Never: wait for the network, or return True after the link has taken over.
+    Raises: anything is logged, and counts as True.
+    """

@@ -7,7 +7,7 @@ import pytest
 from dragoman_addresses.pool._ipam_claims import ipam_claim_path
 from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, Reservation
 from dragoman_addresses.spec import POOLS
-from dragoman_hookspecs import ApiRefused, DeviceError, DragomanError, IpamClaim
+from dragoman_hookspecs import ApiRefused, CheckStandby, DeviceError, DragomanError, IpamClaim
 from tests.addresses.objects import NODES, address_pool
 
 from .whereabouts import Whereabouts
@@ -200,7 +200,7 @@ def test_neither_a_third_pod_nor_a_second_link_of_one_pod_gets_the_addresses(wor
         run(world, world.agent("c"), "third", "c")
     end(world, a, source, "source", ["b"])
     uid = world.api.get(f"{PODS}/target")["metadata"]["uid"]
-    with pytest.raises(DeviceError, match="may still be in use"):
+    with pytest.raises(DeviceError, match=r"two interfaces of this pod name IPAMClaim web\.lan"):
         a.assign(replace(request(world, "other", "a"), pod_name="target", pod_uid=uid))
 
 
@@ -290,3 +290,18 @@ def test_whereabouts_skips_the_address_of_a_stopped_machine_until_its_claim_is_d
     world.api.delete(PATH)
     until(lambda: all(SECOND not in each for each in whereabouts.entries().values()), "the entry is removed")
     assert whereabouts.add("last", SUBNET) == SECOND
+
+
+def test_the_target_stands_by_until_the_source_has_ended_and_not_when_it_is_the_next_source(world):
+    def stands_by(agent, lease):
+        return agent.call("check_standby", CheckStandby(lease=lease))
+
+    (a, source), (b, target) = migrating(world)
+    assert stands_by(b, target)
+    end(world, a, source, "source", ["b"])
+    until(lambda: not stands_by(b, target), "the target takes over")
+    back = run(world, a, "back", "a")
+    b.call("stop")
+    restarted = world.agent("b", target)
+    until(lambda: not stands_by(restarted, target), "the next agent knows that too")
+    assert stands_by(a, back)

@@ -19,6 +19,7 @@ from dragoman_hookspecs import (
     AssignedAddresses,
     AttachAddresses,
     Attached,
+    CheckStandby,
     Cluster,
     DetachAddresses,
     DeviceError,
@@ -126,6 +127,19 @@ class AddressHooks:
             request = DetachAddresses(lease=lease, netns=netns)
             calls = self._provider(lease.provider)
             await calls.call("detach_addresses", request, about=about(record.allocation), wait_for_abandoned=True)
+
+    async def is_standby(self, record: Record) -> bool:
+        """Return whether another link still serves the record's shared addresses. Never raises."""
+        lease = _lease(record)
+        calls = self._providers().get(lease.provider)
+        if calls is None or not calls.plugin.has("check_standby"):
+            return False
+        try:
+            if self.complete:
+                await self._recover(lease.provider, calls)
+            return bool(await calls.call("check_standby", CheckStandby(lease=lease), about=about(record.allocation)))
+        except DragomanError:  # logged by the call
+            return True
 
     async def _recover(self, type_: str, calls: PluginCalls) -> None:
         async with self._recovering[type_]:

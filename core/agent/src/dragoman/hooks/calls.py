@@ -19,6 +19,7 @@ _HARMLESS = frozenset(
     {
         "stop",
         "check_config",
+        "check_standby",
         "plan_device",
         "device_metadata",
         "container_edits",
@@ -78,6 +79,7 @@ class Limits:
     release_addresses: float = 30.0
     attach_addresses: float = 30.0
     detach_addresses: float = 30.0
+    check_standby: float = 2.0
     write_metadata: float = 10.0
     remove_metadata: float = 10.0
     prune_metadata: float = 60.0
@@ -159,7 +161,7 @@ class PluginCalls:
             bound.warning(f"{hook} failed after {time.monotonic() - began:.3f} s: {error}")
             bound.opt(exception=error).debug(f"where {hook} failed")
             raise
-        if hook not in {"verify_devices", "verify_links"}:  # they run every few seconds
+        if hook not in {"verify_devices", "verify_links", "check_standby"}:  # they run every few seconds
             bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
         return result
 

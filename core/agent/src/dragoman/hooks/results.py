@@ -40,6 +40,7 @@ _TYPES: dict[str, Any] = {
     "plan_link": JsonObject,
     "assign_addresses": AssignedAddresses,
     "attach_addresses": AssignedAddresses,
+    "check_standby": bool,
     "write_metadata": WrittenMetadata,
 }
 """Required result types. The other hooks return nothing or are checked separately."""

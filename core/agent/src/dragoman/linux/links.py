@@ -105,6 +105,10 @@ class HostLinks:
         """Delete a link that was created in a pod, if it is still there. Raises ``ForeignLink`` or ``DeviceError``."""
         await self._run(pod.delete_inside, link, namespace)
 
+    async def set_muted(self, namespace: Netns, interface: str, *, muted: bool) -> None:
+        """Keep a pod's kernel from sending on the link of this name, or let it send again. Raises ``DeviceError``."""
+        await self._run(pod.set_muted, namespace, interface, muted=muted)
+
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them. Raises ``DeviceError``.
 

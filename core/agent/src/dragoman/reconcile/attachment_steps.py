@@ -13,7 +13,7 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
-from dragoman.reconcile import link_steps
+from dragoman.reconcile import link_steps, standby
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import (
     AttachPending,
@@ -54,6 +54,7 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
     attachment = await link_steps.plan(context, row, AttachmentRow.of(row.key, sandbox, netns, snapshot))
     context.ledger.put_attachments([attachment])
+    await standby.mute(context, row, attachment)
     await link_steps.run(context, "before_attach", row, attachment)
     await finish_attach(context, row, attachment)
 

@@ -104,6 +104,9 @@ class Links(Protocol):
     async def delete_inside(self, link: Link, netns: Netns, /) -> None:
         """Delete a link that was created in a pod, if it is still there."""
 
+    async def set_muted(self, netns: Netns, interface: str, /, *, muted: bool) -> None:
+        """Keep a pod's kernel from sending on the link of this name, or let it send again."""
+
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them; ``other_namespaces`` includes upper links there."""
 

@@ -12,6 +12,7 @@ from dragoman.model.allocations.records import AllocationKey, AllocationRow, Att
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.standby import StandbyLinks
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DeviceError, DragomanError, LinkPlugin, Record
 
@@ -33,6 +34,7 @@ class Verifier:
     def __init__(self, context: EngineContext, workers: Workers) -> None:
         self._context = context
         self._workers = workers
+        self._standby = StandbyLinks(context)
         self._subjects: dict[str, dict[AllocationKey, _Subject]] = {}
         self._failed_at: dict[str, float] = {}
         self.link_errors: dict[str, str] = {}
@@ -43,6 +45,7 @@ class Verifier:
         """Verify periodically and after each ``wakeup``, until cancelled."""
         rounds: dict[str, asyncio.Task[None]] = {}
         link_rounds: dict[str, asyncio.Task[None]] = {}
+        standby_round: asyncio.Task[None] | None = None
         async with asyncio.TaskGroup() as group:
             while True:
                 await self.wakeup.wait(self._context.clock, INTERVAL)
@@ -54,6 +57,8 @@ class Verifier:
                 for type_, plugin in self._context.hooks.link_plugins.loaded().items():
                     if type_ not in link_rounds or link_rounds[type_].done():
                         link_rounds[type_] = group.create_task(self._link_round(plugin))
+                if standby_round is None or standby_round.done():
+                    standby_round = group.create_task(self._standby.update())
 
     def _without_namespace(self) -> Iterator[str]:
         """Yield the claims whose namespace only the agent keeps alive, because the runtime's event was lost."""

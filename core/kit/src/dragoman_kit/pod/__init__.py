@@ -12,6 +12,7 @@ from dragoman_kit.pod._created import delete_inside
 from dragoman_kit.pod._leases import Leases
 from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
 from dragoman_kit.pod._links import find_inside, move_in, snapshot
+from dragoman_kit.pod._muting import set_muted
 from dragoman_kit.pod._neighbours import address_holders, announce
 from dragoman_kit.pod._open_link import open_link
 from dragoman_kit.pod._restore import move_back
@@ -30,5 +31,6 @@ __all__ = [
     "move_back",
     "move_in",
     "open_link",
+    "set_muted",
     "snapshot",
 ]

@@ -77,6 +77,15 @@ def check_user(stored: Reservation, blank: Reservation) -> None:
         raise DeviceError(f"{stored.owner} keeps its addresses for {user}; {advice}")
 
 
+def check_one_interface(reservation: Reservation, new: Holder) -> None:
+    """Raise ``DeviceError`` if another interface of the same pod holds the IPAMClaim's addresses."""
+    if reservation.owner.kind == IPAM_CLAIM and any(each.pod_uid == new.pod_uid for each in reservation.holders):
+        raise DeviceError(
+            f"two interfaces of this pod name {reservation.owner}, which keeps the addresses of one; "
+            "name another IPAMClaim for the second"
+        )
+
+
 def is_migration(cluster: Cluster, reservation: Reservation, others: Sequence[Holder], target: Holder) -> bool:
     """Return whether a pod may have the addresses beside their other holders. Raises ``DragomanError``."""
     source, *more = others

@@ -11,7 +11,7 @@ from http import HTTPStatus
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._identity import Identity
-from dragoman_addresses.pool._ipam_claims import check_user, is_migration
+from dragoman_addresses.pool._ipam_claims import check_one_interface, check_user, is_migration
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
@@ -124,6 +124,11 @@ class StableAddresses:
         mac = None if blank.owner.kind == IPAM_CLAIM else reservation.mac
         return replace(assigned, mac=mac, shared=shared, state=assigned.state | {STATE_KEY: blank.name})
 
+    def is_first_holder(self, lease: str) -> bool:
+        """Return whether the watch shows that no other lease holds the reservation ahead of this one."""
+        holders = self._informers[HOLDER_LABEL].get(self._assigned.get(lease, ""))
+        return bool(holders and holders[0].lease == lease)
+
     def release(self, lease: str) -> None:
         """Give up a lease's reservation in the background, so that a pod can end while the API server is away."""
         self._assigned.pop(lease, None)
@@ -143,6 +148,7 @@ class StableAddresses:
         what = f"the stable address {', '.join(str(ipset.ip(each)) for each in found.addresses)}".rstrip()
         holders = [holder if (each.node, each.lease) == (holder.node, holder.lease) else each for each in found.holders]
         if holder not in holders:
+            check_one_interface(found, holder)
             if holders and not is_migration(self._cluster, found, holders, holder):
                 raise AddressUnavailable(f"{what} of {found.owner} {self._why_held(holders)}")
             holders.append(holder)

@@ -28,6 +28,7 @@ from dragoman_hookspecs import (
     ApplySettings,
     AssignAddresses,
     AssignedAddresses,
+    CheckStandby,
     Cluster,
     Context,
     DeviceError,
@@ -86,6 +87,12 @@ class PoolProvider:
         """Release locally. The block is returned once it has been idle."""
         if self._session:
             self._session.release(request.lease.id)
+
+    @hookimpl
+    def check_standby(self, request: CheckStandby) -> bool:
+        """The target of a migration stands by until the source has released the addresses."""
+        session = self._session
+        return session is None or session.is_standby(request.lease.id)
 
 
 class _Session:
@@ -169,6 +176,9 @@ class _Session:
             yield
         finally:
             self._lock.release()
+
+    def is_standby(self, lease: str) -> bool:
+        return not self._stable.is_first_holder(lease)
 
     def release(self, lease: str) -> None:
         self._allocator.release(lease)

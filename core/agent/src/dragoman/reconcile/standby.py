@@ -1,0 +1,62 @@
+"""Mutes a link while another link serves its addresses, as in the target pod of a virtual machine's migration.
+
+Such a link may have the guest's MAC. A single frame from it would turn the switches away from the guest.
+"""
+
+from __future__ import annotations
+
+from loguru import logger
+
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.claims.status import Event
+from dragoman.reconcile.context import EngineContext
+from dragoman_hookspecs import DeviceError, Link
+
+
+async def mute(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
+    """Mute a standby link before it enters its pod. If the kernel cannot, the pod starts with a warning."""
+    if not (_shares_addresses(row) and await context.hooks.addresses.is_standby(context.record(row))):
+        return
+    try:
+        await context.links.set_muted(attachment.netns, row.interface, muted=True)
+    except DeviceError as error:
+        message = (
+            f"{row.interface} may draw the traffic of the pod that still has its addresses: {error}; "
+            "the node's kernel needs nftables with the families inet and arp"
+        )
+        logger.bind(pod=attachment.sandbox.label).warning("{}", message)
+        context.events.enqueue(Event.on_pod(attachment.sandbox, "LinkNotMuted", message))
+
+
+class StandbyLinks:
+    """Unmutes the links that have taken over. Nothing is stored, so each agent does that once for each link."""
+
+    def __init__(self, context: EngineContext) -> None:
+        self._context = context
+        self._unmuted: dict[AllocationKey, AttachmentRow] = {}
+        self._failing: set[AllocationKey] = set()
+
+    async def update(self) -> None:
+        """Ask the providers about the links that may still be muted."""
+        context, ledger = self._context, self._context.ledger
+        self._unmuted = {key: each for key, each in self._unmuted.items() if ledger.attached(key) is each}
+        self._failing = set(filter(ledger.attached, self._failing))
+        for row in list(filter(_shares_addresses, ledger.allocations())):
+            if row.key in self._unmuted or (attachment := ledger.attached(row.key)) is None:
+                continue
+            if not await context.hooks.addresses.is_standby(context.record(row)):
+                await self._unmute(row, attachment)
+
+    async def _unmute(self, row: AllocationRow, attachment: AttachmentRow) -> None:
+        try:
+            await self._context.links.set_muted(attachment.netns, row.interface, muted=False)
+        except DeviceError as error:
+            level = "DEBUG" if row.key in self._failing else "WARNING"
+            logger.bind(pod=attachment.sandbox.label).log(level, "{}; will retry", error)
+            self._failing.add(row.key)
+        else:
+            self._unmuted[row.key] = attachment
+
+
+def _shares_addresses(row: AllocationRow) -> bool:
+    return row.addresses is not None and row.addresses.shared and isinstance(row.target, Link)

@@ -1,0 +1,111 @@
+"""The source and the target pod of a migration on one bridge, with the same MAC and addresses."""
+
+import asyncio
+import json
+import socket
+import subprocess
+
+import pytest
+
+from tests.addresses.objects import address_pool
+from tests.e2e import objects
+from tests.e2e.trial import UPLINK, eventually
+
+pytestmark = pytest.mark.nftables
+
+MAC = "02:00:00:00:01:01"
+ADDRESSES = ("192.0.2.9", "2001:db8::9")
+
+
+def sh(commands, namespace=None):
+    prefix = ["nsenter", f"--net={namespace}"] if namespace else []
+    return subprocess.check_output([*prefix, "sh", "-ec", commands], text=True)
+
+
+def sent(namespace):
+    (link,) = json.loads(sh("ip -json -stats link show net1", namespace))
+    return link["stats64"]["tx"]["packets"]
+
+
+def answers(address):
+    """Ask all ports for the address, and return whether a kernel then refuses a connection."""
+    sh("ip neighbour flush dev br0")
+    try:
+        socket.create_connection((address, 9), timeout=0.2).close()
+    except OSError as error:
+        return isinstance(error, ConnectionRefusedError)
+    return True
+
+
+async def start(trial, name):
+    trial.start_pod(name, request=objects.request("net", "guests"))
+    await trial.running(name)
+    return trial.node.pods.netns(name)
+
+
+async def with_source(make_trial):
+    trial = await make_trial(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0"}]}})
+    sh(f"ip link add br0 up address 02:00:00:00:00:01 type bridge mcast_snooping 0; ip link set {UPLINK} master br0")
+    sh("ip address add 192.0.2.1/24 dev br0; ip address add 2001:db8::1/64 dev br0 nodad")
+    await trial.start()
+    parameters = {"podIfName": "net1", "mac": MAC, "addressFrom": {"pool": "lan"}, "ipamClaim": {"name": "web"}}
+    head = {"apiVersion": "k8s.cni.cncf.io/v1alpha1", "kind": "IPAMClaim"}
+    trial.apply(
+        address_pool("lan", "192.0.2.0/24", "2001:db8::/64"),
+        head | {"metadata": {"name": "web", "namespace": "default"}, "spec": {"network": "lan"}},
+        objects.device_class("guests", objects.manager_is("bridge"), parameters | {"requestedAddresses": [*ADDRESSES]}),
+    )
+    await start(trial, "source")
+    return trial
+
+
+async def test_the_targets_kernel_sends_nothing_until_the_source_has_ended(make_trial):
+    trial = await with_source(make_trial)
+    target = await start(trial, "target")
+    await eventually(lambda: all(map(answers, ADDRESSES)), "the source answers")
+    shown = sh("ip address show net1 up", target)
+    assert [each for each in (MAC, *ADDRESSES) if each not in shown] == []
+    assert sent(target) == 0
+
+    await trial.agent.kill()
+    await trial.start()
+    trial.delete_pod("source")
+    await trial.ended("source")
+    await eventually(lambda: all(map(answers, ADDRESSES)), "the target answers")
+    assert "dragoman-mute" not in sh("nft list tables", target)
+
+
+@pytest.mark.soak
+async def test_a_guest_behind_the_targets_bridge_is_reached_while_the_source_still_runs(make_trial):
+    trial = await with_source(make_trial)
+    target = await start(trial, "target")
+    sh("ip link set net1 down", trial.node.pods.netns("source"))
+    trial.apply(objects.pod("guest"))
+    await trial.running("guest")
+    guest = trial.node.pods.netns("guest")
+    sh(
+        "ip address flush dev net1; ip link set net1 address 02:00:00:00:02:02; ip link add k6t up type bridge;"
+        f"ip link add tap0 type veth peer name vnic address {MAC} netns {guest};"
+        "ip link set net1 master k6t; ip link set tap0 master k6t up",
+        target,
+    )
+    sh(f"ip address add {ADDRESSES[0]}/24 dev vnic; ip link set vnic up", guest)
+    await eventually(lambda: answers(ADDRESSES[0]), "the guest answers")
+    assert "dragoman-mute" in sh("nft list tables", target)
+
+
+@pytest.mark.soak
+async def test_a_link_that_cannot_be_muted_is_attached_with_a_warning(make_trial):
+    trial = await with_source(make_trial)
+    target = await start(trial, "target")
+    table = sh("nft list tables arp", target).strip()
+    owner = await asyncio.create_subprocess_exec("nsenter", f"--net={target}", "nft", "-i", stdin=subprocess.PIPE)
+    try:
+        owner.stdin.write(f"delete {table}\nadd {table} {{ flags owner; }}\n".encode())
+        await eventually(lambda: "owner" in sh("nft list ruleset", target), "another program owns the table")
+        sh("ip link delete net1", target)
+        await trial.until(lambda: trial.events("target", "LinkNotMuted"), "the pod is warned")
+        await eventually(lambda: "net1" in trial.pod_links("target"), "the link is back")
+    finally:
+        owner.stdin.close()
+        await owner.wait()
