@@ -133,6 +133,7 @@ class DeviceManager(Descriptor):
     ``in_place``: its devices use an interface that the pod already has, which ``podIfName`` selects.
     ``check_parameters``: a pure function that returns the errors which hold for any device of this manager.
     ``dragoman config check`` uses it and ``in_place``, because it has no device for ``check_config``.
+    A ``ConfigWarning`` among them is shown as a warning.
     ``own_mac``: whether an allocation's link has a MAC that is neither a NIC's nor its parent's. An address provider
     may then choose it, and the manager gets it as the parameter ``mac``.
     ``health_from_scans``: scans and ``depends_on`` decide health although it has ``watch_health``. That hook then

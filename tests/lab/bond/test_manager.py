@@ -19,6 +19,10 @@ from tests.lab.node import eventually
 
 pytestmark = pytest.mark.extended
 
+MAC = "02:00:00:00:00:09"
+MODES = ("balance-rr", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb")
+WITH_OWN_MAC = [{"failOverMac": "none"}, {"failOverMac": "follow"}, *({"bondMode": each} for each in MODES)]
+
 
 class TestBonds(ManagerContract):
     descriptor = plugin
@@ -54,6 +58,12 @@ class TestBonds(ManagerContract):
             ({"bondMode": "802.3ad", "lacpRate": "fast"}, {"ad_lacp_rate": "fast"}),
             ({"bondMode": "balance-tlb", "tlbDynamicLb": False}, {"tlb_dynamic_lb": 0}),
             ({"bondMode": "balance-alb", "xmitHashPolicy": "vlan+srcmac"}, {"xmit_hash_policy": "vlan+srcmac"}),
+            ({"bondMode": "balance-alb", "tlbDynamicLb": False}, {"tlb_dynamic_lb": 0}),
+            *(({"bondMode": each, "miimon": 0}, {"miimon": 0}) for each in ("active-backup", "802.3ad", "balance-tlb")),
+            *(
+                ({"bondMode": "802.3ad", "xmitHashPolicy": each}, {"xmit_hash_policy": each})
+                for each in ("layer2", "layer2+3", "encap2+3", "encap3+4")
+            ),
         ],
     )
     def test_iproute2_shows_the_options(self, bench, pod, own, shown):
@@ -66,11 +76,69 @@ class TestBonds(ManagerContract):
             self.attach(bench, pod, replace(self.parameters(), mtu=9000))
         assert self.attach(bench, pod, self.parameters())[1]["mtu"] == 4000
 
-    def test_the_mac_returns_with_the_first_member(self, bench, pod):
-        record, _ = self.attach(bench, pod, replace(self.parameters(failOverMac="none"), mac="02:00:00:00:00:09"))
+    @pytest.mark.parametrize("own", WITH_OWN_MAC, ids=str)
+    def test_the_mac_is_in_force_and_returns_with_the_first_member(self, bench, pod, own):
+        record, created = self.attach(bench, pod, replace(self.parameters(**own), mac=MAC))
+        assert (created["address"], record.attached.mac) == (MAC, MAC)
+        assert MAC in member_macs(pod)
         hardware.sh("ip link set left nomaster; ip link set right nomaster", pod.netns.path)
         bench.recover(record)
-        assert hardware.ip("link show net1", pod.netns.path)[0]["address"] == "02:00:00:00:00:09"
+        (repaired,) = hardware.ip("link show net1", pod.netns.path)
+        assert repaired["address"] == MAC
+        assert repaired["linkinfo"]["info_data"]["fail_over_mac"] == own.get("failOverMac", "none")
+        assert MAC in member_macs(pod)
+
+    def test_a_followed_mac_that_cannot_be_restored_is_a_warning(self, bench, pod):
+        record, _ = self.attach(bench, pod, replace(self.parameters(failOverMac="follow"), mac=MAC))
+        assert not_in_force(bench, record) == []
+        hardware.sh(
+            "ip link set left nomaster; ip link set right nomaster; ip link set left master net1", pod.netns.path
+        )
+        bench.recover(record)
+        (message,) = not_in_force(bench, record)
+        assert f"not {MAC}" in message
+
+    def test_the_warnings_name_the_delays_that_the_kernel_has(self, bench, pod):
+        record, link = self.attach(bench, pod, self.parameters(miimon=40, upDelay=100, downDelay=30))
+        options, (up, down) = link["linkinfo"]["info_data"], not_in_force(bench, record)
+        assert f"upDelay 100 down to {options['updelay']}," in up
+        assert f"downDelay 30 down to {options['downdelay']}," in down
+
+    def test_iproute2_shows_the_common_link_settings(self, bench, pod):
+        sizes = {"mtu": 1400, "gso_max_size": 32000, "gro_max_size": 31000}
+        parameters = replace(self.parameters(), tx_queue_length=77, promiscuous=True, all_multicast=True, **sizes)
+        link = self.attach(bench, pod, parameters)[1]
+        assert link.items() >= (sizes | {"txqlen": 77}).items()
+        assert {"PROMISC", "ALLMULTI"} <= set(link["flags"])
+
+
+def member_macs(pod):
+    return [each["address"] for each in hardware.ip("link show master net1", pod.netns.path)]
+
+
+def not_in_force(bench, record):
+    return [each.message for each in bench.verify(record)[0].problems if each.reason == "BondParameterNotInForce"]
+
+
+async def test_a_followed_mac_moves_to_the_next_member_and_a_rounded_delay_is_an_event(lab):
+    await bonded.add_peer(lab)
+    section = {"netdev": {"selectors": [{"ifNames": ["pf0", "pf1"]}]}}
+    await lab.offer("bond", deviceManagerConfigs=section | bonded.BONDS)
+    bonded.start(lab, by="ifName", failOverMac="follow", mac=MAC, upDelay=150)
+    await lab.running("app")
+    await bonded.warned(lab, "BondParameterNotInForce", "upDelay 150 down to 100")
+    async with bonded.pinged() as pings:
+        await lab.sh("ip link set net1 down", "app")
+
+        async def has_followed():
+            return (await lab.ip("link show net2", "app"))[0]["address"] == MAC
+
+        await eventually(has_followed, "the second member has the MAC")
+        await pings.answered()
+    assert bonded.reported_mac(lab) == MAC
+    await lab.end("app")
+    for pf in bonded.PFS.values():
+        assert (await lab.ip(f"link show {pf}"))[0]["address"] == hardware.NICS[pf].mac
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dragoman_bond._manager import Bonds
-from dragoman_bond._parameters import BondParameters, check, own
+from dragoman_bond._parameters import BondParameters, check_with_warnings, own
 from dragoman_bond._settings import BondSettings
 from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
 
@@ -16,7 +16,7 @@ plugin = DeviceManager(
     create=Bonds,
     applies=LINK_PARAMETERS - {"inherit"},
     parameters=BondParameters,
-    check_parameters=check,
+    check_parameters=check_with_warnings,
     own_mac=lambda allocation: own(allocation.parameters).sets_macs,
     concurrent=16,  # An attach may wait for DHCP.
 )

@@ -5,8 +5,8 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Sequence
 
-from dragoman_bond import _members
-from dragoman_bond._parameters import check, own
+from dragoman_bond import _followed_mac, _members
+from dragoman_bond._parameters import check, ineffective, own
 from dragoman_bond._settings import BondEntry, BondSettings
 from dragoman_hookspecs import (
     Allocation,
@@ -19,7 +19,10 @@ from dragoman_hookspecs import (
     Match,
     Problem,
     Record,
+    RecoverDevices,
+    Recovered,
     RequestPolicy,
+    hookimpl,
 )
 from dragoman_kit import entries
 from dragoman_kit.host import created_links, tags
@@ -62,7 +65,9 @@ class Bonds(InPodManager[BondSettings]):
         limit, request = min((each.link.mtu, each.allocation.request) for each in ports if each.link)
         if (mtu := allocation.parameters.mtu or limit) > limit:
             raise DeviceError(f"the bond's mtu {mtu} exceeds the {limit} of request {request}; set mtu for that, too")
-        netlink.add_link(name, "bond", mtu=mtu, **own(allocation.parameters).kernel_options())
+        # Once the bond exists, some modes ignore a new MAC, and balance-tlb would give it to every member.
+        address = {"address": mac} if (mac := allocation.parameters.mac) else {}
+        netlink.add_link(name, "bond", mtu=mtu, **address, **own(allocation.parameters).kernel_options())
         self._settling[allocation.claim_uid] = time.monotonic()
 
     def add_port(self, netlink: Netlink, link: LinkInfo, port: LinkInfo) -> None:
@@ -75,13 +80,25 @@ class Bonds(InPodManager[BondSettings]):
         return "" if link.carrier else f"no member of {link.name} has carrier yet"
 
     def problems(self, record: Record, link: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
-        """Warn of members that fail together or have failed."""
+        """Warn of members that fail together or have failed, and of parameters that are not in force."""
         yield from _members.shared_uplinks([each.allocation for each in ports])
         for claim, created in list(self._settling.items()):
             if time.monotonic() > created + _SETTLE_SECONDS:
                 self._settling.pop(claim, None)
         if record.allocation.claim_uid not in self._settling:
             yield from _members.unusable(link, ports)
+        yield from ineffective(own(record.allocation.parameters)).values()
+        yield from _followed_mac.problems(record.allocation.parameters, link)
+
+    @hookimpl
+    def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
+        """Restore the MACs that cannot be set once a member has rejoined."""
+        for record in request.records:
+            try:
+                _followed_mac.restore(record)
+            except DeviceError as error:  # The next verification reports the MAC.
+                self.context.logger.warning("%s", error)
+        return super().recover_devices(request)
 
     def _probe(self) -> str:
         """A failure is tried again at each scan: the module may get installed."""

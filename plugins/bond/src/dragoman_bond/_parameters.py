@@ -6,13 +6,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Literal, get_args
 
-from dragoman_hookspecs import Fault, InvalidConfig, Parameters, json_key
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, Parameters, Problem, json_key
 
 # The kernel numbers the values of each option in this order.
 Mode = Literal["balance-rr", "active-backup", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb"]
 FailOverMac = Literal["none", "active", "follow"]
 HashPolicy = Literal["layer2", "layer3+4", "layer2+3", "encap2+3", "encap3+4", "vlan+srcmac"]
 LacpRate = Literal["slow", "fast"]
+
+NOT_IN_FORCE = "BondParameterNotInForce"
 
 _MAX_MILLISECONDS = 2**31 - 1
 _MODES_OF: dict[str, tuple[Mode, ...]] = {
@@ -60,13 +62,13 @@ class BondParameters:
     def kernel_options(self) -> dict[str, int]:
         """Return the options of ``Netlink.add_link``."""
         options = {
-            "mode": _number(Mode, self.bond_mode),
-            "fail_over_mac": _number(FailOverMac, self.fail_over_mac if self.sets_macs else "active"),
+            "mode": kernel_number(Mode, self.bond_mode),
+            "fail_over_mac": kernel_number(FailOverMac, self.fail_over_mac if self.sets_macs else "active"),
             "miimon": self.miimon,
             "updelay": self.up_delay or None,
             "downdelay": self.down_delay or None,
-            "xmit_hash_policy": _number(HashPolicy, self.xmit_hash_policy),
-            "ad_lacp_rate": _number(LacpRate, self.lacp_rate),
+            "xmit_hash_policy": kernel_number(HashPolicy, self.xmit_hash_policy),
+            "ad_lacp_rate": kernel_number(LacpRate, self.lacp_rate),
             "tlb_dynamic_lb": self.tlb_dynamic_lb,
             "all_slaves_active": self.all_members_active,
         }
@@ -98,5 +100,33 @@ def check(common: Parameters) -> Iterator[Fault]:
         yield Fault("mac", "the bond takes the MAC of its active member; remove mac, or set failOverMac: none")
 
 
-def _number(choices: object, value: str | None) -> int | None:
+def ineffective(bond: BondParameters) -> dict[str, Problem]:
+    """Return what the kernel accepts but does not follow, by parameter."""
+    found = {}
+    for key, delay in (("upDelay", bond.up_delay), ("downDelay", bond.down_delay)):
+        if delay and (rest := delay % bond.miimon):
+            lower = delay - rest
+            found[key] = Problem(
+                reason=NOT_IN_FORCE,
+                message=f"the kernel rounds {key} {delay} down to {lower}, a multiple of miimon {bond.miimon}",
+                advice=f"set it to {lower} or {lower + bond.miimon}",
+            )
+    if bond.bond_mode == "balance-alb" and bond.xmit_hash_policy and bond.tlb_dynamic_lb is not False:
+        found["xmitHashPolicy"] = Problem(
+            reason=NOT_IN_FORCE,
+            message="balance-alb ignores xmitHashPolicy while it moves flows by load",
+            advice="remove it, or turn tlbDynamicLb off",
+        )
+    return found
+
+
+def check_with_warnings(common: Parameters) -> Iterator[Fault]:
+    """Yield the errors, and what the pod would be warned of."""
+    yield from check(common)
+    for key, problem in ineffective(own(common)).items():
+        yield ConfigWarning(key, f"{problem.message}; {problem.advice}")
+
+
+def kernel_number(choices: object, value: str | None) -> int | None:
+    """Return the kernel's number for one of the values of a ``Literal``."""
     return None if value is None else get_args(choices).index(value)

@@ -261,6 +261,8 @@ def _bond(plugin: Fields, _resource: str) -> Main:
     hashes = balances_load or mode in ("balance-xor", "802.3ad")
     if dynamic is not None and not balances_load:
         plugin.error("tlbDynamicLb", "needs the mode balance-tlb or balance-alb")
+    if mode == "balance-alb" and policy and dynamic != 0:
+        plugin.warn("xmitHashPolicy", 'the kernel ignores it in mode balance-alb; remove it, or set "tlbDynamicLb": 0')
     for key, applies in (("failOverMac", mode == "active-backup"), ("xmitHashPolicy", hashes)):
         if not applies:
             plugin.drop(f"ignored, as by the kernel, in mode {mode}", key)

@@ -39,6 +39,11 @@ def claim(text, member, bond=BOND):
         ({"failOverMac": 2, "allSlavesActive": 1}, {"failOverMac": "follow", "allMembersActive": True}, []),
         ({"xmitHashPolicy": "layer2+3"}, {"failOverMac": "active"}, ["xmitHashPolicy"]),
         ({"mode": "802.3ad", "xmitHashPolicy": "layer3+4"}, {"xmitHashPolicy": "layer3+4"}, ["failOverMac"]),
+        (
+            {"mode": "balance-alb", "failOverMac": 0, "xmitHashPolicy": "layer2"},
+            {"xmitHashPolicy": "layer2"},
+            ["xmitHashPolicy"],
+        ),
         ({"mode": "balance-tlb", "failOverMac": 0, "tlbDynamicLb": 0}, {"tlbDynamicLb": False}, []),
     ],
 )

@@ -93,6 +93,10 @@ class Netlink(_rtnl.Rtnl):
             entry |= {"flags": _IFF_UP if up else 0, "change": _IFF_UP}
         self.request(wire.LINK, _RTM_SETLINK, entry)
 
+    def set_link_options(self, name: str, kind: str, **options: Any) -> None:
+        """Change options of a link's kind, which are named as for ``add_link``."""
+        self.request(wire.LINK, _RTM_LINK, wire.new_link({"ifname": name, "kind": kind, **options}))
+
     def delete_link(self, index: int) -> None:
         """Delete a link."""
         self.request(wire.LINK, _RTM_LINK + 1, {"index": index})

@@ -18,7 +18,7 @@ from dragoman.model.spelling import near_miss
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import DeviceClass, DeviceSelector, ResourceClaim
 from dragoman_allocator.objects.claims import ClaimConfig
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, ParameterFindings
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, ParameterFindings
 
 _FaultKeys = Mapping[Fault, str]
 """Faults, each with the top-level parameter that it is about."""
@@ -73,7 +73,9 @@ class _Checker:
         return faults
 
     def warnings(self) -> Iterator[Fault]:
-        """Yield the faults that may not hold on a node, and what could not be checked."""
+        """Yield the managers' warnings, the faults that may not hold on a node, and what could not be checked."""
+        if not self.claim.status.devices:  # from then on, the node reports them
+            yield from (each for each in self._local_findings if isinstance(each, ConfigWarning))
         uncertain = list(_without(self._local_faults, self.errors.values()))
         if self.resolved and not self._local_faults:
             for entry in self.entries.values():
@@ -88,6 +90,10 @@ class _Checker:
     @functools.cached_property
     def _local_faults(self) -> _FaultKeys:
         """The faults that a node with the plugins installed here would find."""
+        return {fault: key for fault, key in self._local_findings.items() if not isinstance(fault, ConfigWarning)}
+
+    @functools.cached_property
+    def _local_findings(self) -> _FaultKeys:
         return self._faults([_narrowed(each, self._known_managers(each), self.plugins) for each in self.resolved])
 
     def _common_faults(self) -> _FaultKeys:

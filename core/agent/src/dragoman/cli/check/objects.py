@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman.cli.check import names, pods, requests, values
-from dragoman.cli.check.parameters import Plugins, entry_errors, entry_warnings
+from dragoman.cli.check.parameters import Plugins, class_warnings, entry_errors, entry_warnings
 from dragoman.cli.check.results import Results
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman_allocator.decode import decode
@@ -83,6 +83,8 @@ class Objects:
                 entries = self._entries(place, "spec", opaque_configs(each.spec.config, "FromClass"), driver, plugins)
                 if entries is not None:
                     classes[each.metadata.name] = requests.Class(each.spec.selectors or (), list(entries.values()))
+                    expressions = [one.cel.expression for one in each.spec.selectors or () if one.cel]
+                    self._results.add(place, class_warnings(list(entries.values()), expressions, plugins), "spec")
             claims = {
                 (each.kind, each.metadata.namespace or "default", each.metadata.name): self._check_claim(
                     each, classes, driver, plugins

@@ -126,7 +126,16 @@ def request_errors(
             verdicts.append(list(manager.check_parameters(parameters)) if manager and manager.check_parameters else [])
         except InvalidConfig as error:
             verdicts.append(error.faults)
-    return min(verdicts, key=len)
+    return min(verdicts, key=lambda faults: sum(not isinstance(each, ConfigWarning) for each in faults))
+
+
+def class_warnings(configs: Sequence[OpaqueConfig], expressions: Sequence[str], plugins: Plugins) -> list[Fault]:
+    """Return the managers' warnings about the valid entries of a class with these selectors."""
+    if not configs:
+        return []
+    kinds = plugins.selected(required_values(expressions))
+    faults = request_errors(configs, "", kinds, plugins.kinds, plugins, class_known=False, namespace=None)
+    return [ConfigWarning("config", str(each)) for each in faults if isinstance(each, ConfigWarning)]
 
 
 def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, plugins: Plugins) -> Sequence[Fault]:

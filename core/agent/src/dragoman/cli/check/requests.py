@@ -11,7 +11,7 @@ from dragoman.cli.check.parameters import Plugins, request_errors, required_valu
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman.model.claims.parameters import Kind, covers, key_of, merge
 from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
-from dragoman_hookspecs import Fault, JsonObject, link_names
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, link_names
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
 from dragoman_kit.schema import below
 
@@ -109,9 +109,8 @@ def errors_by_key(
                 for path, each in entries.items()
                 if covers(each, request.name) and key_of(fault) in each.parameters
             ]
-            placed = (
-                Fault(below(setting[-1], fault.path), fault.message) if setting else Fault(request.path, str(fault))
-            )
+            kind = ConfigWarning if isinstance(fault, ConfigWarning) else Fault
+            placed = kind(below(setting[-1], fault.path), fault.message) if setting else kind(request.path, str(fault))
             yield placed, key_of(fault)
 
 
