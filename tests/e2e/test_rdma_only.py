@@ -7,6 +7,7 @@ import pytest
 
 from dragoman_testkit.rdma import SimulatedRdma
 from dragoman_testkit.sysfs import FakeSysfs, write_files
+from tests.e2e import objects
 from tests.e2e.trial import eventually
 
 pytestmark = pytest.mark.asyncio
@@ -14,7 +15,7 @@ pytestmark = pytest.mark.asyncio
 DEVICE = "nic-0000-01-00-0"
 
 
-async def test_specs_status_and_slices_follow_an_rdma_device_through_a_rename_and_a_driver_reload(make_trial, tmp_path):
+async def with_rdma_device(make_trial, tmp_path):
     function = FakeSysfs(tmp_path).add_pf("ib0", bus=1, vfs=0)
     shutil.rmtree(function / "net")
     rdma = SimulatedRdma(tmp_path)
@@ -22,6 +23,11 @@ async def test_specs_status_and_slices_follow_an_rdma_device_through_a_rename_an
     trial = await make_trial(deviceManagerConfigs={"netdev": {"selectors": [{"pciAddrs": [function.name]}]}})
     trial.configure(paths=trial.settings()["paths"] | {"sys": str(tmp_path)})
     await trial.start()
+    return trial, rdma, function
+
+
+async def test_specs_status_and_slices_follow_an_rdma_device_through_a_rename_and_a_driver_reload(make_trial, tmp_path):
+    trial, rdma, function = await with_rdma_device(make_trial, tmp_path)
 
     def specs():
         text = ""
@@ -58,3 +64,16 @@ async def test_specs_status_and_slices_follow_an_rdma_device_through_a_rename_an
     await eventually(lambda: "uverbs1" in specs(), "the device is recovered")
     await trial.until(lambda: is_published_as("mlx5_1"), "the slice has the new name")
     await trial.attached("app")
+
+
+async def test_only_the_pod_whose_containers_list_no_claim_gets_one_warning(make_trial, tmp_path):
+    trial, _, _ = await with_rdma_device(make_trial, tmp_path)
+    trial.start_pod("listed")
+    await trial.until(lambda: "infiniband" in trial.waits("listed"), "the runtime looks for the device nodes")
+    trial.delete_pod("listed")
+    trial.apply(objects.pod("bare", templates={"nic": "listed"}, containers={"app": [], "sidecar": []}))
+    await trial.running("bare")
+    await trial.until(lambda: trial.events("bare", "DeviceNodesUnused"), "the pod is warned")
+    (event,) = (each for each in trial.api.list("events") if each["reason"] == "DeviceNodesUnused")
+    assert event["count"] == 1
+    assert "/dev/infiniband/uverbs0 of claim nic (request net); add {name: nic}" in event["message"]

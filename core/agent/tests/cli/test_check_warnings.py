@@ -7,7 +7,7 @@ from click.testing import CliRunner
 from dragoman.cli.check import for_plugins
 from dragoman.cli.main import main
 
-from .test_check_manifests import DRIVER, device_class, entry, template
+from .test_check_manifests import DRIVER, device_class, entry, pod, request, template
 
 
 def warnings(*objects):
@@ -41,3 +41,42 @@ def test_explain_does_not_take_a_managers_warning_for_a_refusal():
     claim = template(entry(upDelay=250))["spec"]
     found = for_plugins.check(claim, [device_class()], driver=DRIVER, managers={"r": ["bond"]})
     assert (found.errors, ["down to 200" in each.message for each in found.warnings]) == ([], [True])
+
+
+APP = {"name": "app", "image": "i"}
+
+
+@pytest.mark.parametrize(
+    ("test", "parameters", "path"),
+    [
+        ("rdma", {}, "/dev/infiniband"),
+        ("rdma == true", {}, "/dev/infiniband"),
+        ("?rdma.orValue(false)", {}, "/dev/infiniband"),
+        ('rdmaDevice == "mlx5_0"', {}, "/dev/infiniband"),
+        ('driver == "efa"', {}, "/dev/infiniband"),
+        ('deviceManager == "macvlan"', {"parentRdma": True}, "/dev/infiniband"),
+        ("rdma", {"driver": "vfio-pci"}, "/dev/vfio"),
+        ('deviceManager == "sr-iov"', {"needVhostNet": True}, "/dev/vhost-net"),
+        ("rdma == false", {}, ""),
+        ('pool == "rdma"', {}, ""),
+    ],
+)
+def test_device_nodes_that_no_container_gets_are_a_warning(test, parameters, path):
+    found = warnings(device_class(entry(**parameters), test=test), template(), pod("a", containers=[APP]))
+    assert [f"no container gets {path} of claim c0" in each for each in found] == [True] * bool(path)
+
+
+@pytest.mark.parametrize(
+    ("test", "container", "words"),
+    [
+        ("rdma", {"resources": {"claims": [{"name": "c0"}]}}, ""),
+        ("rdma", {"resources": {"claims": [{"name": "c0", "request": "left"}]}}, "(request right)"),
+        ("rdma", {"securityContext": {"privileged": True}}, ""),
+        ('ifName == "eth1"', {"securityContext": {"capabilities": {"add": ["IPC_LOCK"]}}}, "if the devices have RDMA"),
+        ('deviceManager == "vlan"', {"securityContext": {"capabilities": {"add": ["IPC_LOCK"]}}}, ""),
+    ],
+)
+def test_what_a_container_asks_for_decides_on_that_warning(test, container, words):
+    both = template(requests=[request("left"), request("right")])
+    found = warnings(device_class(test=test), both, pod("a", containers=[APP | container]))
+    assert [words in each for each in found] == [True] * bool(words)

@@ -58,7 +58,7 @@ class Explainers:
         report = replace(
             report,
             notes=notes,
-            causes=[each for each in found if isinstance(each, Cause)],
+            causes=[*(each for each in found if isinstance(each, Cause)), *report.causes],
             origins=[each for each in found if isinstance(each, Origin)],
             facts=[each for each in found if isinstance(each, Fact)],
         )

@@ -8,6 +8,7 @@ from dataclasses import replace
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import AllocatorError
 from dragoman_explain import _headlines, holders, rights, scheduling
+from dragoman_explain._device_nodes import unused_nodes
 from dragoman_explain._phrases import Phrase, of_reason
 from dragoman_explain.allocated import evicted, held, unpublished
 from dragoman_explain.cluster_state import ClusterState
@@ -51,6 +52,12 @@ def _report(cluster: ClusterState, found: Subject, nearest: int | None, check: P
         errors, warnings = check.of(cluster, found, nodes)
         found.blocked += errors
         notes += warnings
+    causes = []
+    if unused := unused_nodes(cluster, found, nodes, check.driver):
+        if found.pod is not None and found.pod.status.phase == "Running":
+            causes.append(unused)
+        else:  # A cause would be taken for the reason why it waits.
+            notes.append("; ".join(filter(None, (unused.text, unused.advice))))
     if found.hidden:
         notes.append(f"you may not read {', '.join(dict.fromkeys(found.hidden))}")
     report = Report(
@@ -58,6 +65,7 @@ def _report(cluster: ClusterState, found: Subject, nearest: int | None, check: P
         state=State.ALLOCATED,
         text=_allocated_text(found),
         notes=list(dict.fromkeys([*found.notes, *notes])),
+        causes=causes,
         bound_to=found.node,
         held=held(cluster, found),
         evictions=evicted(cluster, found),

@@ -14,6 +14,7 @@ Specs need no fsync: a reboot may empty the folder anyway, and recovery rewrites
 from __future__ import annotations
 
 import hashlib
+import json
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
@@ -63,6 +64,14 @@ class CdiFolder:
             env={variable: key.request, **edits.env}, device_nodes=edits.device_nodes, mounts=edits.mounts
         )
         self._write("device", key, edits)
+
+    def device_nodes(self, key: AllocationKey) -> list[str] | None:
+        """Return the paths of the nodes in the device's spec, or None while that cannot be read."""
+        try:
+            (device,) = json.loads(self._path("device", key).read_bytes())["devices"]
+        except (OSError, ValueError, KeyError):
+            return None
+        return [each["path"] for each in device["containerEdits"].get("deviceNodes", ())]
 
     async def remove_device(self, key: AllocationKey) -> None:
         """Remove the device's spec; absent is success."""

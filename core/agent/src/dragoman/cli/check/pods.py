@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final, TypeAlias
 
+from dragoman.cli.check import device_nodes
 from dragoman.cli.check.requests import Request
 from dragoman.cli.check.results import Results
 from dragoman.model.claims.parameters import COMMON_KEYS
@@ -43,6 +44,7 @@ def check(pods: Iterable[Manifest], claims: Mapping[Key, Claim], results: Result
         namespace = str((isinstance(metadata, dict) and metadata.get("namespace")) or "default")
         keys = {each.name: key for each in spec.resource_claims or () if (key := _key(each, namespace)) in claims}
         faults = [*_unknown_requests(spec, keys, claims), *_name_clashes(keys, claims)]
+        faults += device_nodes.check(pod["spec"], _named_requests(keys, claims))
         ours = [request for key in keys.values() for request in claims[key].ours]
         if ours and pod["spec"].get("hostNetwork") is True:
             text = "a pod on the host's network has no network namespace to attach a link to"
@@ -63,6 +65,13 @@ def _key(claim: PodClaim, namespace: str) -> Key:
     if claim.resource_claim_name:
         return "ResourceClaim", namespace, claim.resource_claim_name
     return "ResourceClaimTemplate", namespace, claim.resource_claim_template_name or ""
+
+
+def _named_requests(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[tuple[list[str], Request]]:
+    """Yield each request with the names of its claim in the pod. Each name of a template is another claim."""
+    for name, key in keys.items():
+        names = [each for each in keys if keys[each] == key] if key[0] == "ResourceClaim" else [name]
+        yield from ((names, request) for request in claims[key].ours)
 
 
 def _needs_link(request: Request) -> bool:

@@ -39,6 +39,8 @@ class Request:
     configs: Sequence[OpaqueConfig]
     values: JsonObject
     kinds: Sequence[Kind]
+    expressions: Sequence[str]
+    """The CEL selectors of its class, and its own."""
     new_interface: str
     """The name that its link gets in the pod; empty if none is set or no link is added."""
 
@@ -58,7 +60,8 @@ def resolve(
     for path, name, part in every:
         of_class = classes.get(part.device_class_name, Class((), ()))
         selectors = [*of_class.selectors, *(part.selectors or ())]
-        required = required_values([each.cel.expression for each in selectors if each.cel])
+        expressions = [each.cel.expression for each in selectors if each.cel]
+        required = required_values(expressions)
         configs = [*of_class.configs, *(each for each in own if covers(each, name))]
         # An entry for all requests says nothing about which of several classes are the driver's.
         one_class = all(other.device_class_name == part.device_class_name for _, _, other in every)
@@ -74,6 +77,7 @@ def resolve(
             configs=configs,
             values=values,
             kinds=kinds,
+            expressions=expressions,
             new_interface="" if _in_place(part, kinds, plugins) else values.get("podIfName") or "",
         )
 

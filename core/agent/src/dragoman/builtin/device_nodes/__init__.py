@@ -1,0 +1,1 @@
+"""Warns a pod of device nodes that none of its containers gets."""

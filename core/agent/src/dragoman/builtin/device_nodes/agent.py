@@ -1,0 +1,100 @@
+"""Looks at each new pod once it has its devices. Only a pod with device nodes costs a request."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.app.components import Components
+from dragoman.builtin_registry import hookimpl
+from dragoman.kube.client.rest import decode
+from dragoman.model.allocations.descriptions import is_available
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.claims.status import Event
+from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector
+from dragoman_kit import device_nodes
+
+
+class _Device(NamedTuple):
+    claim: str
+    request: str
+    paths: Sequence[str]
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _UnusedNodes(agent)
+
+
+class _UnusedNodes:
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+        self._seen: dict[str, asyncio.Task[None] | None] = {}
+        """By sandbox id."""
+
+    @hookimpl
+    def claim_reconciled(self, uid: str) -> None:
+        context = self._agent.current.engine.context
+        for id_ in self._seen.keys() - context.sandboxes.running.keys():
+            if task := self._seen.pop(id_):
+                task.cancel()
+        for running in context.sandboxes.users(context.ledger.of_claim(uid)):
+            sandbox = running.sandbox
+            # The previous agent has looked at a pod that already had containers.
+            if sandbox.id in self._seen or sandbox.has_containers or (devices := self._devices(sandbox)) is None:
+                continue
+            self._seen[sandbox.id] = asyncio.create_task(self._warn(sandbox, devices)) if devices else None
+
+    @hookimpl
+    def deactivating(self) -> None:
+        for task in filter(None, self._seen.values()):
+            task.cancel()
+
+    def _devices(self, sandbox: Sandbox) -> list[_Device] | None:
+        """Return the pod's devices that have nodes, or None while it lacks a device."""
+        engine, found = self._agent.current.engine, []
+        for row in engine.sandboxes.rows(sandbox):
+            if row.admin_access:
+                continue
+            is_ready = is_available(row, engine.context.ledger.attached(row.key))
+            if not is_ready or (paths := self._agent.clients.cdi.device_nodes(row.key)) is None:
+                return None
+            if paths:
+                found.append(_Device(row.claim.name, row.key.request, paths))
+        return found
+
+    async def _warn(self, sandbox: Sandbox, devices: Sequence[_Device]) -> None:
+        if (pod := await self._read(sandbox)) is None:
+            return
+        nodes = [
+            device_nodes.RequestNodes(names=_names_in(pod, each.claim), request=each.request, paths=each.paths)
+            for each in devices
+        ]
+        if problem := device_nodes.unused(pod["spec"], nodes):
+            message = f"{problem.message}; {problem.advice}, and recreate the pod"
+            self._agent.current.engine.context.events.enqueue(Event.on_pod(sandbox, problem.reason, message))
+
+    async def _read(self, sandbox: Sandbox) -> JsonObject | None:
+        """The agent may list pods, but not get one."""
+        path = api_path("/api/v1/namespaces", sandbox.pod_namespace, "pods")
+        fields = {"spec.nodeName": self._agent.live.now.node, "metadata.name": sandbox.pod_name}
+        backoff = Backoff(1.0, 300.0)
+        while True:
+            try:
+                body = await self._agent.side_client.get(path, {"fieldSelector": field_selector(fields)})
+                pods = decode(path, body, dict).get("items") or ()
+            except DragomanError as error:
+                logger.debug("cannot read the containers of {}, will retry: {}", sandbox, error)
+                await self._agent.clock.sleep(backoff.next())
+            else:
+                return next((each for each in pods if each["metadata"]["uid"] == sandbox.pod_uid), None)
+
+
+def _names_in(pod: JsonObject, claim: str) -> list[str]:
+    generated = (pod.get("status") or {}).get("resourceClaimStatuses") or ()
+    entries = (*(pod["spec"].get("resourceClaims") or ()), *generated)
+    return [each["name"] for each in entries if each.get("resourceClaimName") == claim]

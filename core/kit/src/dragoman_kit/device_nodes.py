@@ -1,0 +1,77 @@
+"""Device nodes, such as those of RDMA, reach only the containers that list their claim. A link reaches the pod."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman_hookspecs import JsonObject, Problem, values
+from dragoman_kit.wording import some
+
+__all__ = ["UNUSED", "RequestNodes", "expected", "unused"]
+
+UNUSED: Final = "DeviceNodesUnused"
+"""The reason of the problem that ``unused`` returns."""
+_WITH_OWN_RDMA: Final = (None, "netdev", "sr-iov")
+"""The managers, if known, whose attribute ``rdma`` is about the device. For the others it is about a parent."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RequestNodes:
+    """The ``paths`` that a request or subrequest gives. ``names`` are those of its claim in ``spec.resourceClaims``."""
+
+    names: Sequence[str]
+    request: str
+    paths: Sequence[str]
+
+
+def expected(attributes: Mapping[str, object], parameters: JsonObject) -> list[str]:
+    """Return where a device of a standard manager will have nodes, by its known attribute values and parameters."""
+
+    def is_on(key: str) -> bool:
+        return values.BOOLEAN.normalise(parameters.get(key)) is True
+
+    paths = []
+    has_rdma = attributes.get("rdma") is True and attributes.get("deviceManager") in _WITH_OWN_RDMA
+    if "vfio" in str(parameters.get("driver") or attributes.get("driver")):
+        paths.append("/dev/vfio")
+    elif has_rdma or is_on("parentRdma"):
+        paths.append("/dev/infiniband")
+    if is_on("needVhostNet"):
+        paths.append("/dev/vhost-net")
+    return paths
+
+
+def unused(spec: JsonObject, nodes: Iterable[RequestNodes]) -> Problem | None:
+    """Return one warning about the nodes that no container in a pod's spec gets.
+
+    A claim without names is left out: the scheduler generated it for the extended resources of a container.
+    """
+    paths: set[str] = set()
+    requests: dict[str, set[str]] = {}
+    for each in nodes:
+        request = each.request.partition("/")[0]
+        if each.paths and each.names and not _reaches_a_container(spec, each.names, request):
+            paths.update(each.paths)
+            requests.setdefault(each.names[0], set()).add(request)
+    if not requests:
+        return None
+    claims = " and ".join(f"claim {name} (request {', '.join(sorted(own))})" for name, own in requests.items())
+    entries = " and ".join(f"{{name: {name}}}" for name in requests)
+    return Problem(
+        reason=UNUSED,
+        message=f"no container gets {some(sorted(paths))} of {claims}",
+        advice=f"add {entries} to resources.claims of each container that needs these device nodes",
+    )
+
+
+def _reaches_a_container(spec: JsonObject, names: Sequence[str], request: str) -> bool:
+    for container in (*(spec.get("containers") or ()), *(spec.get("initContainers") or ())):
+        match container:
+            case {"securityContext": {"privileged": True}}:  # It has all device nodes of its host.
+                return True
+            case {"resources": {"claims": list(uses)}}:
+                if any(use and use.get("name") in names and use.get("request") in (None, "", request) for use in uses):
+                    return True
+    return False
