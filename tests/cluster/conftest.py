@@ -19,7 +19,7 @@ from tests.cluster.container_runtime import RUNTIME
 from tests.cluster.node import Node, fresh
 
 HERE = Path(__file__).parent
-_LOGS = {"agent": 60, "controller": 30, "kubelet": 30, RUNTIME: 15}
+_LOGS = {"agent": 60, "controller": 30, "kueue": 15, "kubelet": 30, RUNTIME: 15}
 """Logs that a failure shows, and how many lines."""
 _NODES = pytest.StashKey[Sequence[Node]]()
 _GROUPS = {"daemonset": "chart", "fleet": "fleet", "sriov": "fleet", "migration": "migration"}

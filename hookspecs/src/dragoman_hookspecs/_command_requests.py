@@ -64,6 +64,8 @@ class RegisterChecks:
     in the same order. Objects that differ may share a name, as in overlays. The command itself reports other versions.
     A ``ConfigWarning`` in the list is shown, but does not fail the command. A plugin's checks run in the order in
     which it added them, so a later one can use the objects of an earlier one.
+
+    ``add("*", "*", check)`` registers a check of pods and of workloads of any kind.
     """
 
     add: Callable[[str, str, CheckObjects], None]

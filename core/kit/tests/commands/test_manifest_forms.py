@@ -86,7 +86,7 @@ def test_the_first_of_several_merged_mappings_wins():
     assert list(documents.parse(text)) == [yaml.safe_load(text)]
 
 
-def test_unrelated_files_in_a_folder_are_skipped(tmp_path, capsys):
+def test_unrelated_files_in_a_folder_are_skipped_and_named(tmp_path, capsys):
     files = {
         "pods.YAML": YAML,
         "Chart.yaml": "apiVersion: v2\nname: app",
@@ -99,7 +99,12 @@ def test_unrelated_files_in_a_folder_are_skipped(tmp_path, capsys):
         (tmp_path / name).write_text(text)
     assert [each.body for each in read([tmp_path], {"Pod"})] == PODS
     warnings = capsys.readouterr().err
-    assert [name for name in files if name in warnings] == ["stack.yaml", "tsconfig.json", "template.yaml"]
+    assert [name for name in files if name not in warnings] == ["pods.YAML"]
+
+
+def test_an_object_whose_kind_ends_in_list_is_kept():
+    (found,) = parse(b"{apiVersion: example.com/v1, kind: AccessList, metadata: {name: a}, spec: {}}", "file")
+    assert found.body["kind"] == "AccessList"
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])

@@ -177,12 +177,14 @@ def _read_cluster(query: Query, connect: Connect) -> tuple[dict[str, Sequence[Js
 def _read_files(files: Sequence[Path]) -> dict[str, Sequence[JsonObject]]:
     objects: dict[str, list[JsonObject]] = {kind: [] for kind in _KINDS}
     seen = set()
-    for each in manifests.unique(manifests.read(files, _KINDS)):
+    found = manifests.unique(manifests.read(files, _KINDS))
+    for each in found:
         seen.add(kind := str(each.body.get("kind", "documents without a kind")))
         if kind in objects:
             objects[kind].append(_checked(each))
     if not any(objects.values()):
         raise manifests.none_of(files, _KINDS, seen)
+    manifests.note_unused(each for each in found if str(each.body.get("kind")) not in objects)
     return dict(objects)
 
 

@@ -12,6 +12,7 @@ from dragoman_explain._absent_devices import absent_devices
 from dragoman_explain._agents import with_agents
 from dragoman_explain._changed_classes import with_changed_classes
 from dragoman_explain._health import with_health
+from dragoman_explain._kueue import with_queue
 from dragoman_explain._misspellings import Misspellings
 from dragoman_explain._wording import with_cause_first
 from dragoman_explain.cluster_state import ClusterState
@@ -66,7 +67,8 @@ class Explainers:
         absent = absent_devices(cluster, report, self.objects, self.driver)
         report = self.misspellings.extend(report, correct=absent.values)
         report = replace(report, causes=[*report.causes, *absent.causes])
-        report = with_cause_first(with_agents(report, request))
+        report = with_agents(report, request)
+        report = with_cause_first(with_queue(cluster, report, self.objects))
         return with_changed_classes(cluster, report, self.driver)
 
 

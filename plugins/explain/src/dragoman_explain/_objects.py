@@ -24,6 +24,10 @@ class Objects:
             self._read[key] = self._merged(*key)
         return self._read[key]
 
+    def was_listed(self, body: JsonObject) -> bool:
+        """Return whether an explainer has asked for an object's kind."""
+        return any(kind.kind == body["kind"] for kind, _ in self._read)
+
     def _merged(self, kind: ObjectKind, namespace: str) -> Sequence[JsonObject] | None:
         store, given = self._store, self._given(kind)
         if store.from_files:

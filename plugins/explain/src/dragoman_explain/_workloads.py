@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
+from dragoman_explain._kueue import suspended_jobs
 from dragoman_explain.store import WORKLOADS, Key, Store, Unusable
 from dragoman_hookspecs import JsonObject
 
@@ -51,6 +52,8 @@ def _owners(metadata: JsonObject) -> Iterator[tuple[str, str]]:
 def _why_no_pods(store: Store, key: Key) -> str:
     if store.hides(Key("Pod", key.namespace, "")):
         return f"you may not list pods in namespace {key.namespace}, so those of {key} are unknown: name one of them"
+    if why := suspended_jobs(store).get(key):
+        return f"{key} has no pods: {why}"
     if key in store.objects:
         return f"{key} has no pods: {_reason(store, key)}"
     owners = {

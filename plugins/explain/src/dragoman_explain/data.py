@@ -52,6 +52,7 @@ def _report(report: Report) -> JsonObject:
     members |= {"state": report.state.value, "text": str(report.text)}
     more: JsonObject = {
         "before": report.before.value if report.before is not None else None,
+        "partial": report.partial,
         "blockedBy": [_reason(each) for each in report.blocked],
         "causes": [_filled(asdict(each)) for each in report.causes],
         "origins": [asdict(each) for each in report.origins],

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Final
 
+from dragoman_explain import _kueue
 from dragoman_explain._workloads import pods_of
 from dragoman_explain.release import release_of
 from dragoman_explain.store import CLUSTER, GROUP, NAMESPACED, PLURALS, WORKLOADS, Key, Store, Unusable
@@ -90,10 +91,16 @@ class Live:
                 if pods_of(store, key):
                     continue
                 self._get(store, key)
+                self.list_queued(store, key.namespace)
             if key not in store.objects:
                 with suppress(ApiRefused):  # it is only a hint, and a tenant may not list other namespaces
                     found = self.reader.require(_kind(key.kind), fields={"metadata.name": key.name})
                     store.namesakes |= {Key(key.kind, each["metadata"]["namespace"], key.name) for each in found}
+
+    def list_queued(self, store: Store, namespace: str) -> None:
+        """Add Kueue's Workloads of one namespace or all, which explain the jobs that have no pods yet."""
+        with suppress(ApiRefused):  # the answer about pods and claims does not depend on them
+            store.others += [Manifest(CLUSTER, each) for each in self.reader.require(_kueue.WORKLOADS, namespace)]
 
     def _list_in(self, store: Store, kind: str, namespaces: Collection[str], *, everywhere: bool) -> set[str] | None:
         """Return the namespaces that were listed; None for all."""

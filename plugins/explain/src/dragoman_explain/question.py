@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -12,7 +12,8 @@ from typing import Final
 
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.features import Features
-from dragoman_explain import _running_pod, _workloads, inputs, naming, rights
+from dragoman_explain import _kueue, _running_pod, _workloads, inputs, naming, rights
+from dragoman_explain._asked import Asked
 from dragoman_explain._explainers import Explainers
 from dragoman_explain._misspellings import Misspellings
 from dragoman_explain._objects import Objects
@@ -22,12 +23,14 @@ from dragoman_explain.live import Live
 from dragoman_explain.parameters import ParameterCheck
 from dragoman_explain.release import features, implied_gates, implied_release
 from dragoman_explain.report import Report
-from dragoman_explain.store import WORKLOADS, Key, Misused, Store, Unusable, key_of
+from dragoman_explain.store import WORKLOADS, Key, Misused, Store, Unusable
 from dragoman_explain.subjects import subject
 from dragoman_hookspecs import CheckParameters, Cluster, Connect, Connection, Explainer
 from dragoman_kit.commands import manifests
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.reader import ClusterReader
+from dragoman_kit.commands.workloads import pod_templates
+from dragoman_kit.wording import some
 
 _STDIN: Final = "-"
 _ACCOUNTING: Final = "DRANodeAllocatableResources"
@@ -67,15 +70,6 @@ class Answer:
     unreadable: Sequence[str] = ()
 
 
-@dataclass(slots=True)
-class _Asked:
-    """The subjects by key, with the manifests of those that come from files."""
-
-    keys: list[Key]
-    new: dict[Key, Manifest]
-    beside: list[Manifest]
-
-
 def answer(question: Question, connect: Connect, check: CheckParameters, now: datetime) -> Answer:
     """Report on every subject. Raises ``DragomanError``."""
     try:
@@ -89,7 +83,7 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
     with ExitStack() as stack:
         if connection := None if question.files else stack.enter_context(_cluster(question, connect)):
             question = replace(question, context_namespace=connection.namespace)
-        asked = _asked(question)
+        asked = Asked.of(question.subjects, question.home)
         gates, store = _read_cluster(question, asked, connection) if connection else _read_files(question)
     asked.keys = _workloads.as_pods(store, asked.keys)
     replaced = [key for key, manifest in asked.new.items() if _recreates(store, key, manifest)]
@@ -100,25 +94,70 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
     before = store.copy()
     new = asked.new.keys() | _change(question, store)
     cluster = ClusterState.of(store, gates, now)
-    reports = explain(cluster, asked.keys or _pending(cluster, question.namespace), new, question.devices, check)
-    reports = _with_explainers(question, connect, cluster, reports)
+    reports = _explain(
+        cluster, asked.keys or _pending(cluster, question.namespace), asked, new, question.devices, check
+    )
+    reports = _with_explainers(question, connect, cluster, reports, asked)
+    if not asked.keys:
+        for job, why in _kueue.suspended_jobs(store).items():
+            if question.namespace in (None, job.namespace):
+                manifests.note(f"{job} waits: {why}")
     if question.what_if or question.without:
         reports = _compared(reports, ClusterState.of(before, gates, now), asked, question.namespace, check)
     reports = [_as_recreated(each) if each.key in replaced else each for each in reports]
+    reports = [_as_partial(each, asked.partial[each.key]) if each.key in asked.partial else each for each in reports]
     return Answer(gates.rules, reports, rights.unreadable(store))
 
 
+def _explain(
+    cluster: ClusterState,
+    keys: Sequence[Key],
+    asked: Asked,
+    new: Collection[Key],
+    nearest: int | None,
+    check: ParameterCheck,
+) -> list[Report]:
+    """Explain the subjects that compete for devices, then each group that does not."""
+    apart = {key for group in asked.apart for key in group}
+    reports = explain(cluster, [key for key in keys if key not in apart], new, nearest, check)
+    for group in asked.apart:
+        reports += explain(ClusterState.of(cluster.store, cluster.features, cluster.now), group, new, nearest, check)
+    return reports
+
+
 def _with_explainers(
-    question: Question, connect: Connect, cluster: ClusterState, reports: Sequence[Report]
+    question: Question, connect: Connect, cluster: ClusterState, reports: Sequence[Report], asked: Asked
 ) -> list[Report]:
     """Connect again on demand: while a connection's thread runs, nodes cannot be tried in several processes."""
     with ExitStack() as stack:
         reader = cache(lambda: ClusterReader(stack.enter_context(_cluster(question, connect))))
-        explainers = Explainers(
-            question.explainers, Objects(cluster.store, reader, question.home), question.driver, Misspellings(cluster)
-        )
+        objects = Objects(cluster.store, reader, question.home)
+        explainers = Explainers(question.explainers, objects, question.driver, Misspellings(cluster))
         explained = (explainers.extend(cluster, each) for each in reports)
-        return [_running_pod.extend(cluster, each, explainers.objects, question.driver) for each in explained]
+        extended = [_running_pod.extend(cluster, each, objects, question.driver) for each in explained]
+    _note_unused(cluster.store, objects, asked)
+    return extended
+
+
+def _note_unused(store: Store, objects: Objects, asked: Asked) -> None:
+    """Report the objects in files that had no part in the answer."""
+    unused, untried = [], []
+    in_subjects = set(map(id, asked.beside))
+    for each in store.others:
+        if _kueue.is_workload(each.body):
+            continue
+        if not pod_templates(each.body):
+            unused += [] if objects.was_listed(each.body) else [each]
+        elif id(each) not in in_subjects:
+            untried.append(manifests.title(each.body))
+    manifests.note_unused(unused)
+    if untried:
+        manifests.note(f"not tried: the pod templates of {some(untried)}; to try one, give its file as the subject")
+
+
+def _as_partial(report: Report, place: str) -> Report:
+    note = f"{place} looks like a pod spec and may be partial; one pod was tried, and the exit code ignores it"
+    return replace(report, partial=True, notes=[*report.notes, note])
 
 
 def _recreates(store: Store, key: Key, manifest: Manifest) -> bool:
@@ -145,33 +184,6 @@ def _checked(question: Question) -> Question:
     return replace(question, subjects=subjects)
 
 
-def _asked(question: Question) -> _Asked:
-    asked = _Asked([], {}, [])
-    for text in question.subjects:
-        if naming.is_file(text):
-            _from_file(asked, text, question.home)
-        else:
-            asked.keys.append(naming.parse(text, question.home))
-    return asked
-
-
-def _from_file(asked: _Asked, text: str, namespace: str) -> None:
-    found = [each for manifest in inputs.read([Path(text)], namespace) for each in inputs.expand(manifest)]
-    subjects = []
-    for manifest in found:
-        key = key_of(manifest, namespace)
-        if key is not None and key.kind in naming.SUBJECTS:
-            subjects.append(key)
-            asked.new[key] = manifest
-        else:
-            asked.beside.append(manifest)
-    # A template is a subject only if the file has no pod or claim.
-    wanted = [key for key in subjects if key.kind != "ResourceClaimTemplate"] or subjects
-    if not wanted:
-        raise Unusable(f"{text} has no claim, template or pod to explain: give a cluster's manifests with -f")
-    asked.keys += wanted
-
-
 def _read_files(question: Question) -> tuple[Features, Store]:
     store = Store(from_files=True)
     kinds = {key.kind for key in inputs.fill(store, question.files, question.home)}
@@ -181,7 +193,7 @@ def _read_files(question: Question) -> tuple[Features, Store]:
     return features(question.release or implied_release(store), question.gates, implied_gates(store)), store
 
 
-def _read_cluster(question: Question, asked: _Asked, connection: Cluster) -> tuple[Features, Store]:
+def _read_cluster(question: Question, asked: Asked, connection: Cluster) -> tuple[Features, Store]:
     live = Live.of(connection)
     release = question.release or live.release()
     named = [*asked.keys, *(naming.parse(text, question.home) for text in question.without)]
@@ -194,6 +206,8 @@ def _read_cluster(question: Question, asked: _Asked, connection: Cluster) -> tup
     unnamed = [] if asked.keys else [key for key in store.objects if key.kind in naming.SUBJECTS]
     unnamed += [pod for key in asked.keys if key.kind in WORKLOADS for pod in _workloads.pods_of(store, key)]
     live.fetch_unlisted(store, [*named, *unnamed], asked.new)
+    if not asked.keys:
+        live.list_queued(store, question.namespace or "")
     live.look_for_missing(store, [key for key in asked.keys if key not in asked.new])
     return gates, store
 
@@ -238,10 +252,10 @@ def _waits(cluster: ClusterState, key: Key) -> bool:
 
 
 def _compared(
-    reports: Sequence[Report], before: ClusterState, asked: _Asked, namespace: str | None, check: ParameterCheck
+    reports: Sequence[Report], before: ClusterState, asked: Asked, namespace: str | None, check: ParameterCheck
 ) -> list[Report]:
     """Add the state that each subject has without the changes, if it exists without them."""
     keys = [*(asked.keys or _pending(before, namespace)), *(report.key for report in reports)]
     existing = [key for key in keys if key in before.store.objects]
-    states = {each.key: each.state for each in explain(before, existing, asked.new, 0, check)}
+    states = {each.key: each.state for each in _explain(before, existing, asked, asked.new, 0, check)}
     return [replace(report, before=states.get(report.key)) for report in reports]

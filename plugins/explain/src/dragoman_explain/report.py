@@ -125,7 +125,7 @@ class Report:
     """One subject; ``nodes`` are sorted: where it fits, then near misses. ``before``: its state without the changes.
 
     ``causes``, ``origins`` and ``facts`` are from the plugins' explainers. ``text`` has the ``main_cause``.
-    ``bound_to`` is a pod's node.
+    ``bound_to`` is a pod's node. The template of a ``partial`` pod may be incomplete, so its state is only a warning.
     """
 
     key: Key
@@ -144,6 +144,7 @@ class Report:
     facts: Sequence[hookspecs.Fact] = ()
     main_cause: hookspecs.Cause | None = None
     running: Running | None = None
+    partial: bool = False
 
     @property
     def is_stuck_on_nodes(self) -> bool:
@@ -154,7 +155,7 @@ class Report:
 
 def exit_code(reports: Sequence[Report]) -> Exit:
     """Return the exit code for all subjects together."""
-    states = {report.state for report in reports}
+    states = {report.state for report in reports if not report.partial}
     if State.STUCK in states:
         return Exit.STUCK
     return Exit.UNDECIDED if State.UNDECIDED in states else Exit.GOOD

@@ -45,7 +45,8 @@ def _sections(reports: Sequence[Report], nodes: int) -> Iterator[list[str]]:
 
 
 def _report(report: Report, shown: int) -> Iterator[str]:
-    yield report.text
+    is_warning = report.partial and report.state in (State.STUCK, State.UNDECIDED)
+    yield f"warning: {report.text}" if is_warning else report.text
     if report.before is not None:
         yield f"  without the change: {report.before.value}"
     yield from _causes(report)

@@ -6,12 +6,11 @@ What fails under Multus too is an error. What only Dragoman refuses is a warning
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Iterator, Mapping, Sequence
-from functools import partial
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
-from dragoman_kit.commands.manifests import runs_several_pods
+from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.wording import similar_names
 from dragoman_multus import _addressing, _annotation, _sysctls, _translate
 from dragoman_multus._claims import claim_spec
@@ -20,17 +19,8 @@ from dragoman_multus._go_json import Unsupported, shown
 from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._syntax_faults import SyntaxFault
-from dragoman_multus._workloads import is_misspelt, part
+from dragoman_multus._workloads import is_misspelt, objects, part
 
-_TEMPLATE: Final = ("spec", "template")
-_PODS: Final[Mapping[tuple[str, str], tuple[str, ...]]] = {
-    ("v1", "Pod"): (),
-    ("v1", "ReplicationController"): _TEMPLATE,
-    **{("apps/v1", kind): _TEMPLATE for kind in ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")},
-    ("batch/v1", "Job"): _TEMPLATE,
-    ("batch/v1", "CronJob"): ("spec", "jobTemplate", *_TEMPLATE),
-}
-"""Where each kind keeps its pod."""
 _SUGGESTIONS: Final = 20  # They are slow to find among many definitions.
 
 
@@ -38,8 +28,7 @@ def register(request: RegisterChecks) -> None:
     """Add the checks. That of definitions comes first, because the others use its result."""
     checker = _Checker()
     request.add("k8s.cni.cncf.io/v1", "NetworkAttachmentDefinition", checker.definitions)
-    for (version, kind), keys in _PODS.items():
-        request.add(version, kind, partial(checker.workloads, keys))
+    request.add("*", "*", checker.workloads)
 
 
 class _Checker:
@@ -49,9 +38,9 @@ class _Checker:
         self._without_namespace: set[str] = set()
         self._suggestions = 0
 
-    def definitions(self, objects: Sequence[JsonObject]) -> list[list[Fault]]:
+    def definitions(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
         results, footprints = [], {}
-        for index, body in enumerate(objects):
+        for index, body in enumerate(bodies):
             network, faults = self._definition(body)
             results.append(faults)
             if network:
@@ -61,8 +50,8 @@ class _Checker:
             results[index] += [ConfigWarning(each.path, each.message) for each in neighbours.conflicts(own)]
         return [list(map(_translate.located, faults)) for faults in results]
 
-    def workloads(self, keys: Sequence[str], objects: Sequence[JsonObject]) -> list[list[Fault]]:
-        return [list(self._workload(each, keys)) for each in objects]
+    def workloads(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
+        return [list(self._workload(each)) for each in bodies]
 
     def _definition(self, body: JsonObject) -> tuple[Network | None, list[Fault]]:
         network, faults = None, list[Fault]()
@@ -78,30 +67,38 @@ class _Checker:
                 self._without_namespace.add(name.name)
         return network, faults
 
-    def _workload(self, body: JsonObject, keys: Sequence[str]) -> Iterator[Fault]:
-        yield from _misplaced(body, keys)
-        pod, prefix = part(body, *keys), _prefix(keys)
+    def _workload(self, body: JsonObject) -> Iterator[Fault]:
+        for template in pod_templates(body, include_missing=True):
+            if template.prefix is not None:
+                yield from _misplaced(body, template)
+                for fault in self._template(body, template):
+                    yield template.finding(_annotation.located(fault, template.prefix))
+
+    def _template(self, body: JsonObject, template: PodTemplate) -> list[Fault]:
+        pod = template.body
         if (text := part(pod, "metadata", "annotations").get(NETWORKS_ANNOTATION)) in (None, ""):
-            return
+            return []
         if not isinstance(text, str):
             faults = [Fault("networks", f"must be a string, not {shown(text)}; put it in quotes")]
         elif part(pod, "spec").get("hostNetwork") is True:
             faults = [ConfigWarning("networks", "ignored, as by Multus, because of hostNetwork")]
         else:
             try:
-                faults = self._attachments(text, body, part(pod, "spec"))
+                faults = self._attachments(text, body, template)
             except InvalidConfig as error:
                 faults = [_unserved(each) if isinstance(each, Unsupported) else each for each in error.faults]
-        yield from (_annotation.located(each, prefix) for each in faults)
+        return faults
 
-    def _attachments(self, text: str, workload: JsonObject, spec: JsonObject) -> list[Fault]:
+    def _attachments(self, text: str, workload: JsonObject, template: PodTemplate) -> list[Fault]:
         """Return the warnings. Raises ``InvalidConfig``."""
         namespace = str(part(workload, "metadata").get("namespace") or "")
         attachments = _annotation.parse_annotation(text, namespace or "default")
         given = {each.network: self._given(each.network, namespace) for each in attachments}
         networks = {name: network for name, found in given.items() if found and (network := self._networks[found])}
         if len(networks) == len(given):
-            notes = claim_spec(attachments, networks, "", _sysctls.of_attachments(spec, text)).notes
+            notes = claim_spec(
+                attachments, networks, "", _sysctls.of_attachments(part(template.body, "spec"), text)
+            ).notes
         else:
             notes = tuple(note for each in attachments for note in each.notes)
         warnings: list[Fault] = [each for each in notes if isinstance(each, ConfigWarning)]
@@ -109,7 +106,7 @@ class _Checker:
             if self._networks and not given[each.network]:
                 message = f"{each.network} is not among the definitions; {self._advice(each.network)}"
                 warnings.append(ConfigWarning(f"networks[{index}]", message))
-            if message := _repeated_address(workload, each, networks.get(each.network)):
+            if message := _repeated_address(template, each, networks.get(each.network)):
                 warnings.append(ConfigWarning(f"networks[{index}]", message))
         return warnings
 
@@ -131,16 +128,16 @@ class _Checker:
         return f"did you mean {names[close[0]]}?" if close else "the pod waits unless the cluster has it"
 
 
-def _repeated_address(workload: JsonObject, attachment: _annotation.Attachment, network: Network | None) -> str:
+def _repeated_address(template: PodTemplate, attachment: _annotation.Attachment, network: Network | None) -> str:
     """Return the warning for a static address that all replicas get, or ""."""
     addresses = list(attachment.ips)
     if network:
         # A bridge may end at its node, and a DaemonSet has one pod there.
-        is_alone = network.link.plugin == "bridge" and workload.get("kind") == "DaemonSet"
+        is_alone = network.link.plugin == "bridge" and template.per_node
         if is_alone or network.ipam.plugin in ("", "dhcp"):
             return ""
         addresses += [each.address for each in network.ipam.addresses]
-    if not (addresses and runs_several_pods(workload)):
+    if not (addresses and template.has_replicas):
         return ""
     return (
         f"all replicas ask for the same static address {addresses[0]} on {attachment.network}; to give each its own, "
@@ -148,21 +145,22 @@ def _repeated_address(workload: JsonObject, attachment: _annotation.Attachment, 
     )
 
 
-def _misplaced(body: JsonObject, keys: Sequence[str]) -> Iterator[Fault]:
+def _misplaced(body: JsonObject, template: PodTemplate) -> Iterator[Fault]:
     """Yield a warning for each near miss of the pod's annotation."""
-    pod, right = part(body, *keys, "metadata"), f"{_prefix(keys)}metadata.annotations"
+    pod, right = part(template.body, "metadata"), template.path("metadata.annotations")
     for key in filter(is_misspelt, map(str, part(pod, "annotations"))):
         yield ConfigWarning(f"{right}.{key}", f"ignored, as by Multus; did you mean {NETWORKS_ANNOTATION}?")
     if NETWORKS_ANNOTATION in part(pod, "annotations"):
         return
-    places = [(*keys[:depth], "metadata", "annotations") for depth in range(0, len(keys), 2)]
-    for place in (*places, (*keys, "metadata", "labels")):
-        if NETWORKS_ANNOTATION in part(body, *place):
-            yield ConfigWarning(_prefix(place) + NETWORKS_ANNOTATION, f"has no effect here; move it to {right}")
-
-
-def _prefix(keys: Sequence[str]) -> str:
-    return "".join(f"{key}." for key in keys)
+    places = {template.path("metadata.labels"): part(pod, "labels")}
+    # An unknown controller may pass the annotations of the workload on to its pods.
+    if template.prefix and not template.partial:
+        for path, outer in objects(body):
+            if right.startswith(path):
+                places[f"{path}metadata.annotations"] = part(outer, "metadata", "annotations")
+    for path, keys in places.items():
+        if NETWORKS_ANNOTATION in keys:
+            yield ConfigWarning(f"{path}.{NETWORKS_ANNOTATION}", f"has no effect here; move it to {right}")
 
 
 def _unserved(fault: Fault) -> Fault:

@@ -36,6 +36,8 @@ _OTHERS: Final = (
     ObjectKind(_OPERATOR, "SriovOperatorConfig", "sriovoperatorconfigs", namespaced=True),
     ObjectKind("longhorn.io/v1beta2", "Setting", "settings", namespaced=True),
     ObjectKind("kubevirt.io/v1", "KubeVirt", "kubevirts", namespaced=True),
+    ObjectKind("kueue.x-k8s.io/v1beta2", "ClusterQueue", "clusterqueues"),
+    ObjectKind("kueue.x-k8s.io/v1beta2", "LocalQueue", "localqueues", namespaced=True),
     ObjectKind("karpenter.sh/v1", "NodePool", "nodepools"),
     ObjectKind("apiextensions.k8s.io/v1", CRD, "customresourcedefinitions"),
     ObjectKind("v1", "ConfigMap", "configmaps", namespaced=True),
@@ -73,6 +75,10 @@ class Survey:
     def config_maps(self, name: str) -> Sequence[JsonObject]:
         """Return the ConfigMaps of this name in all namespaces."""
         return self.list("ConfigMap", None, **{"metadata.name": name})
+
+    def optional_list(self, kind: str) -> Sequence[JsonObject]:
+        """Return objects that only add advice, so that a missing right leaves the report complete."""
+        return ClusterReader(self._cluster).list(_KINDS[kind]) or ()
 
     def optional(self, kind: str, namespace: str | None, name: str) -> JsonObject | Absent:
         """Return an object that only adds advice, so that a missing right leaves the report complete."""
@@ -115,5 +121,7 @@ def _definitions(survey: Survey) -> Iterator[JsonObject]:
 
 
 def _has_listed_owner(body: JsonObject) -> bool:
-    owners = {owner.get("kind") for owner in body["metadata"].get("ownerReferences") or ()}
+    """Other projects, such as Volcano, have kinds of the same names, in groups that are domains."""
+    references = body["metadata"].get("ownerReferences") or ()
+    owners = {owner.get("kind") for owner in references if "." not in owner.get("apiVersion", "")}
     return any(each.kind in owners for each in _WORKLOADS)

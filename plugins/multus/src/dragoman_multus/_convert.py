@@ -61,6 +61,8 @@ class Result:
     concerns_multus: bool = True
     errors: Sequence[Fault] = ()
     notes: Sequence[Fault] = ()
+    network: Network | None = None
+    """The translation of a definition."""
 
 
 _Step = Callable[[JsonObject, Findings], Sequence[JsonObject]]
@@ -172,13 +174,13 @@ class _Converter:
         return [with_precedence(each, own) for each in _objects.objects(network, self._options.driver)]
 
     def with_conflicts(self, result: Result) -> Result:
-        """Add the notes that need all definitions to be known."""
+        """Add a definition's network, and the notes that need all definitions to be known."""
         made = result.objects if result.concerns_multus and not result.errors else ()
         classes = (each["metadata"]["name"] for each in made if each.get("kind") == "DeviceClass")
         if (name := next(map(network_of, classes), None)) is None or (own := self._footprints.get(name)) is None:
             return result
         notes = (*self._needed_values.get(name, ()), *result.notes, *self._neighbours.conflicts(own))
-        return replace(result, notes=notes)
+        return replace(result, notes=notes, network=self._networks[name])
 
     def _check_status(self, body: JsonObject, network: Network) -> None:
         """Raise the controller's refusal, or remember that it has not looked at the definition."""

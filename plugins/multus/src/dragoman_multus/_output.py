@@ -10,10 +10,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import Cluster, Fault, JsonObject
-from dragoman_kit.commands import manifests
+from dragoman_kit.commands import manifests, workloads
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
-from dragoman_multus import _cluster, _daemon_notes, _policy_notes, _programs
+from dragoman_multus import _cluster, _daemon_notes, _kueue, _policy_notes, _programs
 from dragoman_multus._convert import KINDS, Options, Result, convert
 from dragoman_multus._row import Row
 
@@ -31,18 +31,21 @@ class Output:
 
 def of_files(files: Sequence[Path], options: Options, form: str | None) -> Output:
     """Convert manifests. Raises ``DragomanError`` if they cannot be read, or have nothing to convert."""
-    given = list(manifests.read(files, (*KINDS, "ConfigMap", "Pod", "Deployment", "StatefulSet", "DaemonSet", "Job")))
+    given = list(manifests.read(files, (*KINDS, "ConfigMap", *workloads.KINDS)))
     with manifests.within_limits("the input"):
         results = convert(given, options)
         objects = list({json.dumps(body): body for result in results for body in result.objects}.values())
         text = _manifests(objects, form)
         other_notes = [*_policy_notes.of_files(given, options.namespace), *_daemon_notes.of_files(given)]
+        kueue = _kueue.of_files(results, options.namespace)
     relevant = [result for result in results if result.concerns_multus]
     if not relevant and not other_notes:
         seen = {kind for each in given if isinstance(kind := each.body.get("kind"), str)}
         raise manifests.none_of(files, (*KINDS, "device plugin ConfigMap", "annotated workload"), seen)
     messages = [line for result in relevant for line in _messages(result)]
     messages += (_message("Note", manifest, note) for manifest, note in other_notes)
+    if kueue:
+        messages += [*(printable(f"Note: Kueue: {note}") for note in kueue.notes), *_kueue.section(kueue)]
     if failed := sum(bool(result.errors) for result in relevant):
         messages.append(f"{failed} of {len(relevant)} objects could not be converted, and are printed unchanged.")
     return Output(text=text, messages=messages, complete=not failed)
@@ -64,12 +67,15 @@ def of_cluster(cluster: Cluster, options: Options, form: str | None, namespace: 
     objects = [_row(result) for result in results if result.concerns_multus]
     objects = [row for row in objects if namespace in (None, row.namespace)]
     programs = list(_programs.find(survey, namespace))
+    if kueue := _kueue.of_cluster(survey, results):
+        programs.append(kueue)
     rows = [*objects, *programs]
     if form:
         listed = [row.to_json() for row in rows]
         text = json.dumps(listed, indent=2) if form == "json" else to_yaml(listed)
     else:
-        text = "\n\n".join([_table(objects), *_paragraphs(programs), *_quota_section(programs, namespace)])
+        to_apply = [*_kueue.section(kueue), *_quota_section(programs, namespace)]
+        text = "\n\n".join([_table(objects), *_paragraphs(programs), *to_apply])
     complete = not survey.denied and not any(row.errors for row in rows)
     return Output(text=text, messages=_denials(survey), complete=complete)
 

@@ -43,14 +43,14 @@ def find(survey: Survey, namespace: str | None) -> Iterator[Row]:
         ("Cluster Autoscaler", "cluster-autoscaler", autoscaler, _advice.CLUSTER_AUTOSCALER),
         ("Karpenter", "karpenter", survey.list("NodePool"), _advice.KARPENTER),
     ):
-        if found := next(chain(_running(survey, workload), objects), None):
+        if found := next(chain(running(survey, workload), objects), None):
             yield Row.of(found, program, notes=advice)
     yield from _daemon_notes.of_cluster(survey)
     yield from _admission(survey)
     yield from _whereabouts(survey)
 
 
-def _running(survey: Survey, pattern: str) -> Iterator[JsonObject]:
+def running(survey: Survey, pattern: str) -> Iterator[JsonObject]:
     """Yield the Deployments and DaemonSets that have one of these words in their name or in an image's."""
     for body in (*survey.list("Deployment"), *survey.list("DaemonSet")):
         containers = part(body, "spec", "template", "spec").get("containers") or ()
@@ -75,7 +75,7 @@ def _longhorn_rows(survey: Survey, namespace: str | None) -> Iterator[Row]:
     if in_use := list(filter(_longhorn.uses_multus, settings)):
         rows = (Row.of(each, "Longhorn", errors=_advice.LONGHORN) for each in in_use)
         yield from (row for row in rows if namespace in (None, row.namespace))
-    elif found := next(chain(_running(survey, "longhorn-manager"), settings), None):
+    elif found := next(chain(running(survey, "longhorn-manager"), settings), None):
         yield Row.of(found, "Longhorn", notes=_advice.LONGHORN_WITHOUT_NETWORK)
 
 

@@ -13,6 +13,7 @@ class Row:
     """An object, with the ``errors`` that keep it from moving.
 
     With ``program``, the row is about that program, and the object is the one by which it was found.
+    ``mappings`` are the ``deviceClassMappings`` that Kueue needs.
     """
 
     kind: str
@@ -22,6 +23,7 @@ class Row:
     errors: Sequence[str] = ()
     notes: Sequence[str] = ()
     replacements: Sequence[JsonObject] = ()
+    mappings: Sequence[JsonObject] = ()
 
     @classmethod
     def of(cls, body: JsonObject, program: str = "", *, errors: Sequence[str] = (), notes: Sequence[str] = ()) -> Row:
@@ -32,5 +34,9 @@ class Row:
         """Return the form of ``-o json``."""
         names = {"kind": self.kind, "namespace": self.namespace, "name": self.name}
         verdict = {"canMove": not self.errors, "errors": list(self.errors), "notes": list(self.notes)}
-        optional = {"program": self.program, "replacements": list(self.replacements)}
+        optional = {
+            "program": self.program,
+            "replacements": list(self.replacements),
+            "deviceClassMappings": list(self.mappings),
+        }
         return names | verdict | {key: value for key, value in optional.items() if value}

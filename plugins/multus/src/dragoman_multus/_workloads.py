@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_kit.commands.workloads import pod_templates
 from dragoman_kit.wording import similar_names
 from dragoman_multus import _sysctls
 from dragoman_multus._annotation import located, parse_annotation
@@ -22,6 +23,7 @@ from dragoman_multus._objects import DRA_VERSION
 _DEFAULT_NETWORK = "v1.multus-cni.io/default-network"
 _STATUS = ("k8s.v1.cni.cncf.io/network-status", "k8s.v1.cni.cncf.io/networks-status")
 _CLAIM = "networks"
+_UNKNOWN_KIND = "taken for a pod spec; check that its controller passes resourceClaims and resources.claims on to pods"
 _OTHER_DOMAIN = re.compile(r".*(cncf\.io|multus[^/]*)(?<!\.dragoman\.dev)/networks?")
 
 
@@ -105,9 +107,18 @@ class Workloads:
     def convert(self, original: JsonObject, findings: Findings) -> list[JsonObject]:
         """Return the claim templates, and then a changed copy of the object. Raises ``InvalidConfig``."""
         body = json.loads(json.dumps(original))  # Unlike deepcopy, this separates what YAML anchors share.
-        pods = [(path, each) for path, each in objects(body) if "containers" in part(each, "spec")]
-        templates = [self._located(body, pod, path, findings) for path, pod in pods]
-        of_pods = {f"{path}metadata.annotations." for path, _ in pods}
+        pods = {
+            each.prefix: each
+            for each in pod_templates(body)
+            if each.prefix is not None and "containers" in part(each.body, "spec")
+        }
+        templates = []
+        for path, pod in pods.items():
+            if template := self._located(body, pod.body, path, findings):
+                templates.append(template)
+                if pod.partial:
+                    findings.notes.append(Fault(pod.spec_path, _UNKNOWN_KIND))
+        of_pods = {f"{path}metadata.annotations." for path in pods}
         hint = f"ignored, as by Multus; did you mean {NETWORKS_ANNOTATION}?"
         findings.notes += (Fault(path, hint) for path in _misspellings(body))
         for path, value in objects(body):
@@ -119,7 +130,7 @@ class Workloads:
                 reason = "its controller annotates the pods itself; keep the definition, and use multus.namespaces"
                 findings.errors.append(Fault(path.rstrip("."), reason))
         findings.check()
-        return [*filter(None, templates), body]
+        return [*templates, body]
 
     def _located(self, body: JsonObject, pod: JsonObject, path: str, findings: Findings) -> JsonObject | None:
         own = Findings()

@@ -19,7 +19,7 @@ def check(*objects):
     """Return the findings of all objects as texts, with ``!`` before each error."""
     checks = []
     register(RegisterChecks(add=lambda _, kind, function: checks.append((kind, function))))
-    found = [function([each for each in objects if each["kind"] == kind]) for kind, function in checks]
+    found = [function([each for each in objects if kind in (each["kind"], "*")]) for kind, function in checks]
     faults = [fault for of_kind in found for of_object in of_kind for fault in of_object]
     return [str(each) if isinstance(each, ConfigWarning) else f"!{each}" for each in faults]
 

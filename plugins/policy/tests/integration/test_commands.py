@@ -52,7 +52,7 @@ def kubeconfig(server, tmp_path):
 async def check(*words):
     group = command(lambda kubeconfig, *_: connected(Access(kubeconfig=kubeconfig), manager="tests"))
     result = await asyncio.to_thread(CliRunner().invoke, group, ["check", *map(str, words)])
-    return result.exit_code, result.output or str(result.exception)
+    return result.exit_code, result.stdout or result.stderr or str(result.exception)
 
 
 async def test_a_support_bundle_gives_the_clusters_answer_also_while_the_peer_sets_lag(server, kubeconfig, tmp_path):

@@ -38,6 +38,8 @@ def read(files: Sequence[Path], *, holders: bool = False) -> Objects:
             raise Unreadable(f"{each.source}: {manifests.title(each.body)}: {error}") from error
     if not (objects.slices or objects.claims or objects.rules):
         raise manifests.none_of(files, KINDS, seen)
+    used = (*KINDS, "Node", "Pod") if holders else (*KINDS, "Node")
+    manifests.note_unused(each for each in found if each.body.get("kind") not in used)
     objects.pod_namespaces = {namespace for namespace, _ in objects.pods}
     objects.features = Features.of_release(newest_release(kubelet_version(each.body) for each in found))
     return objects

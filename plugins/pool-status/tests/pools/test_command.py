@@ -33,7 +33,7 @@ def run(*words: str, cluster: MemoryCluster | None = None) -> str:
     result = CliRunner().invoke(command(connecting(cluster or MemoryCluster())), words)
     if result.exception is not None:
         raise result.exception
-    return result.output
+    return result.stdout if "json" in words else result.output
 
 
 def pools(*words: str, **given: Any) -> list[dict[str, Any]]:

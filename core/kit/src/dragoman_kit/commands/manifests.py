@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import sys
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import dataclass, field, replace
@@ -15,6 +16,7 @@ from dragoman_kit import documents
 from dragoman_kit.commands.terminal import printable, status_line
 from dragoman_kit.documents import _positions
 from dragoman_kit.documents._errors import type_name
+from dragoman_kit.wording import some
 
 __all__ = [
     "STDIN",
@@ -24,9 +26,10 @@ __all__ = [
     "Unreadable",
     "files",
     "none_of",
+    "note",
+    "note_unused",
     "or_files",
     "read",
-    "runs_several_pods",
     "same",
     "source_name",
     "title",
@@ -97,11 +100,14 @@ class File:
         """What messages call it."""
         return source_name(self.path)
 
-    def objects(self, kinds: Collection[str] | None = None) -> Iterable[Manifest]:
-        """Return its objects; see ``read`` for ``kinds``. Raises ``Unreadable``."""
+    def objects(self, kinds: Collection[str] | None = None, skipped: list[str] | None = None) -> Iterable[Manifest]:
+        """Return its objects; see ``read`` for ``kinds``. Raises ``Unreadable``.
+
+        The places of documents that are not Kubernetes objects are added to ``skipped``.
+        """
         if self.in_folder and kinds is not None:
             with within_limits(self.name):
-                return _related(self.content, self.name, kinds)
+                return _related(self.content, self.name, kinds, [] if skipped is None else skipped)
         return parse(self.content, self.name)
 
 
@@ -118,12 +124,15 @@ def files(given: Iterable[Path], suffixes: Collection[str] = SUFFIXES) -> Iterat
 def read(given: Iterable[Path], kinds: Collection[str] | None = None) -> Iterator[Manifest]:
     """Yield the objects in ``files(given)``, with lists flattened.
 
-    ``kinds`` are the kinds that the caller uses. With them, unrelated content of folders is skipped: documents that are
-    not Kubernetes objects and, with a warning, templates and invalid files that mention none of the kinds.
-    Raises ``Unreadable``.
+    ``kinds`` are the kinds that the caller uses. With them, unrelated content of folders is skipped, and reported on
+    standard error: documents that are not Kubernetes objects, templates, and invalid files that mention none of the
+    kinds. Raises ``Unreadable``.
     """
+    skipped: list[str] = []
     for file in files(given):
-        yield from file.objects(kinds)
+        yield from file.objects(kinds, skipped)
+    if skipped:
+        note(f"skipped, as not Kubernetes objects: {some(skipped)}")
 
 
 def parse(text: bytes, source: str) -> Iterator[Manifest]:
@@ -158,14 +167,16 @@ def source_name(path: Path) -> str:
     return "standard input" if path == STDIN else str(path)
 
 
-def runs_several_pods(body: JsonObject) -> bool:
-    """Return whether a workload runs more than one pod at a time. A DaemonSet is assumed to."""
-    match body.get("spec"):
-        case {"replicas": int(count)} | {"parallelism": int(count)}:
-            return count > 1
-        case {"jobTemplate": dict(job)}:
-            return runs_several_pods(job)
-    return body.get("kind") == "DaemonSet"
+def note(text: str) -> None:
+    """Report on standard error what a command does with a part of its input."""
+    sys.stderr.write(f"Note: {printable(text)}\n")
+
+
+def note_unused(unused: Iterable[Manifest]) -> None:
+    """Report how many objects of each kind had no part in a command's answer."""
+    kinds = (each.body.get("kind") for each in unused)
+    if counts := Counter(kind if isinstance(kind, str) else "without a kind" for kind in kinds):
+        note("not used: " + ", ".join(f"{count} {kind}" for kind, count in counts.items()))
 
 
 def title(body: JsonObject) -> str:
@@ -253,15 +264,18 @@ def _documents(text: bytes, source: str) -> Iterator[tuple[_Origin, Any]]:
         raise Unreadable(f"{source}, document {number + 1} cannot be read: {error}") from error
 
 
-def _related(text: bytes, source: str, kinds: Collection[str]) -> list[Manifest]:
+def _related(text: bytes, source: str, kinds: Collection[str], skipped: list[str]) -> list[Manifest]:
+    objects, others = [], []
     try:
-        return [
-            manifest
-            for origin, document in _documents(text, source)
-            if isinstance(document, dict) or _is_object_array(document)
-            for manifest in _flatten(origin.source, document, origin)
-            if _is_object(manifest.body, kinds)
-        ]
+        for origin, document in _documents(text, source):
+            if isinstance(document, dict) or _is_object_array(document):
+                for manifest in _flatten(origin.source, document, origin):
+                    if _is_object(manifest.body, kinds):
+                        objects.append(manifest)
+                    else:
+                        others.append(manifest.source)
+            elif document is not None:
+                others.append(origin.source)
     except Unreadable as error:
         # Dropping the zero bytes lets the patterns match UTF-16 too.
         narrow = text.replace(b"\0", b"")
@@ -271,6 +285,8 @@ def _related(text: bytes, source: str, kinds: Collection[str]) -> list[Manifest]
             raise
         _warn(f"skipped: {error}")
         return []
+    skipped += [source] if others and not objects else others
+    return objects
 
 
 def _is_object(body: JsonObject, kinds: Collection[str]) -> bool:
@@ -300,7 +316,9 @@ def _flatten(source: str, document: Any, origin: _Origin) -> Iterator[Manifest]:
         raise Unreadable(f"{source} has items but no kind: is the file cut off?")
     if isinstance(kind, str) and kind != "List" and kind.strip(" .").lower() == "list":
         raise Unreadable(f"{source} has the kind {kind!r}; did you mean List?")
-    if not (isinstance(kind, str) and kind.endswith("List")):
+    # A named object without items, such as an AccessList, is no list.
+    is_named = "items" not in document and _identity(document, "") is not None
+    if is_named or not (isinstance(kind, str) and kind.endswith("List")):
         yield Manifest(source, document, bool(origin.items), origin)
         return
     if not isinstance(items, list | None):

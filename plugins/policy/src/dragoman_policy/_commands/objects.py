@@ -95,7 +95,8 @@ class Objects:
 def from_files(files: Sequence[Path], driver: str, namespace: str) -> Objects:
     """Read manifests; ``namespace`` is that of objects that name none. Raises ``Unreadable``."""
     objects, seen = Objects(driver=driver, source="the dump"), set()
-    for each in manifests.unique(manifests.read(files, _KINDS), namespace):
+    found = manifests.unique(manifests.read(files, _KINDS), namespace)
+    for each in found:
         seen.add(kind := str(each.body.get("kind", "documents without a kind")))
         if kind in _KINDS:
             try:
@@ -107,6 +108,7 @@ def from_files(files: Sequence[Path], driver: str, namespace: str) -> Objects:
     for kind in (KIND, "Pod"):
         if kind not in seen:
             raise manifests.none_of(files, [kind], seen)
+    manifests.note_unused(each for each in found if each.body.get("kind") not in _KINDS)
     return objects
 
 

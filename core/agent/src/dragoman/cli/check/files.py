@@ -20,15 +20,16 @@ from dragoman.config import LayeredFault, Settings, SettingsError, files
 from dragoman.config.documents import is_cluster_object
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.model.installed import Installed
-from dragoman_allocator.validation.manifests import DRA_KINDS, POD_TEMPLATES
+from dragoman_allocator.validation.manifests import DRA_KINDS
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import Fault, JsonObject
-from dragoman_kit.commands import manifests
+from dragoman_kit.commands import manifests, workloads
 from dragoman_kit.commands.manifests import title
 from dragoman_kit.schema import json_errors
+from dragoman_kit.wording import some
 
 _CONFIG_KINDS: Final = (NODE_CONFIG, CLUSTER_CONFIG, fragment.KIND)
-_KINDS: Final = frozenset({*DRA_KINDS, *POD_TEMPLATES, "Pod", *_CONFIG_KINDS})
+_KINDS: Final = frozenset({*DRA_KINDS, *workloads.KINDS, *_CONFIG_KINDS})
 _SETTINGS_KEY: Final = re.compile(rb"^\[{0,2}(?:deviceManagerConfigs|pluginConfigs)[:.\]]", re.MULTILINE)
 
 
@@ -43,6 +44,8 @@ def check_paths(
     for file in manifests.files(paths, {*manifests.SUFFIXES, *files.SUFFIXES}):
         with manifests.within_limits(file.name):
             checker.read(file)
+    if checker.not_objects:
+        checker.results.notes.append(f"skipped, as not Kubernetes objects: {some(checker.not_objects)}")
     found = checker.settings.check()
     drivers = sorted({driver} if driver else found.drivers or {Settings().driver_name})
     checker.objects.check_parameters(drivers, Plugins.of(installed.descriptors, found.pools))
@@ -56,6 +59,7 @@ class _Checker:
         self.objects = Objects(self.results)
         self.settings = SettingsInputs(self.results, installed)
         self.plugin_kinds = PluginKinds(self.results, checks)
+        self.not_objects: list[str] = []
         self._kinds = _KINDS | {each.kind for each in checks}
         self._seen: dict[str, list[JsonObject]] = {}
 
@@ -63,11 +67,13 @@ class _Checker:
         # In a folder, settings cannot be told from unrelated YAML by their lack of a kind.
         filtered = file.in_folder and not _is_settings_path(file.path) and not _SETTINGS_KEY.search(file.content)
         if file.path.suffix.lower() == ".toml":
-            if not filtered:
+            if filtered:
+                self.not_objects.append(file.name)
+            else:
                 self._settings_file(file)
             return
         try:
-            found = list(file.objects(self._kinds if filtered else None))
+            found = list(file.objects(self._kinds if filtered else None, self.not_objects))
             if not filtered and _holds_settings(found) and (found or b"items" not in file.content):
                 self._settings_file(file)
             else:

@@ -22,10 +22,11 @@ from dragoman_allocator.objects import (
     ResourceClaimTemplate,
 )
 from dragoman_allocator.objects.claims import ClaimConfig
-from dragoman_allocator.validation.manifests import header_problem, pod_of, problems
+from dragoman_allocator.validation.manifests import header_problem, problems
 from dragoman_allocator.validation.types import GROUP
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.schema import below
 
 _ALL_FEATURES: Final = Features.of("all")
@@ -50,27 +51,24 @@ class Objects:
         self._results = results
         self._classes: list[tuple[Manifest, DeviceClass]] = []
         self._claims: list[_Claim] = []
-        self._pods: list[Manifest] = []
+        self._pods: list[tuple[Manifest, PodTemplate]] = []
 
     def add(self, place: Manifest) -> bool:
         """Check an object's structure; return False if its kind is not checked."""
         body = place.body
         # Slices are written by drivers, and make up most of a dump.
         is_dra = str(body.get("apiVersion")).startswith(f"{GROUP}/") and body.get("kind") != "ResourceSlice"
-        if not (is_dra or pod_of(body) or header_problem(body)):
-            return False
+        if not (is_dra or header_problem(body)):
+            return self._add_workload(place)
         self._results.checked += 1
         try:
             self._keep(place, body)
         except InvalidMember as error:
             self._results.add(place, [Fault(error.at, error.what)])
             return True
-        wrong = problems(body, _ALL_FEATURES)
-        for each in wrong:
+        for each in problems(body, _ALL_FEATURES):
             located = list(values.invalid_quantities(body)) if not each.path and "quantit" in each.text else []
             self._results.add(place, located or [Fault(each.path, each.text)])
-        if pod_of(body) and not wrong:
-            self._pods.append(place)
         return True
 
     def check_parameters(self, drivers: Sequence[str], plugins: Plugins) -> None:
@@ -92,6 +90,13 @@ class Objects:
                 for each in self._claims
             }
             pods.check(self._pods, claims, self._results)
+
+    def _add_workload(self, place: Manifest) -> bool:
+        if not (templates := pod_templates(place.body, include_missing=True)):
+            return False
+        self._results.checked += 1
+        self._pods += [(place, each) for each in pods.check_templates(place, templates, self._results)]
+        return True
 
     def _keep(self, place: Manifest, body: JsonObject) -> None:
         match kind := body.get("kind"):

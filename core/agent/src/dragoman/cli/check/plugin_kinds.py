@@ -3,13 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Final
 
 from dragoman.cli.check.results import Results
 from dragoman.cli.command_plugins import KindCheck
+from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.commands.workloads import BUILT_IN, pod_templates
 from dragoman_kit.redaction import described
 from dragoman_kit.schema import json_errors
+
+_WORKLOADS: Final = ("*", "*")
 
 
 class PluginKinds:
@@ -18,26 +23,23 @@ class PluginKinds:
     def __init__(self, results: Results, checks: Sequence[KindCheck]) -> None:
         self._results = results
         self._checks = checks
+        self._headers = {(each.api_version, each.kind) for each in checks} - {_WORKLOADS}
+        self._headers |= {(version, kind) for kind, version in BUILT_IN.items()}
         self._objects: list[Manifest] = []
 
     def share(self, manifest: Manifest) -> None:
         """Pass on an object that the command checks too, such as a pod, whose annotations may be a plugin's."""
+        if not header_problem(manifest.body):
+            self._results.add(manifest, self._header_faults(manifest.body))
         self._objects.append(manifest)
 
     def add(self, manifest: Manifest) -> bool:
         """Check an object's header and depth; return False if no plugin checks its kind."""
         body = manifest.body
-        meant = [each for each in self._checks if _is_meant(each, body)]
-        if not meant:
+        if not any(_is_meant(*each, body) for each in self._headers):
             return False
         self._results.checked += 1
-        headers = {"apiVersion": {each.api_version for each in meant}, "kind": {each.kind for each in meant}}
-        faults = [
-            Fault(key, f"must be {' or '.join(sorted(valid))}")
-            for key, valid in headers.items()
-            if str(body.get(key)) not in valid
-        ]
-        if faults := faults or json_errors(body):
+        if faults := self._header_faults(body) or json_errors(body):
             self._results.add(manifest, faults)
         else:
             self._objects.append(manifest)
@@ -46,8 +48,7 @@ class PluginKinds:
     def check(self) -> None:
         """Run the checks. One that fails is an error, because its objects may be wrong."""
         for each in self._checks:
-            header = each.api_version, each.kind
-            if own := [one for one in self._objects if (one.body.get("apiVersion"), one.body.get("kind")) == header]:
+            if own := [one for one in self._objects if _is_for(each, one.body)]:
                 try:
                     for manifest, faults in zip(own, each.check([one.body for one in own]), strict=True):
                         self._results.add(manifest, faults)
@@ -55,8 +56,23 @@ class PluginKinds:
                     text = f"its check of {each.kind} failed with {described(error)}; report this to its authors"
                     self._results.add(each.owner, [Fault("", text)])
 
+    def _header_faults(self, body: JsonObject) -> list[Fault]:
+        meant = [each for each in self._headers if _is_meant(*each, body)]
+        headers = {"apiVersion": {version for version, _ in meant}, "kind": {kind for _, kind in meant}}
+        return [
+            Fault(key, f"must be {' or '.join(sorted(valid))}")
+            for key, valid in headers.items()
+            if valid and str(body.get(key)) not in valid
+        ]
 
-def _is_meant(check: KindCheck, body: JsonObject) -> bool:
+
+def _is_for(check: KindCheck, body: JsonObject) -> bool:
+    if (header := (check.api_version, check.kind)) == _WORKLOADS:
+        return bool(pod_templates(body, include_missing=True))
+    return (body.get("apiVersion"), body.get("kind")) == header
+
+
+def _is_meant(api_version: str, kind: str, body: JsonObject) -> bool:
     """Another group may have a kind of the same name, as MetalLB has AddressPool."""
     group = str(body.get("apiVersion")).rpartition("/")[0]
-    return str(body.get("kind")).lower() == check.kind.lower() and group in {"", check.api_version.rpartition("/")[0]}
+    return str(body.get("kind")).lower() == kind.lower() and group in {"", api_version.rpartition("/")[0]}

@@ -1,11 +1,11 @@
-"""Checks a pod together with its claims, as attach does."""
+"""Checks a pod or pod template as the API server does, then together with its claims as attach does."""
 
 from __future__ import annotations
 
 import itertools
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
 from dragoman.cli.check import device_nodes
@@ -15,9 +15,10 @@ from dragoman.model.claims.parameters import COMMON_KEYS
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Pod
 from dragoman_allocator.objects.pods import PodClaim, PodSpec
-from dragoman_allocator.validation.manifests import pod_of
+from dragoman_allocator.validation.manifests import completed, pod_problems
 from dragoman_hookspecs import ConfigWarning, Fault, link_names
-from dragoman_kit.commands.manifests import Manifest, runs_several_pods
+from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.commands.workloads import PodTemplate
 
 Key: TypeAlias = tuple[str, str, str]
 """Kind, namespace and name."""
@@ -34,12 +35,31 @@ class Claim:
     ours: Sequence[Request]
 
 
-def check(pods: Iterable[Manifest], claims: Mapping[Key, Claim], results: Results) -> None:
-    """Check valid pods and workloads against those of their claims that were given."""
+def check_templates(place: Manifest, templates: Sequence[PodTemplate], results: Results) -> list[PodTemplate]:
+    """Check each template of an object by itself. Return the valid ones, and complete those that are partial."""
+    results.add(place, [fault for each in templates for fault in each.faults])
+    valid = []
+    for given in templates:
+        if not given.body:
+            results.note(place, f"not checked: there is no pod spec at {given.spec_path}")
+            continue
+        template = replace(given, body=completed(given.body)) if given.partial else given
+        if template.partial:
+            results.note(
+                place, f"{template.spec_path} looks like a pod spec; it may be partial, so it gets only warnings"
+            )
+        if faults := [Fault(template.path(each.path), each.text) for each in pod_problems(template.body)]:
+            results.add(place, map(template.finding, faults))
+        else:
+            valid.append(template)
+    return valid
+
+
+def check(pods: Iterable[tuple[Manifest, PodTemplate]], claims: Mapping[Key, Claim], results: Results) -> None:
+    """Check valid templates against those of their claims that were given."""
     users: Counter[Key] = Counter()
-    for place in pods:
-        body = place.body
-        prefix, pod = pod_of(body) or ("", body)
+    for place, template in pods:
+        body, pod = place.body, template.body
         spec, metadata = decode(Pod, {"spec": pod["spec"]}).spec, body.get("metadata")
         namespace = str((isinstance(metadata, dict) and metadata.get("namespace")) or "default")
         keys = {each.name: key for each in spec.resource_claims or () if (key := _key(each, namespace)) in claims}
@@ -52,12 +72,12 @@ def check(pods: Iterable[Manifest], claims: Mapping[Key, Claim], results: Result
                 faults.append(Fault("hostNetwork", text))
             else:
                 results.note(place, f"hostNetwork: {text}")
-        if runs_several_pods(body):
-            faults += _repeated_addresses(keys, claims, one_per_node=body["kind"] == "DaemonSet")
-        results.add(place, faults, f"{prefix}spec")
+        if template.has_replicas:
+            faults += _repeated_addresses(keys, claims, one_per_node=template.per_node)
+        results.add(place, map(template.finding, faults), template.spec_path)
         for key in sorted({each for each in keys.values() if each[0] == "ResourceClaim" and claims[each].ours}):
             users[key] += 1
-            if users[key] > 1 or body["spec"].get("replicas") not in (None, 0, 1):
+            if users[key] > 1 or template.count > 1:
                 results.note(place, f"several pods use claim {key[2]}, but only one at a time gets its links")
 
 

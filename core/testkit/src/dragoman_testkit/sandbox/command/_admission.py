@@ -16,8 +16,9 @@ from dragoman_allocator.objects import (
     ResourceSlice,
     Struct,
 )
-from dragoman_allocator.validation.manifests import header_problem, pod_of, problems
-from dragoman_hookspecs import JsonObject
+from dragoman_allocator.validation.manifests import header_problem, pod_problems, problems
+from dragoman_hookspecs import ConfigWarning, JsonObject
+from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_testkit.sandbox import deployments
 from dragoman_testkit.sandbox.command import _kinds
 
@@ -36,8 +37,9 @@ def errors(obj: JsonObject) -> Sequence[str]:
         return [f"apiVersion: the sandbox takes {resource.api_version()}, not {obj['apiVersion']}"]
     if not isinstance(obj.get("metadata") or {}, dict):
         return ["metadata: must be an object"]
+    template = next((each for each in pod_templates(obj) if not each.partial), None)
     try:
-        return [str(each) for each in problems(obj)] or list(_other_errors(obj))
+        return _refusals(obj, template) or list(_other_errors(obj, template))
     except InvalidInput as error:
         return [str(error)]
 
@@ -57,12 +59,19 @@ def describe(obj: JsonObject) -> str:
     return f"{obj.get('kind') or 'an object without kind'} {name or 'without name'}"
 
 
-def _other_errors(obj: JsonObject) -> Iterator[str]:
+def _refusals(obj: JsonObject, template: PodTemplate | None) -> list[str]:
+    if template is None:
+        return [str(each) for each in problems(obj)]
+    around = [str(each) for each in template.faults if not isinstance(each, ConfigWarning)]
+    return around + [f"{template.path(each.path)}: {each.text}" for each in pod_problems(template.body)]
+
+
+def _other_errors(obj: JsonObject, template: PodTemplate | None) -> Iterator[str]:
     """Check what the sandbox reads beyond claims and resources. Raises ``InvalidInput``."""
     metadata = obj.get("metadata") or {}
     generated = f"{metadata['generateName']}x" if metadata.get("generateName") else ""
     yield from (f"metadata.name: {why}" for why in names.subdomain(str(metadata.get("name") or generated)))
-    prefix, pod = pod_of(obj) or ("", None)
+    prefix, pod = (template.prefix, template.body) if template else ("", None)
     if obj["kind"] == deployments.RESOURCE.kind:
         if pod is None:
             yield "spec.template: Required value"

@@ -6,8 +6,9 @@ import os
 from collections.abc import Callable, Mapping, Sequence
 
 from dragoman.control.server import Call, Handler
-from dragoman_allocator.validation.manifests import header_problem, pod_of
+from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_kit.commands.workloads import pod_templates
 from dragoman_testkit.sandbox.apiserver import StatusError
 from dragoman_testkit.sandbox.command import _admission, _view
 from dragoman_testkit.sandbox.command._apply import Applier
@@ -113,9 +114,8 @@ class Requests:
 
     def _pod_errors(self, obj: JsonObject) -> Sequence[str]:
         """Refuse a Deployment whose pods would be refused, because nothing would show that later."""
-        _, pod = pod_of(obj) or ("", None)
         try:
-            if pod is not None:
+            for pod in (each.body for each in pod_templates(obj) if not each.partial):
                 metadata = (pod.get("metadata") or {}) | {"namespace": obj["metadata"].get("namespace")}
                 self._admit({**pod, "metadata": metadata})
         except DragomanError as error:

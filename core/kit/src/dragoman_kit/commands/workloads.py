@@ -1,0 +1,224 @@
+"""Finds the pod templates in an object of any kind. The object need not be valid."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
+
+__all__ = ["BUILT_IN", "KINDS", "PodTemplate", "pod_templates"]
+
+BUILT_IN: Final = {
+    "ReplicationController": "v1",
+    **dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"), "apps/v1"),
+    **dict.fromkeys(("Job", "CronJob"), "batch/v1"),
+}
+"""Kubernetes' own kinds of workload, with their API versions."""
+
+_POD_SPEC_LISTS: Final = ("containers", "initContainers", "resourceClaims")
+_GROUPS_WITHOUT_PODS: Final = ("resource.k8s.io", "dragoman.dev", "apiextensions.k8s.io")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PodTemplate:
+    """A pod, or a template of pods.
+
+    ``body``: its ``metadata`` and ``spec``. These are the workload's own objects, not copies.
+    ``prefix``: what precedes ``metadata`` in a path, such as ``spec.template.``; None for a pod spec that stands alone.
+    ``spec_path``: the path of its pod spec.
+    ``role``: the workload's name for these pods, such as ``worker``, if it has one.
+    ``count``: how many pods run at a time. It is 1 where that is unknown.
+    ``faults``: mistakes in the workload around it. An invalid count is a ``ConfigWarning``, as it may be a variable.
+    ``per_node``: one pod runs on each node.
+    ``ends_first``: other pods of the workload start only once these have completed.
+    ``partial``: it was recognized only by its shape, so its controller may add to it.
+    """
+
+    body: JsonObject
+    prefix: str | None
+    spec_path: str
+    role: str = ""
+    count: int = 1
+    faults: tuple[Fault, ...] = ()
+    per_node: bool = False
+    ends_first: bool = False
+    partial: bool = False
+
+    @property
+    def has_replicas(self) -> bool:
+        """Whether several pods are known to run at a time."""
+        return self.per_node or self.count > 1
+
+    def path(self, in_pod: str) -> str:
+        """Return the workload's path for that of a pod's field, such as ``spec.hostNetwork``."""
+        if self.prefix is None:
+            return self.spec_path + in_pod.removeprefix("spec")
+        return self.prefix + in_pod
+
+    def finding(self, fault: Fault) -> Fault:
+        """Return an error as it is to be reported: in a partial template, as a warning."""
+        return ConfigWarning(fault.path, fault.message, location=fault.location) if self.partial else fault
+
+
+def pod_templates(body: JsonObject, *, include_missing: bool = False) -> list[PodTemplate]:
+    """Return the templates where the object's kind keeps them, then whatever else has the shape of a pod spec.
+
+    With ``include_missing``, a required template that the object lacks, as a patch may, has an empty ``body``.
+    """
+    group, kind = str(body.get("apiVersion")).rpartition("/")[0], str(body.get("kind"))
+    if group in _GROUPS_WITHOUT_PODS:
+        return []
+    # The group of a built-in kind is easily forgotten.
+    layout = _LAYOUTS.get((group or BUILT_IN.get(kind, "").rpartition("/")[0], kind))
+    root = _Field(body, "", [])
+    known = [each for each in layout(root) if each.body or include_missing] if layout else []
+    if known and known[0].prefix and "resourceClaims" in root["spec"].members():
+        message = f"unknown field (it belongs at {known[0].spec_path}.resourceClaims)"
+        root.faults.append(Fault("spec.resourceClaims", message))
+    known = [replace(each, faults=tuple(root.faults)) for each in known]
+    return [*known, *_by_shape(root, {each.prefix for each in known})]
+
+
+@dataclass(frozen=True, slots=True)
+class _Field:
+    """A value, which is None if it is absent, with its path. All fields of an object share ``faults``."""
+
+    value: Any
+    path: str
+    faults: list[Fault]
+
+    def __getitem__(self, key: str) -> _Field:
+        value = self.value.get(key) if isinstance(self.value, dict) else None
+        return _Field(value, f"{self.prefix}{key}", self.faults)
+
+    @property
+    def prefix(self) -> str:
+        return f"{self.path}." if self.path else ""
+
+    def members(self) -> dict[str, _Field]:
+        return {str(key): self[key] for key in self.value} if isinstance(self.value, dict) else {}
+
+    def entries(self) -> list[_Field]:
+        values = self.value if isinstance(self.value, list) else []
+        return [_Field(each, f"{self.path}[{index}]", self.faults) for index, each in enumerate(values)]
+
+    def text(self) -> str:
+        return self.value if isinstance(self.value, str) else ""
+
+    def count(self, default: int = 1) -> int:
+        if type(self.value) is int and self.value >= 0:
+            return self.value
+        if self.value is not None:
+            self.faults.append(ConfigWarning(self.path, "must be an integer of 0 or more"))
+        return default
+
+    def template(self, count: int = 1, role: str = "") -> PodTemplate:
+        body = self.value if isinstance(self.value, dict) else {}
+        return PodTemplate(body=body, prefix=self.prefix, spec_path=f"{self.prefix}spec", role=role, count=count)
+
+
+def _by_shape(root: _Field, known: Collection[str | None]) -> Iterator[PodTemplate]:
+    """Search without recursion, because JSON may be nested as deeply as Python's stack allows."""
+    pending = [root]
+    while pending:
+        field = pending.pop()
+        if not isinstance(field.value, dict | list) or field.prefix in known:
+            continue
+        children = [*field.members().values(), *field.entries()]
+        # A field of a pod beside a known template is misplaced, and no further template.
+        if not any(prefix and prefix.startswith(field.prefix) for prefix in known):
+            if _is_pod_spec(field["spec"]):
+                yield replace(field.template(), partial=True)
+            elif field is not root and field.path.rpartition(".")[2] != "spec" and _is_pod_spec(field):
+                yield PodTemplate(body={"spec": field.value}, prefix=None, spec_path=field.path, partial=True)
+        pending += reversed(children)
+
+
+def _is_pod_spec(field: _Field) -> bool:
+    return any(isinstance(each.value, dict) for key in _POD_SPEC_LISTS for each in field[key].entries())
+
+
+def _pod(root: _Field) -> Iterator[PodTemplate]:
+    yield root.template()
+
+
+def _replicated(root: _Field) -> Iterator[PodTemplate]:
+    yield root["spec"]["template"].template(root["spec"]["replicas"].count())
+
+
+def _daemon_set(root: _Field) -> Iterator[PodTemplate]:
+    yield replace(root["spec"]["template"].template(), per_node=True)
+
+
+def _job(job: _Field) -> Iterator[PodTemplate]:
+    parallelism = job["spec"]["parallelism"].count()
+    yield job["spec"]["template"].template(min(parallelism, job["spec"]["completions"].count(parallelism)))
+
+
+def _job_set(root: _Field) -> Iterator[PodTemplate]:
+    jobs = root["spec"]["replicatedJobs"].entries()
+    dependencies = [each for job in jobs for each in job["dependsOn"].entries()]
+    awaited = {each["name"].text() for each in dependencies if each["status"].text() == "Complete"}
+    for job in jobs:
+        (pods,), name = _job(job["template"]), job["name"].text()
+        yield replace(pods, role=name, count=pods.count * job["replicas"].count(), ends_first=name in awaited)
+
+
+def _leader_worker_set(root: _Field) -> Iterator[PodTemplate]:
+    groups, group = root["spec"]["replicas"].count(), root["spec"]["leaderWorkerTemplate"]
+    workers = group["size"].count()
+    if group["leaderTemplate"].value:
+        workers = max(workers - 1, 0)
+        yield group["leaderTemplate"].template(groups, "leader")
+    yield group["workerTemplate"].template(groups * workers, "worker")
+
+
+def _ray_cluster(spec: _Field) -> Iterator[PodTemplate]:
+    yield spec["headGroupSpec"]["template"].template(1, "head")
+    for group in spec["workerGroupSpecs"].entries():
+        wanted = max(group["replicas"].count(0), group["minReplicas"].count(0))
+        replicas = min(wanted, group["maxReplicas"].count(wanted))
+        yield group["template"].template(replicas * group["numOfHosts"].count(), group["groupName"].text())
+
+
+def _ray_job(root: _Field) -> Iterator[PodTemplate]:
+    yield from _ray_cluster(root["spec"]["rayClusterSpec"])
+    if (submitter := root["spec"]["submitterPodTemplate"]).value:
+        yield submitter.template(1, "submitter")
+
+
+def _kubeflow_job(root: _Field) -> Iterator[PodTemplate]:
+    for key, roles in root["spec"].members().items():
+        if key.endswith("ReplicaSpecs"):
+            for role, spec in roles.members().items():
+                yield spec["template"].template(spec["replicas"].count(), role.lower())
+
+
+def _volcano_job(root: _Field) -> Iterator[PodTemplate]:
+    for task in root["spec"]["tasks"].entries():
+        yield task["template"].template(task["replicas"].count(0), task["name"].text())
+
+
+_KUBEFLOW_JOBS: Final = ("PyTorchJob", "TFJob", "MPIJob", "XGBoostJob", "PaddleJob", "JAXJob", "MXJob")
+_LAYOUTS: Final[Mapping[tuple[str, str], Callable[[_Field], Iterator[PodTemplate]]]] = {
+    ("", "Pod"): _pod,
+    ("", "ReplicationController"): _replicated,
+    ("apps", "Deployment"): _replicated,
+    ("apps", "StatefulSet"): _replicated,
+    ("apps", "ReplicaSet"): _replicated,
+    ("apps", "DaemonSet"): _daemon_set,
+    ("batch", "Job"): _job,
+    ("batch", "CronJob"): lambda root: _job(root["spec"]["jobTemplate"]),
+    ("jobset.x-k8s.io", "JobSet"): _job_set,
+    ("leaderworkerset.x-k8s.io", "LeaderWorkerSet"): _leader_worker_set,
+    ("ray.io", "RayCluster"): lambda root: _ray_cluster(root["spec"]),
+    ("ray.io", "RayService"): lambda root: _ray_cluster(root["spec"]["rayClusterConfig"]),
+    ("ray.io", "RayJob"): _ray_job,
+    **{("kubeflow.org", kind): _kubeflow_job for kind in _KUBEFLOW_JOBS},
+    ("batch.volcano.sh", "Job"): _volcano_job,
+}
+
+KINDS: Final = frozenset(kind for _, kind in _LAYOUTS)
+"""The kinds whose templates and counts are known, and ``Pod``."""
