@@ -59,12 +59,22 @@ def with_limits(pod):
     return pod
 
 
+def with_sysctls(pod, *names, value="1"):
+    pod["spec"]["securityContext"] = {"sysctls": [{"name": name, "value": value} for name in names]}
+    return pod
+
+
 def test_without_multus_the_policy_and_the_sandbox_convert_alike(node):
     terms = [{"matchExpressions": [{"key": "zone", "operator": "In", "values": [each]}]} for each in "ab"]
     affinity = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}}
     stale = annotated("copy", "lan", objects.of_template("multus-1", "multus"))
     stale["metadata"]["annotations"] |= {OURS: "old", STATUS: "[]", REQUESTED: "new"}
+    links = ("net1", "all", "a/7", "default", "net9", "tunl0")
+    sysctls = [*(f"net.ipv4.conf.{link}.tag" for link in links), "net/ipv6/neigh/a.7/locktime", "kernel.sem"]
     converted = [
+        with_sysctls(annotated("sysctls", "default/lan,lan@a.7"), *sysctls),
+        with_sysctls(annotated("long-with-sysctl", "z," * 4000), sysctls[0]),
+        with_sysctls(admit(with_sysctls(annotated("again", "lan"), sysctls[0]), ()), sysctls[0], value="2"),
         annotated("short", "lan, other/storage@san0,lan"),
         annotated("json", json.dumps([{"name": "lan", "ips": ["2001:DB8::1/64"], "x": "é\\😀'"}], indent=2)),
         annotated("unicode", "é😀\t" + "".join(map(chr, range(32, 127)))),
@@ -92,7 +102,7 @@ def test_without_multus_the_policy_and_the_sandbox_convert_alike(node):
 
 def test_beside_multus_a_pod_gets_its_networks_from_exactly_one_of_them(node):
     with policies(node, "multus-runs", leftToMultus=["ovn.blue"]) as api:
-        manifest = with_limits(annotated("web", "lan", **UNSCHEDULABLE))
+        manifest = with_sysctls(with_limits(annotated("web", "lan", **UNSCHEDULABLE)), "net.ipv4.conf.net1.rp_filter")
         pod = api.apply(manifest)
         assert (pod["metadata"]["annotations"][OURS], NETWORKS in pod["metadata"]["annotations"]) == ("lan", False)
         for container in (*pod["spec"]["initContainers"], *pod["spec"]["containers"]):
@@ -102,8 +112,9 @@ def test_beside_multus_a_pod_gets_its_networks_from_exactly_one_of_them(node):
 
         again = api.apply(manifest)
         assert (again["spec"], again["metadata"]["annotations"]) == (pod["spec"], pod["metadata"]["annotations"])
-        with pytest.raises(ApiError, match="recreate the pod"):
-            api.patch("Pod", "web", {"metadata": {"annotations": {OURS: "lan,lan"}}})
+        for key in (OURS, "multus.dragoman.dev/sysctls"):
+            with pytest.raises(ApiError, match="recreate the pod"):
+                api.patch("Pod", "web", {"metadata": {"annotations": {key: "lan,lan"}}})
 
         twin = copy.deepcopy(pod) | {"metadata": {"name": "twin", "annotations": pod["metadata"]["annotations"]}}
         assert stored(api, twin)["resourceClaims"] == pod["spec"]["resourceClaims"]
@@ -112,6 +123,8 @@ def test_beside_multus_a_pod_gets_its_networks_from_exactly_one_of_them(node):
             stored(api, twin)
         with pytest.raises(ApiError, match="longer than 8192 characters"):
             stored(api, annotated("long", "a" * (MAX_LENGTH + 1)))
+        with pytest.raises(ApiError, match="together longer"):
+            stored(api, with_sysctls(annotated("long", "a" * MAX_LENGTH), "net.ipv4.conf.net1.tag"))
 
         left = [
             "ovn.blue",

@@ -92,6 +92,10 @@ object.spec.?resourceClaims.orValue([]).transformList(index, claim, claim.name =
   expression: variables.annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("")
 - name: ours
   expression: variables.annotations[?"multus.dragoman.dev/networks"].orValue("")
+- name: movedSysctls
+  expression: variables.annotations[?"multus.dragoman.dev/sysctls"].orValue("")
+- name: sysctlLines
+  expression: object.spec.?securityContext.?sysctls.orValue([]).map(each, string(each.name) + "=" + each.?value.orValue("") + "\n")
 - name: containers
   expression: >-
     {{ include "dragoman.multusContainers" "object" }}
@@ -104,6 +108,11 @@ object.spec.?resourceClaims.orValue([]).transformList(index, claim, claim.name =
 - name: limits
   expression: >-
     variables.allLimits.filter(name, {{ include "dragoman.multusIsReplaced" . }})
+{{- end }}
+
+{{/* CEL: the patches that remove the sysctls at variables.sysctlIndexes. */}}
+{{- define "dragoman.multusRemoveSysctls" -}}
+variables.sysctlIndexes.reverse().map(index, JSONPatch{op: "remove", path: "/spec/securityContext/sysctls/" + string(index)})
 {{- end }}
 
 {{- define "dragoman.multusRemoveLimits" -}}

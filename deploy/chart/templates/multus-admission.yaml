@@ -31,10 +31,26 @@ spec:
     {{- include "dragoman.multusNewPodVariables" . | nindent 4 }}
     - name: text
       expression: 'variables.theirs != "" ? variables.theirs : variables.ours'
+    # The link of each sysctl, or "". In a name with dots, a slash stands for a dot in the name of the link.
+    - name: sysctlLinks
+      expression: >-
+        object.spec.?securityContext.?sysctls.orValue([]).map(each, each.name.split(each.name.startsWith("net/") ? "/" : ".")).map(parts,
+        size(parts) == 5 && parts[0] == "net" && parts[2] in ["conf", "neigh"] ? parts[3].replace("/", ".") : "")
+    - name: words
+      expression: variables.text.findAll("[A-Za-z0-9_.-]+")
+    - name: sysctlIndexes
+      expression: >-
+        variables.sysctlLinks.transformList(index, link,
+        !(link in ["", "all", "default", "lo", "eth0"]) && (link.matches("^net[0-9]+$") || link in variables.words), index)
+    - name: sysctls
+      expression: variables.movedSysctls + variables.sysctlIndexes.map(index, string(variables.sysctlLines[index])).join("")
+    # The validating policy refuses what is too long.
+    - name: hashed
+      expression: 'size(variables.text + variables.sysctls) <= {{ $maxLength }} ? variables.text + variables.sysctls : ""'
     # CEL has no hash function. Each character and its position give a pseudo-random term of 50 bits.
     - name: template
       expression: |-
-        "multus-" + string(variables.text.split("").transformList(position, character,
+        "multus-" + string(variables.hashed.split("").transformList(position, character,
           (position * 128 + 2 + r'''"{}[],:/@ .-_0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ\+=*;'''
           .indexOf(character)) * 1583458089 % 2147483647
         ).map(x, x * x % 2147483629).map(x, x * x % 999999999999989).sum())
@@ -64,6 +80,13 @@ spec:
             op: "replace", path: "/spec/resourceClaims/" + string(index) + "/resourceClaimTemplateName", value: variables.template
           }) : [{{ include "dragoman.celAppend" (list `"/spec/resourceClaims"` "object.spec.?resourceClaims"
             `{"name": "multus", "resourceClaimTemplateName": variables.template}`) }}]
+    # The runtime would write the sysctls of an extra link before it exists. The controller puts them into the claim.
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          size(variables.sysctlIndexes) == 0 ? [] :
+          [JSONPatch{op: "add", path: "/metadata/annotations/multus.dragoman.dev~1sysctls", value: variables.sysctls}] +
+          {{ include "dragoman.multusRemoveSysctls" . }}
     # Only a container that references the claim is held back until the links are there.
     - patchType: JSONPatch
       jsonPatch:
@@ -143,6 +166,9 @@ spec:
   validations:
     - expression: size(variables.theirs) <= {{ $maxLength }} && size(variables.ours) <= {{ $maxLength }}
       message: the annotation k8s.v1.cni.cncf.io/networks is longer than {{ $maxLength }} characters
+    - expression: size(variables.ours + variables.movedSysctls) <= {{ $maxLength }}
+      message: >-
+        the annotation k8s.v1.cni.cncf.io/networks and the sysctls of its links are together longer than {{ $maxLength }} characters
     - expression: variables.theirs == "" || variables.ours in ["", variables.theirs]
       message: >-
         the annotations k8s.v1.cni.cncf.io/networks and multus.dragoman.dev/networks differ: remove the second from a
@@ -192,8 +218,14 @@ spec:
         variables.allLimits.filter(name, ({{ include "dragoman.multusIsReplaced" . }} ||
         name in oldObject.metadata.?annotations[?"multus.dragoman.dev/replaced-limits"].orValue("").split(",")) &&
         !{{ include "dragoman.multusContainers" "oldObject" }}.exists(each, each.resources.?limits[?name].hasValue()))
+    - name: sysctlIndexes
+      expression: variables.sysctlLines.transformList(index, line, variables.movedSysctls.contains(line), index)
   mutations:
     {{- include "dragoman.multusRemoveLimits" . | nindent 4 }}
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          {{ include "dragoman.multusRemoveSysctls" . }}
     {{- if $coexists }}
     # A changed request is kept where only the controller sees it, which writes an event.
     - patchType: JSONPatch
@@ -223,6 +255,9 @@ spec:
       message: >-
         the label multus.dragoman.dev/converted and the annotation multus.dragoman.dev/networks cannot change: to give the
         pod other networks, recreate the pod
+    - expression: >-
+        object.metadata.?annotations[?"multus.dragoman.dev/sysctls"] == oldObject.metadata.?annotations[?"multus.dragoman.dev/sysctls"]
+      message: "the annotation multus.dragoman.dev/sysctls cannot change: to give the pod other sysctls, recreate the pod"
     {{- if $coexists }}
     # Multus would attach these networks at the pod's next sandbox, beside the links of the claim.
     - expression: >-
