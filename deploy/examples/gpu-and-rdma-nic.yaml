@@ -27,7 +27,7 @@ spec:
           exactly:
             deviceClassName: rdma-nic
       constraints:
-        - matchAttribute: resource.kubernetes.io/pcieRoot
+        - matchAttribute: resource.kubernetes.io/pcieRoot  # numaNode on GB200 and GB300
       config:
         - requests: [nic]
           opaque:

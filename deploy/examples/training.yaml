@@ -1,4 +1,4 @@
-# Two workers, each with two GPUs and the RDMA NIC next to each. See docs/rdma.md.
+# Two workers, each with the RDMA NICs of two rails and a GPU next to each. See docs/rdma.md.
 # Requires: RDMA NICs ens2np0 and ens3np0, and GPUs whose DRA driver publishes pcieRoot
 apiVersion: dragoman.dev/v1alpha1
 kind: ConfigFragment
@@ -8,7 +8,8 @@ spec:
     deviceManagerConfigs:
       netdev:
         selectors:
-          - {name: rails, ifNames: [ens2np0, ens3np0], rdma: true}
+          - {name: rail1, ifNames: [ens2np0], rdma: true}
+          - {name: rail2, ifNames: [ens3np0], rdma: true}
 ---
 apiVersion: resource.k8s.io/v1
 kind: DeviceClass
@@ -19,7 +20,8 @@ spec:
         expression: >-
           device.driver == "net.dragoman.dev" &&
           has(device.attributes["net.dragoman.dev"].entry) &&
-          device.attributes["net.dragoman.dev"].entry == "rails"
+          (device.attributes["net.dragoman.dev"].entry == "rail1" ||
+          device.attributes["net.dragoman.dev"].entry == "rail2")
   config:
     - opaque:
         driver: net.dragoman.dev
@@ -37,10 +39,24 @@ spec:
     devices:
       requests:
         - {name: gpu1, exactly: {deviceClassName: gpu.example.com}}
-        - {name: nic1, exactly: {deviceClassName: rail}}
+        - name: nic1
+          exactly:
+            deviceClassName: rail
+            selectors:
+              - cel:
+                  expression: >-
+                    has(device.attributes["net.dragoman.dev"].entry) &&
+                    device.attributes["net.dragoman.dev"].entry == "rail1"
         - {name: gpu2, exactly: {deviceClassName: gpu.example.com}}
-        - {name: nic2, exactly: {deviceClassName: rail}}
-      constraints:
+        - name: nic2
+          exactly:
+            deviceClassName: rail
+            selectors:
+              - cel:
+                  expression: >-
+                    has(device.attributes["net.dragoman.dev"].entry) &&
+                    device.attributes["net.dragoman.dev"].entry == "rail2"
+      constraints:  # on GB200 and GB300, match resource.kubernetes.io/numaNode
         - {requests: [gpu1, nic1], matchAttribute: resource.kubernetes.io/pcieRoot}
         - {requests: [gpu2, nic2], matchAttribute: resource.kubernetes.io/pcieRoot}
 ---

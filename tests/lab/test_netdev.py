@@ -195,3 +195,20 @@ def test_in_exclusive_mode_an_rdma_device_without_a_link_moves_by_itself(nics, t
         record = bench.attach(bench.detach(record, pod.netns), pod.netns)
         bench.free(bench.detach(record, pod.netns))
         assert ("rxe0" in sh("rdma dev"), "rxe0" in sh("rdma dev", pod.netns.path)) == (True, False)
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("exclusive", [False, True], ids=["shared", "exclusive"])
+def test_the_state_of_an_rdma_port_is_read_where_the_pod_has_it(nics, tmp_path, exclusive):
+    with rdma_devices(nics["virt0"].path, exclusive=exclusive), netns.pod() as pod:
+        sh(f"mount -t sysfs none {tmp_path}")  # without the tmpfs that hides the ports
+        try:
+            mover = RdmaMover(tmp_path)
+            mover.move_in("rxe0", pod.netns)
+            for setting, state in (("up", "ACTIVE"), ("down", "DOWN")):
+                sh(f"ip link set soft0 {setting}")
+                assert mover.port_states("rxe0", pod.netns) == [state]
+            assert mover.port_states("rxe1", pod.netns) == []
+            mover.move_back("rxe0", pod.netns)
+        finally:
+            sh(f"umount {tmp_path}")
