@@ -81,6 +81,13 @@ def test_a_link_shows_when_it_was_down(explain):
     assert report["links"][0]["outages"][0] == {"began": first, "ended": second, "cause": "cut"}
 
 
+def test_a_rail_shows_the_address_from_its_routers_advertisement(explain):
+    data = {"attachment": {"attached": {"autoconfigured": ["2001:db8::7/64"]}}}
+    lines = explain(world(link(data=data, inherit=["addresses"])))
+    assert lines[0] == "pod default/web: running on node node-a"
+    assert "    addresses: 2001:db8::7/64" in lines
+
+
 def test_json_keeps_its_fields_and_gains_the_links(explain):
     objects = world(link("192.0.2.7/24", routes=[VIA], keepClusterRoutes=True))
     (report,) = json.loads("".join(explain(objects, "-o", "json")))["subjects"]

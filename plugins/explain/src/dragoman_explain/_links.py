@@ -71,6 +71,9 @@ def _with_network_data(link: Link, claim: JsonObject, result: DeviceResult) -> L
 def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Link:
     parameters, data = device.parameters, device.status
     bonds = (each for each in of_claim if each.status.has_member(device.request))
+    if not link.addresses and parameters.get("inherit") and not parameters.get("dhcp"):
+        # A rail may have only addresses from router advertisements, which are not in the network data.
+        link = replace(link, addresses=data.autoconfigured or ())
     return replace(
         link,
         network=device.report_as,
