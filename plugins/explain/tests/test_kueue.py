@@ -35,6 +35,7 @@ def workload(conditions, owner="Pod", uid="uid-web", *, active=True, **status):
         ([workload(REFUSED)], "to queue team: no way", "needs nic under resources.deviceClassMappings"),
         ([workload(REFUSED[:1])], "no way", "that the queue is active"),
         ([workload(FULL)], "2 more needed", "free quota"),
+        ([workload([*FULL, REFUSED[1]])], "2 more needed", "recreate the pod or restart Kueue"),
         ([workload(FULL, active=False)], "is deactivated", ""),
         ([workload(RESERVED, admissionChecks=[{"name": "scale", "state": "Pending"}])], "check scale is Pending", ""),
         ([workload(ADMITTED)], "not yet removed its gate", "wait"),

@@ -61,10 +61,15 @@ class _Workload(Struct):
         return "True" not in (self.condition("Admitted").status, self.condition("Finished").status)
 
     @property
+    def had_refused_claims(self) -> bool:
+        """Kueue leaves this condition once the claims pass, and then does not retry when quota becomes free."""
+        return self.condition("Requeued").reason == "Inadmissible"
+
+    @property
     def has_refused_claims(self) -> bool:
         """A missing or stopped queue is inadmissible too, but only in the condition QuotaReserved."""
         is_inadmissible = self.condition("QuotaReserved").reason in ("Inadmissible", "Misconfigured")
-        return is_inadmissible and self.condition("Requeued").reason == "Inadmissible"
+        return is_inadmissible and self.had_refused_claims
 
     @property
     def why(self) -> str:
@@ -133,7 +138,11 @@ def _why_gated(pod: PodDetails, needs: str, objects: ObjectReader) -> Cause:
     if not workload.spec.active or workload.condition("QuotaReserved").status == "True":
         return Cause(text=workload.why)
     advice = "check that the queue is active, and that its ClusterQueue has free quota for each resource"
-    return Cause(text=workload.why, advice=f"{advice}, also those of deviceClassMappings" if needs else advice)
+    if needs:
+        advice += ", also those of deviceClassMappings"
+    if workload.had_refused_claims:
+        advice += "; then recreate the pod or restart Kueue, which may not retry a pod whose claim it once refused"
+    return Cause(text=workload.why, advice=advice)
 
 
 def _is_of(workload: _Workload, pod: PodDetails) -> bool:
@@ -155,11 +164,11 @@ def _needs(pod: Pod, claims: Sequence[ResourceClaim]) -> str:
     if any(each.exactly and each.exactly.allocation_mode == "All" for each in requests):
         return "Kueue always refuses allocationMode: All, so ask for a count"
     if len(claims) < len(entries):
-        return "Kueue needs the templates of its claims, so create them"
+        return "Kueue needs the templates of its claims, so check that they exist"
     classes = sorted({part.device_class_name for request in requests for _, part in parts(request)})
     needs = (
-        f"Kueue needs {', '.join(classes)} under resources.deviceClassMappings in its configuration, a restart after "
-        "that change, and a quota for the mapped name in the ClusterQueue"
+        f"Kueue needs {', '.join(classes)} under resources.deviceClassMappings in its configuration, a quota for the "
+        "mapped name in the ClusterQueue, and then a restart"
     )
     if any(claim.spec.devices.config or claim.spec.devices.constraints for claim in claims):
         needs += "; before 0.18.2 it refuses a claim with parameters or constraints"

@@ -26,10 +26,10 @@ _CONFIG_MAP, _CONFIG_KEY = "kueue-manager-config", "controller_manager_config.ya
 _UNMAPPED: Final = (
     "Since 0.18, Kueue admits no queued pod whose claim has a DeviceClass that its configuration does not map."
 )
-_REPLACE: Final = "Before the move, replace its mappings with those below, which include them, and restart Kueue."
+_REPLACE: Final = "Before the move, replace its mappings with those below, which include them. Then restart Kueue."
 _MERGE: Final = (
     "Its configuration was not read. Before the move, merge the mappings below into it, so that no name or class "
-    "appears twice, and restart Kueue."
+    "appears twice. Then restart Kueue."
 )
 _MAPPED: Final = "Its configuration has the mappings. Restart Kueue if you have not done so since they were added."
 _LIMITS: Final = (
@@ -99,11 +99,12 @@ def _row(found: Sequence[JsonObject], kueue: _Installation, results: Sequence[Re
     notes = [_UNMAPPED]
     if queued:
         notes.append(f"In a queue: {some([title(each.manifest.body) for each in queued], 10)}.")
+    notes += _quota_notes(mappings, kueue)
     if mappings.added:
         notes.append(_MERGE if existing is None else _REPLACE)
     elif mappings.names:
         notes.append(_MAPPED)
-    notes += [*_quota_notes(mappings, kueue), *_refusals(mappings, queued), _LIMITS]
+    notes += [*_refusals(mappings, queued), _LIMITS]
     body = found[0] if found else queued[0].manifest.body
     row = Row(str(body.get("kind")), part(body, "metadata").get("namespace"), _name(body), "Kueue", notes=notes)
     return replace(row, mappings=mappings.entries) if mappings.added else row
