@@ -127,6 +127,12 @@ def ping(case, pod, targets):
         case.exec(pod, "ping", "-c", "1", "-W", "30", "-I", "net1", each.partition("/")[0])
 
 
+def wait_until_unmuted(case, pod, peer):
+    """A target's kernel sends nothing until its agent has seen the source end."""
+    script = f"ping -c 1 -W 1 -I net1 {addresses(case, peer)[0].partition('/')[0]} && echo reached; true"
+    case.until(lambda: "reached" in case.exec(pod, "sh", "-c", script), f"{pod} may send")
+
+
 def cached_macs(case, pod, targets):
     entries = (line.split() for line in case.exec(pod, "ip", "neigh", "show", "dev", "net1").splitlines())
     macs = {words[0]: words[words.index("lladdr") + 1] for words in entries if "lladdr" in words}
@@ -166,6 +172,7 @@ def test_source_and_target_keep_one_address_while_other_pods_fill_the_pool(clust
     assert not case.api.list("Event", fieldSelector="reason=DuplicateAddress")
     case.delete("thief", "late", "source")
     wait_for_status(case, kept, "target")
+    wait_until_unmuted(case, "target", "other-0")
     ping(case, "target", addresses(case, "other-0"))
 
     case.delete("target")
@@ -222,6 +229,7 @@ def test_without_multus_the_webhook_gives_a_converted_machine_its_claim(cluster,
     wait_for_status(case, kept, "target")
     case.create(annotated("late", "default/lan", **on(first)))
     case.event("late", REFUSED, "is exhausted")
+    wait_until_unmuted(case, "target", "other-0")
     ping(case, "other-0", kept)
     reasons = {each["reason"] for each in case.api.list("Event")}
     assert reasons.isdisjoint({"DuplicateAddress", "NetworkKeysIgnored", "AddressNotPersistent"})
