@@ -1,6 +1,6 @@
 """What happens to other programs in a migration, and what to do.
 
-docs/migrating-from-multus.md and docs/policy-differences.md have the same facts.
+docs/other-programs.md and docs/policy-differences.md have the same facts.
 """
 
 from __future__ import annotations
