@@ -18,6 +18,8 @@ from tests.cluster.node import Node
 from tests.cluster.waiting import until
 from tests.e2e import thirdparty
 
+pytestmark = pytest.mark.extended
+
 TIMEOUT = 240
 MIN_READY = 30
 BASE = {"agent.minReadySeconds": 0, "controller.enabled": False, "uninstall.enabled": False}
@@ -198,17 +200,12 @@ def upgrade_badly(fleet, name, batch=1):
     assert fleet.failures(handover=bool(bad.start)) == []  # it may have tried again meanwhile
 
 
-def extended(*names):
-    return [pytest.param(name, marks=pytest.mark.extended) for name in names]
-
-
-@pytest.mark.parametrize("name", ["cdiDir", *extended("nriSocket", "folders", "manager", "hang", "crash")])
+@pytest.mark.parametrize("name", ["cdiDir", "nriSocket", "folders", "manager", "hang", "crash"])
 def test_a_bad_upgrade_from_a_release_stops_at_the_first_node(fleet, name):
     fleet.run(RELEASED)
     upgrade_badly(fleet, name)
 
 
-@pytest.mark.extended
 def test_a_good_upgrade_completes(fleet):
     fleet.run(RELEASED)
     fleet.run(STANDARD, {"agent.minReadySeconds": MIN_READY, "agent.maxSurge": 3})
@@ -216,19 +213,17 @@ def test_a_good_upgrade_completes(fleet):
     assert fleet.failures(handover=True) == []
 
 
-@pytest.mark.parametrize("name", extended("cdiDir", "stateDir", "netnsDir", "runtimeSocket", "crash"))
+@pytest.mark.parametrize("name", ["cdiDir", "stateDir", "netnsDir", "runtimeSocket", "crash"])
 def test_a_bad_upgrade_stops_at_the_first_node(fleet, name):
     fleet.run(STANDARD)
     upgrade_badly(fleet, name)
 
 
-@pytest.mark.extended
 def test_a_bad_upgrade_of_several_nodes_at_once_stops_at_the_first_batch(fleet):
     fleet.run(STANDARD)
     upgrade_badly(fleet, "crash", batch=2)
 
 
-@pytest.mark.extended
 def test_old_agents_do_not_ask_for_a_restart_during_a_stopped_rollout(fleet):
     fleet.run(STANDARD)
     values = BAD["nriSocket"].values | {"agent.minReadySeconds": MIN_READY, "settings.logging.level": "debug"}
@@ -243,7 +238,6 @@ def test_old_agents_do_not_ask_for_a_restart_during_a_stopped_rollout(fleet):
         fleet.roll_back()
 
 
-@pytest.mark.extended
 def test_an_account_without_rights_stops_at_the_first_node(fleet):
     fleet.run(STANDARD)
     fleet.install(STANDARD)  # an earlier test may have left a larger surge
