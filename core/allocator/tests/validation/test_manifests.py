@@ -14,6 +14,10 @@ def pod(claims=(NIC,), **container):
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": spec}
 
 
+def job(of):
+    return {"apiVersion": "batch/v1", "kind": "Job", "spec": {"template": {"spec": of["spec"]}}}
+
+
 REFUSED = {
     "did you mean config?": claim(Config=[]),
     "did you mean opaque?": claim(config=[{"Opaque": {}}]),
@@ -29,7 +33,7 @@ REFUSED = {
     "exactly one of": pod(claims=[NIC | {"resourceClaimTemplateName": "t"}]),
     "resourceClaims[1].name: Duplicate": pod(claims=[NIC, NIC]),
     "claims[1]: Duplicate": pod(resources={"claims": [{"name": "nic"}, {"name": "nic", "request": "r"}]}),
-    "spec.containers[0].resources.claims[0]": pod(resources={"claims": [{"name": "gpu"}]}),
+    "spec.template.spec.containers[0].resources.claims[0]": job(pod(resources={"claims": [{"name": "gpu"}]})),
     "expected object, got str": pod(resources={"claims": ["nic"]}),
     "needs a limit": pod(resources={"requests": {"example.com/nic": 1}}),
     "must be an integer": pod(resources={"limits": {"example.com/nic": 0.5}}),
@@ -46,7 +50,7 @@ def test_the_first_problem_names_the_mistake(text):
     "body",
     [
         claim() | {"metadata": {"generateName": "nic-"}},
-        pod(resources={"claims": [{"name": "nic", "request": "a"}, {"name": "nic", "request": "b"}]}),
+        job(pod(resources={"claims": [{"name": "nic", "request": "a"}, {"name": "nic", "request": "b"}]})),
         pod(resources={"limits": {"example.com/nic": "2", "hugepages-1Gi": "2Gi"}, "requests": {"cpu": "10m"}}),
         {"apiVersion": "example.com/v1", "kind": "ResourceClaim", "anything": 1},
         {"apiVersion": "v1", "kind": "ResourceQuota"},

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Final
+from typing import Any, Final
 
 from dragoman_allocator import conversion
 from dragoman_allocator.decode import decode
@@ -19,6 +19,11 @@ from dragoman_allocator.validation import FieldError, check, pod_spec, unknown_f
 from dragoman_allocator.validation.reading import UnknownKind
 from dragoman_allocator.validation.types import GROUP, KINDS
 
+POD_TEMPLATES: Final = {
+    **dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job"), "spec.template"),
+    "CronJob": "spec.jobTemplate.spec.template",
+}
+"""Where each kind of workload keeps its pod template."""
 DRA_KINDS: Final = KINDS["v1"] | KINDS["v1alpha3"]
 
 
@@ -41,8 +46,9 @@ def problems(body: JsonObject, features: Features | None = None, *, admin: bool 
     """
     if wrong := header_problem(body):
         return [wrong]
-    if (body["apiVersion"], body["kind"]) == ("v1", "Pod"):
-        return pod_problems(body)
+    if found := pod_of(body):
+        prefix, pod = found
+        return [*_beside_template(body, prefix), *pod_problems(pod, prefix)]
     if str(body.get("apiVersion")).startswith(f"{GROUP}/"):
         return _dra_problems(body, features, admin=admin)
     return []
@@ -71,6 +77,26 @@ def _type_problem(version: str, kind: str) -> Problem | None:
     return None
 
 
+def pod_of(body: JsonObject) -> tuple[str, JsonObject] | None:
+    """Return a pod itself or a workload's pod template, with the prefix of its paths; None for other objects."""
+    version, kind = body.get("apiVersion"), str(body.get("kind"))
+    if (version, kind) == ("v1", "Pod"):
+        return "", body
+    if version not in ("apps/v1", "batch/v1") or kind not in POD_TEMPLATES:
+        return None
+    template: Any = body
+    for step in POD_TEMPLATES[kind].split("."):
+        template = template.get(step) if isinstance(template, dict) else None
+    return (f"{POD_TEMPLATES[kind]}.", template) if isinstance(template, dict) else None
+
+
+def _beside_template(body: JsonObject, prefix: str) -> list[Problem]:
+    if prefix and "resourceClaims" in body["spec"]:
+        text = f"unknown field (it belongs at {prefix}spec.resourceClaims)"
+        return [Problem("spec.resourceClaims", text, unknown=True)]
+    return []
+
+
 def completed(template: JsonObject) -> JsonObject:
     """Return a partial pod template with the containers and names that its controller would add.
 
@@ -85,8 +111,8 @@ def completed(template: JsonObject) -> JsonObject:
     return {"metadata": template.get("metadata"), "spec": spec}
 
 
-def pod_problems(pod: JsonObject) -> list[Problem]:
-    """Check a pod or a pod template."""
+def pod_problems(pod: JsonObject, prefix: str = "") -> list[Problem]:
+    """Check a pod or a pod template. ``prefix`` goes before each path."""
     found = [_unknown("Pod", "v1", path) for path in unknown_fields.of_pod(pod)]
     try:
         found += map(_problem, pod_spec.check(decode(Pod, {"spec": pod.get("spec")}).spec))
@@ -94,7 +120,7 @@ def pod_problems(pod: JsonObject) -> list[Problem]:
         found.append(Problem(error.at, error.what))
     except InvalidInput as error:
         found.append(Problem("spec", str(error)))
-    return found
+    return [Problem(prefix + each.path, each.text, each.unknown) for each in found]
 
 
 def _dra_problems(body: JsonObject, features: Features | None, *, admin: bool) -> list[Problem]:
