@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.lab import hardware
+from tests.e2e import objects
+from tests.lab import hardware, rdma
 from tests.lab.node import running_lab
 
 
@@ -50,3 +51,12 @@ def nics():
     """The cards, for a test without the agent. They are reset after the test."""
     yield hardware.NICS
     hardware.reset()
+
+
+@pytest.fixture
+async def roce(lab):
+    """Software RoCE devices on virt0 and virt1, and the class ``rdma`` that allows their use."""
+    with rdma.rdma_devices(exclusive=False):
+        pass  # The modules stay loaded in that mode.
+    await lab.sh("for link in virt0 virt1; do rdma link add rxe_$link type rxe netdev $link; done")
+    lab.apply(objects.device_class("rdma", parameters={"parentRdma": True}))

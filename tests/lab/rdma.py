@@ -35,6 +35,14 @@ def rdma_devices(*functions: Path, exclusive: bool = False) -> Iterator[None]:
         sh(f"umount --lazy {_CLASS}")
 
 
+def open_socket(pod: str) -> str:
+    """Return the commands that let a pod receive from the wire. Its containers cannot open the device that they add.
+
+    Unlike a card, rxe receives through a UDP socket, and opens that only in the namespace of a new device.
+    """
+    return f"ip link add idle type dummy; rdma link add idle_{pod} type rxe netdev idle"
+
+
 def _unload(module: str) -> None:
     while holder := next(Path("/sys/module", module, "holders").iterdir(), None):
         _unload(holder.name)

@@ -54,15 +54,6 @@ async def rping(lab):
         assert (await run("client", "-c")).count("ping data: rdma-ping-") == ROUNDS
 
 
-@pytest.fixture
-async def roce(lab):
-    """Software RoCE devices on virt0 and virt1, and the class ``rdma`` that allows their use."""
-    with rdma.rdma_devices(exclusive=False):
-        pass  # The modules stay loaded in that mode.
-    await lab.sh("for link in virt0 virt1; do rdma link add rxe_$link type rxe netdev $link; done")
-    lab.apply(objects.device_class("rdma", parameters={"parentRdma": True}))
-
-
 async def test_rping_runs_between_ipvlan_pods_on_the_rdma_device_of_their_parent(lab, roce):
     """Both pods have the parent's MAC, so the packets turn round inside rxe."""
     ifaces = [{"parentIfName": "virt0", "shared": True, "count": 2}]
@@ -78,9 +69,7 @@ async def test_rping_crosses_the_wire_between_vlan_pods_on_two_cards(lab, roce):
     await lab.offer("virt0-vlan7", "virt1-vlan7", deviceManagerConfigs={"vlan": {"ifaces": ifaces}})
     await start_pods(lab, {"server": "virt0", "client": "virt1"})
     for pod in ADDRESSES:
-        # Unlike a card, rxe receives through a UDP socket, and opens that only in the namespace of a new device.
-        # The containers cannot open this device.
-        await lab.sh(f"ip link add idle type dummy; rdma link add idle_{pod} type rxe netdev idle", pod)
+        await lab.sh(rdma.open_socket(pod), pod)
 
     await rping(lab)
 

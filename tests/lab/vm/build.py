@@ -23,7 +23,7 @@ _KERNEL = ("linux-base-", "linux-binary-unsigned-", "linux-modules-")
 _TOOLS = (
     *("qemu-system-x86", "qemu-system-common", "qemu-system-data", "seabios", "busybox-static", "kmod", "zstd"),
     *("iproute2", "ethtool", "iputils-ping", "dnsmasq-base", "containernetworking-plugins"),
-    *("rdmacm-utils", "ibverbs-utils", "ibverbs-providers"),
+    *("rdmacm-utils", "ibverbs-utils", "ibverbs-providers", "perftest", "ucx-utils"),
     *("udev", "systemd", "network-manager", "dbus-daemon", "dbus-system-bus-common"),
 )
 _DPDK_LIBRARIES = (
