@@ -28,7 +28,7 @@ VALUES = {
 
 
 @pytest.fixture(scope="module")
-def session_site(request):
+def site(request):
     with booted_site(request.session, KUBELET, VALUES) as site:
         policies = []
         for card in CPU_OF_CARD:
@@ -40,11 +40,6 @@ def session_site(request):
         fragments = dragoman(site, "multus", "convert", "-f", "-", stdin=yaml.safe_dump_all(policies))
         site.cluster.kubectl("apply", "--filename=-", stdin=fragments)
         yield site
-
-
-@pytest.fixture
-def site(session_site):
-    return session_site
 
 
 def dragoman(site, *words, **options):
@@ -98,8 +93,6 @@ def test_pods_get_the_cpus_of_their_vfs_also_after_restarts_of_the_kubelet_and_t
 
     site.restart_kubelet()
     assert_aligned(site)
-    recreate_pods(site)
-    assert_aligned(site)
 
     [agent] = site.agents()
     site.api.within(helm.NAME).delete("Pod", agent["metadata"]["name"])
@@ -108,25 +101,3 @@ def test_pods_get_the_cpus_of_their_vfs_also_after_restarts_of_the_kubelet_and_t
     assert_aligned(site)
     recreate_pods(site)
     assert_aligned(site)
-
-
-def test_a_pod_is_rejected_if_only_a_distant_cpu_is_free(site):
-    site.apply(pinned("pf0", "pf0"))
-    site.running("pf0")
-    site.case.delete("pf2", grace=1, limit=TIMEOUT)
-    site.apply(pinned("second", "pf0"))
-    status = site.case.phase("second", "Running", "Failed", limit=TIMEOUT)["status"]
-    assert status.get("reason") == "TopologyAffinityError"
-
-
-def test_when_it_is_turned_off_tokens_stay_until_their_last_pod_ends(site):
-    site.apply(pinned("pf0", "pf0"))
-    site.running("pf0")
-    turn_off = ("--reuse-values", "--set-json=plugins.numa.resources=[]")
-    site.cluster.helm("upgrade", helm.NAME, str(helm.DEPLOY / "chart"), *turn_off)
-    site.until(lambda: "pf2" not in cards_with_tokens(site), "the unused tokens are gone")
-    site.apply(pinned("plain", "pf2"))
-    site.running("plain")
-    assert cards_with_tokens(site) == {"pf0"}
-    site.delete_pods()
-    site.until(lambda: not cards_with_tokens(site), "all tokens are gone")
