@@ -40,7 +40,7 @@ def test_the_pf_of_a_vf_that_the_host_uses_stays_but_its_other_vfs_are_free(topo
 @pytest.mark.parametrize("link", ["pf0v0", "pf0"])
 def test_a_secondary_default_route_needs_a_selector_with_the_name(topology_after, link):
     topology = topology_after("route add default dev pf0v0 table 100")
-    assert "in table 100; it is offered only if" in conflict(nic(link), [], topology)
+    assert "in table 100 (IPv4); it is offered only if" in conflict(nic(link), [], topology)
     assert conflict(nic(link, selected_by_name=True), [], topology) == ""
 
 
