@@ -138,6 +138,7 @@ async def test_a_bond_survives_a_lost_ledger_and_returns_after_a_reboot(lab):
 
 
 @pytest.mark.extended
+@pytest.mark.timeout(1800)  # They take over ten minutes of a slow core.
 async def test_50_cycles_leave_every_vf_as_it_was(lab):
     await bonded.offer_vfs(lab)
     lab.apply(objects.device_class("trusted", parameters={"trust": True}))
