@@ -5,7 +5,7 @@ from __future__ import annotations
 import glob
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from fnmatch import fnmatchcase
 from ipaddress import ip_network
 from typing import Final, NamedTuple, get_args
@@ -41,20 +41,23 @@ def violations(network: Network, settings: MultusSettings) -> Iterator[str]:
     namespace = network.name.namespace
     rule = settings.rule(namespace)
     if found := list(_forbidden(network, rule or NamespaceRule())):
-        additions = missing_entries(network, rule or NamespaceRule())
         if rule is None:
             cause = "may not define networks, unlike namespace default"
         else:
             cause = "may not use " + ", nor ".join(dict.fromkeys(each.what for each in found))
-        yield f"namespace {namespace} {cause}; {how_to_allow(settings, namespace, additions)}"
+        yield f"namespace {namespace} {cause}; {how_to_allow(settings, namespace, _entries_by_list(found))}"
     if rule and (resource := network.link.resource_name) and resource not in settings.resources:
         yield f"a pod's limit for {resource} would take a second device: add it to the chart value multus.resources"
 
 
 def missing_entries(network: Network, rule: NamespaceRule) -> dict[str, list[int | str]]:
     """Return what each list of the rule lacks to allow the network."""
+    return _entries_by_list(_forbidden(network, rule))
+
+
+def _entries_by_list(found: Iterable[_Violation]) -> dict[str, list[int | str]]:
     missing: dict[str, list[int | str]] = defaultdict(list)
-    for each in _forbidden(network, rule):
+    for each in found:
         missing[each.key] += each.entries
     return missing
 
