@@ -75,11 +75,12 @@ def test_no_mapping_is_advised_where_it_would_not_help(tmp_path, objects, words)
     assert (words in advice, "deviceClassMappings" in advice) == (True, False)
 
 
-def test_a_suspended_job_is_named_until_it_is_admitted(tmp_path):
-    dump = save(tmp_path / "dump.yaml", *CLUSTER, workload(REFUSED, "Job"))
-    assert "Job default/web waits: Kueue has not admitted it to queue team: no way" in run("-f", dump).stderr
-    assert "no way" in str(run("job/web", "-f", dump).exception)
-    assert run("-f", save(dump, *CLUSTER, workload(ADMITTED, "Job"))).stderr == ""
+@pytest.mark.parametrize("kind", ["Job", "JobSet"])
+def test_a_suspended_job_is_named_until_it_is_admitted(tmp_path, kind):
+    dump = save(tmp_path / "dump.yaml", *CLUSTER, workload(REFUSED, kind))
+    assert f"{kind} default/web waits: Kueue has not admitted it to queue team: no way" in run("-f", dump).stderr
+    assert "no way" in str(run(f"{kind}/web", "-f", dump).exception)
+    assert run("-f", save(dump, *CLUSTER, workload(ADMITTED, kind))).stderr == ""
 
 
 def test_a_queued_job_in_a_file_is_not_said_to_pass_kueue(tmp_path):

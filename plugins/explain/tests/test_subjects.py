@@ -26,6 +26,11 @@ PODS = [
     owned("web-0", "StatefulSet", "web"),
     owned("probe-a", "DaemonSet", "probe"),
     owned("backup-29100000-a", "Job", "backup-29100000"),
+    owned("gather-a-0-x", "Job", "gather-a-0", **{"jobset.sigs.k8s.io/jobset-name": "gather"}),
+    owned("serve-0-1", "StatefulSet", "serve-0", **{"leaderworkerset.sigs.k8s.io/name": "serve"}),
+    owned("pi-launcher-x", "Job", "pi-launcher", **{"training.kubeflow.org/job-name": "pi"}),
+    owned("pi-worker-0", "MPIJob", "pi"),
+    owned("pi-head", "RayCluster", "pi"),
 ]
 
 
@@ -62,6 +67,10 @@ def error(server, *words):
         ("DaemonSet probe", ["probe-a"]),
         ("job.batch/backup-29100000", ["backup-29100000-a"]),
         ("cronjob backup", ["backup-29100000-a"]),
+        ("jobset.jobset.x-k8s.io/gather", ["gather-a-0-x"]),
+        ("lws serve", ["serve-0-1"]),
+        ("mpijob/pi", ["pi-launcher-x", "pi-worker-0"]),
+        ("raycluster/shop/pi", ["pi-head"]),
     ],
 )
 def test_a_subject_is_looked_up_in_the_namespace_of_the_context(server, words, pods):
@@ -113,6 +122,12 @@ def test_a_missing_subject_is_found_in_other_namespaces(server, kind, collection
 def test_a_workload_without_pods_is_an_error_with_the_reason(server, fields, reason):
     server.objects["/apis/apps/v1/namespaces/shop/deployments/db"] = {"metadata": {"name": "db"}, **fields}
     assert error(server, "deploy/db") == f"Deployment shop/db has no pods: {reason}"
+
+
+def test_a_custom_workload_without_pods_is_not_said_to_be_missing(server):
+    assert (
+        error(server, "jobset/db") == "no pod belongs to JobSet shop/db: kubectl -n shop describe jobset db shows why"
+    )
 
 
 def test_a_dump_needs_only_the_pods_of_a_workload(server, tmp_path):

@@ -1,6 +1,6 @@
 """The pods of a workload that is named on the command line.
 
-They are found by their owner references, so a dump need not hold the workload, and a tenant need not read it.
+They are found by their owners and labels, so a dump need not hold the workload, and a tenant need not read it.
 """
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from dragoman_explain._kueue import suspended_jobs
-from dragoman_explain.store import WORKLOADS, Key, Store, Unusable
+from dragoman_explain.store import ALL_WORKLOADS, CUSTOM_WORKLOADS, Key, Store, Unusable
 from dragoman_hookspecs import JsonObject
 
 
@@ -17,7 +17,7 @@ def as_pods(store: Store, keys: Iterable[Key]) -> list[Key]:
     """Replace each workload with its pods. Raises ``Unusable`` for one that has none."""
     found = []
     for key in keys:
-        if key.kind not in WORKLOADS:
+        if key.kind not in ALL_WORKLOADS:
             found.append(key)
         elif pods := pods_of(store, key):
             found += pods
@@ -27,7 +27,7 @@ def as_pods(store: Store, keys: Iterable[Key]) -> list[Key]:
 
 
 def pods_of(store: Store, workload: Key) -> list[Key]:
-    """Return the pods that a workload controls, directly or through a ReplicaSet or Job."""
+    """Return the pods that a workload controls, directly or through another workload."""
     return [
         key
         for key, pod in store.of_kind("Pod")
@@ -36,6 +36,11 @@ def pods_of(store: Store, workload: Key) -> list[Key]:
 
 
 def _owners(metadata: JsonObject) -> Iterator[tuple[str, str]]:
+    match metadata.get("labels"):
+        case {"jobset.sigs.k8s.io/jobset-name": str(name)}:
+            yield "JobSet", name
+        case {"leaderworkerset.sigs.k8s.io/name": str(name)}:
+            yield "LeaderWorkerSet", name
     references = metadata.get("ownerReferences")
     for owner in references if isinstance(references, list) else ():
         match owner:
@@ -45,6 +50,8 @@ def _owners(metadata: JsonObject) -> Iterator[tuple[str, str]]:
                 match kind, metadata:
                     case "ReplicaSet", {"labels": {"pod-template-hash": str(suffix)}}:
                         yield "Deployment", name.removesuffix(f"-{suffix}")
+                    case "Job", {"labels": {"training.kubeflow.org/job-name": str(job)}} if name == f"{job}-launcher":
+                        yield "MPIJob", job
                     case "Job", _ if scheduled := re.fullmatch(r"(.+)-\d{8,}", name):
                         yield "CronJob", scheduled[1]
 
@@ -67,7 +74,8 @@ def _why_no_pods(store: Store, key: Key) -> str:
     named = f"{key}{store.suggestion(key, owners)}"
     if store.from_files:
         return f"no pod in the files belongs to {named}: to try a manifest, give its file as the subject, without -f"
-    return f"no pod belongs to {named}: check its name and namespace"
+    advice = _describe(key) if key.kind in CUSTOM_WORKLOADS else "check its name and namespace"
+    return f"no pod belongs to {named}: {advice}"
 
 
 def _reason(store: Store, key: Key) -> str:
@@ -79,4 +87,8 @@ def _reason(store: Store, key: Key) -> str:
             return str(condition.get("message") or condition.get("reason"))
     if store.is_sandbox:
         return "the sandbox has not created them yet"
+    return _describe(key)
+
+
+def _describe(key: Key) -> str:
     return f"kubectl -n {key.namespace} describe {key.kind.lower()} {key.name} shows why"

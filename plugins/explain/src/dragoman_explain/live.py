@@ -11,7 +11,18 @@ from typing import Final
 from dragoman_explain import _kueue
 from dragoman_explain._workloads import pods_of
 from dragoman_explain.release import release_of
-from dragoman_explain.store import CLUSTER, GROUP, NAMESPACED, PLURALS, WORKLOADS, Key, Store, Unusable
+from dragoman_explain.store import (
+    ALL_WORKLOADS,
+    CLUSTER,
+    CUSTOM_WORKLOADS,
+    GROUP,
+    NAMESPACED,
+    PLURALS,
+    WORKLOADS,
+    Key,
+    Store,
+    Unusable,
+)
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.manifests import Manifest
@@ -87,11 +98,13 @@ class Live:
     def look_for_missing(self, store: Store, subjects: Iterable[Key]) -> None:
         """Read what explains a missing subject: a workload without pods, and its namesakes in other namespaces."""
         for key in subjects:
-            if key.kind in WORKLOADS:
+            if key.kind in ALL_WORKLOADS:
                 if pods_of(store, key):
                     continue
-                self._get(store, key)
                 self.list_queued(store, key.namespace)
+                if key.kind in CUSTOM_WORKLOADS:
+                    continue
+                self._get(store, key)
             if key not in store.objects:
                 with suppress(ApiRefused):  # it is only a hint, and a tenant may not list other namespaces
                     found = self.reader.require(_kind(key.kind), fields={"metadata.name": key.name})

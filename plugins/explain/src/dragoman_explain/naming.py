@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from os.path import exists
 from typing import Final
 
-from dragoman_explain.store import NAMESPACED, WORKLOADS, Key, Misused
+from dragoman_explain.store import ALL_WORKLOADS, CUSTOM_WORKLOADS, NAMESPACED, Key, Misused
 from dragoman_kit.commands.terminal import printable
 
 _WORDS: Final = {
@@ -20,16 +20,18 @@ _WORDS: Final = {
     "ReplicaSet": ("replicaset", "replicasets", "rs"),
     "Job": ("job", "jobs"),
     "CronJob": ("cronjob", "cronjobs", "cj"),
+    **{kind: (kind.lower(), f"{kind.lower()}s") for kind in CUSTOM_WORKLOADS},
     "ResourceSlice": ("slice", "slices", "resourceslice", "resourceslices"),
     "DeviceClass": ("class", "classes", "deviceclass", "deviceclasses"),
     "DeviceTaintRule": ("rule", "rules", "devicetaintrule", "devicetaintrules"),
     "Node": ("node", "nodes", "no"),
     "Namespace": ("namespace", "namespaces", "ns"),
 }
-_KINDS: Final = {word: kind for kind, words in _WORDS.items() for word in words}
+_KINDS: Final = {word: kind for kind, words in _WORDS.items() for word in words} | {"lws": "LeaderWorkerSet"}
+_GROUP: Final = re.compile(r"(\.v\d\w*)?\.(resource\.k8s\.io|apps|batch|\w+\.x-k8s\.io|ray\.io|kubeflow\.org)$")
 SUBJECTS: Final = ("ResourceClaim", "ResourceClaimTemplate", "Pod")
-_EXPLAINABLE: Final = (*SUBJECTS, *WORKLOADS)
-_REMOVABLE: Final = tuple(kind for kind in _WORDS if kind not in WORKLOADS)
+_EXPLAINABLE: Final = (*SUBJECTS, *ALL_WORKLOADS)
+_REMOVABLE: Final = tuple(kind for kind in _WORDS if kind not in ALL_WORKLOADS)
 
 
 def is_file(text: str) -> bool:
@@ -61,7 +63,7 @@ def check_subject(text: str) -> None:
     if _key(text, "") is None:
         raise Misused(
             f"{text!r} names no object or file: give a kind and a name, such as {_example(text)}; "
-            f"kinds are {_listed(_EXPLAINABLE)}"
+            f"kinds are {_listed(_EXPLAINABLE)}; for any other workload, name one of its pods or give its file"
         )
 
 
@@ -82,7 +84,7 @@ def short(key: Key) -> str:
 
 def _kind(word: str) -> str | None:
     """Accept a group and version too, as in the output of ``kubectl get -o name``."""
-    return _KINDS.get(re.sub(r"(\.v\d\w*)?\.(resource\.k8s\.io|apps|batch)$", "", word.lower()))
+    return _KINDS.get(_GROUP.sub("", word.lower()))
 
 
 def _key(text: str, namespace: str) -> Key | None:

@@ -23,7 +23,7 @@ from dragoman_explain.live import Live
 from dragoman_explain.parameters import ParameterCheck
 from dragoman_explain.release import features, implied_gates, implied_release
 from dragoman_explain.report import Report
-from dragoman_explain.store import WORKLOADS, Key, Misused, Store, Unusable
+from dragoman_explain.store import ALL_WORKLOADS, Key, Misused, Store, Unusable
 from dragoman_explain.subjects import subject
 from dragoman_hookspecs import CheckParameters, Cluster, Connect, Connection, Explainer
 from dragoman_kit.commands import manifests
@@ -179,7 +179,7 @@ def _checked(question: Question) -> Question:
     for text in subjects:
         naming.check_subject(text)
     for text in question.without:
-        if naming.parse(text, "").kind in WORKLOADS:
+        if naming.parse(text, "").kind in ALL_WORKLOADS:
             raise Misused(f"{text!r} cannot be left out: name its pods")
     return replace(question, subjects=subjects)
 
@@ -204,7 +204,7 @@ def _read_cluster(question: Question, asked: Asked, connection: Cluster) -> tupl
     if not asked.keys and all(store.hides(Key(kind, question.home, "")) for kind in ("Pod", "ResourceClaim")):
         raise Unusable(f"you may list neither pods nor claims in namespace {question.home}: give yours with -n")
     unnamed = [] if asked.keys else [key for key in store.objects if key.kind in naming.SUBJECTS]
-    unnamed += [pod for key in asked.keys if key.kind in WORKLOADS for pod in _workloads.pods_of(store, key)]
+    unnamed += [pod for key in asked.keys if key.kind in ALL_WORKLOADS for pod in _workloads.pods_of(store, key)]
     live.fetch_unlisted(store, [*named, *unnamed], asked.new)
     if not asked.keys:
         live.list_queued(store, question.namespace or "")

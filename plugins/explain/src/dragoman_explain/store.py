@@ -19,8 +19,12 @@ WORKLOADS: Final = {
     **dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"), "apps/v1"),
     **dict.fromkeys(("Job", "CronJob"), "batch/v1"),
 }
-"""The kinds that stand for their pods, with their API versions."""
-NAMESPACED: Final = frozenset({"ResourceClaim", "ResourceClaimTemplate", "Pod", "Event", *WORKLOADS})
+"""Kubernetes' own kinds that stand for their pods, with their API versions."""
+_KUBEFLOW_JOBS: Final = ("PyTorchJob", "TFJob", "MPIJob", "XGBoostJob", "PaddleJob", "JAXJob", "MXJob")
+CUSTOM_WORKLOADS: Final = ("JobSet", "LeaderWorkerSet", "RayCluster", *_KUBEFLOW_JOBS)
+"""These are known only from their pods, so their API versions do not matter."""
+ALL_WORKLOADS: Final = (*WORKLOADS, *CUSTOM_WORKLOADS)
+NAMESPACED: Final = frozenset({"ResourceClaim", "ResourceClaimTemplate", "Pod", "Event", *ALL_WORKLOADS})
 _DRA_KINDS: Final = ("ResourceClaim", "ResourceClaimTemplate", "ResourceSlice", "DeviceClass", "DeviceTaintRule")
 KINDS: Final = frozenset({*_DRA_KINDS, "Pod", "Node", "Namespace"})
 PLURALS: Final = {
