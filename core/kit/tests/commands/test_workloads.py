@@ -24,9 +24,10 @@ RAY = {
         pods(groupName="hosts", replicas=2, numOfHosts=4),
         pods(groupName="least", minReplicas=3),
         pods(groupName="most", replicas=9, maxReplicas=5),
+        pods(groupName="paused", minReplicas=2, suspend=True),
     ],
 }
-RAY_COUNTS = {"head": 1, "hosts": 8, "least": 3, "most": 5}
+RAY_COUNTS = {"head": 1, "hosts": 8, "least": 3, "most": 5, "paused": 0}
 
 
 @pytest.mark.parametrize(
@@ -57,11 +58,13 @@ RAY_COUNTS = {"head": 1, "hosts": 8, "least": 3, "most": 5}
             {"ps": 1, "worker": 3},
         ),
         ("kubeflow.org/v2beta1 MPIJob", {"mpiReplicaSpecs": {"Worker": pods(replicas=2)}}, {"worker": 2}),
+        ("kubeflow.org/v2beta1 MPIJob", {"mpiReplicaSpecs": {"Worker": pods()}}, {"worker": 0}),
+        ("ray.io/v1 RayJob", {"clusterSelector": {"ray.io/cluster": "shared"}}, {}),
         ("batch.volcano.sh/v1alpha1 Job", {"tasks": [pods(name="a", replicas=4)]}, {"a": 4}),
     ],
 )
 def test_a_known_kind_has_whole_templates_with_counts(header, spec, counts):
-    templates = found(header, spec)
+    templates = found(header, spec, include_missing=True)
     assert [(each.role, each.count) for each in templates] == list(counts.items())
     assert all(each.body["spec"] is SPEC and not each.partial for each in templates)
 

@@ -179,12 +179,13 @@ def _ray_cluster(spec: _Field) -> Iterator[PodTemplate]:
     yield spec["headGroupSpec"]["template"].template(1, "head")
     for group in spec["workerGroupSpecs"].entries():
         wanted = max(group["replicas"].count(0), group["minReplicas"].count(0))
-        replicas = min(wanted, group["maxReplicas"].count(wanted))
+        replicas = 0 if group["suspend"].value is True else min(wanted, group["maxReplicas"].count(wanted))
         yield group["template"].template(replicas * group["numOfHosts"].count(), group["groupName"].text())
 
 
 def _ray_job(root: _Field) -> Iterator[PodTemplate]:
-    yield from _ray_cluster(root["spec"]["rayClusterSpec"])
+    if not root["spec"]["clusterSelector"].value:  # which chooses an existing cluster
+        yield from _ray_cluster(root["spec"]["rayClusterSpec"])
     if (submitter := root["spec"]["submitterPodTemplate"]).value:
         yield submitter.template(1, "submitter")
 
@@ -193,7 +194,8 @@ def _kubeflow_job(root: _Field) -> Iterator[PodTemplate]:
     for key, roles in root["spec"].members().items():
         if key.endswith("ReplicaSpecs"):
             for role, spec in roles.members().items():
-                yield spec["template"].template(spec["replicas"].count(), role.lower())
+                default = 0 if (root["kind"].text(), role) == ("MPIJob", "Worker") else 1
+                yield spec["template"].template(spec["replicas"].count(default), role.lower())
 
 
 def _volcano_job(root: _Field) -> Iterator[PodTemplate]:
