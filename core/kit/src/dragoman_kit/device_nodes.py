@@ -67,9 +67,11 @@ def unused(spec: JsonObject, nodes: Iterable[RequestNodes]) -> Problem | None:
 
 
 def _reaches_a_container(spec: JsonObject, names: Sequence[str], request: str) -> bool:
-    for container in (*(spec.get("containers") or ()), *(spec.get("initContainers") or ())):
+    """A privileged container has all nodes of its host. As an init container it is a setup step, and not their user."""
+    main = spec.get("containers") or ()
+    for container in (*main, *(spec.get("initContainers") or ())):
         match container:
-            case {"securityContext": {"privileged": True}}:  # It has all device nodes of its host.
+            case {"securityContext": {"privileged": True}} if container in main:
                 return True
             case {"resources": {"claims": list(uses)}}:
                 if any(use and use.get("name") in names and use.get("request") in (None, "", request) for use in uses):
