@@ -10,6 +10,7 @@ from typing import Final
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import documents
 from dragoman_kit.commands.manifests import title
+from dragoman_kit.networks import NUMA_TOKEN_PREFIX
 from dragoman_kit.wording import some
 from dragoman_multus._cluster import Absent, Survey
 from dragoman_multus._convert import Result
@@ -37,6 +38,10 @@ _LIMITS: Final = (
     "All and firstAvailable, which a bond of VFs has. Use Kueue 0.18.2 or later: where an earlier one checks claims, "
     "it refuses those of all moved pods for their parameters."
 )
+_TOKENS: Final = (
+    f"If pods get NUMA tokens (--numa-aligned, plugins.numa.resources), add {NUMA_TOKEN_PREFIX} to "
+    "resources.excludeResourcePrefixes in its configuration, or it demands a quota for them."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +51,15 @@ class _Installation:
     config: JsonObject | None
     queues: Sequence[JsonObject]
     namespace: str
+
+    @property
+    def demands_quotas(self) -> bool:
+        return part(self.config or {}, "resources").get("quotaCheckStrategy") != "IgnoreUndeclared"
+
+    @property
+    def excludes_tokens(self) -> bool:
+        prefixes = part(self.config or {}, "resources").get("excludeResourcePrefixes")
+        return isinstance(prefixes, list) and any(NUMA_TOKEN_PREFIX.startswith(str(each)) for each in prefixes)
 
     def is_queued(self, workload: JsonObject) -> bool:
         if self.config and self.config.get("manageJobsWithoutQueueName") is True:
@@ -100,6 +114,8 @@ def _row(found: Sequence[JsonObject], kueue: _Installation, results: Sequence[Re
     if queued:
         notes.append(f"In a queue: {some([title(each.manifest.body) for each in queued], 10)}.")
     notes += _quota_notes(mappings, kueue)
+    if any(each.link.resource_name for each in wanted) and kueue.demands_quotas and not kueue.excludes_tokens:
+        notes.append(_TOKENS)
     if mappings.added:
         notes.append(_MERGE if existing is None else _REPLACE)
     elif mappings.names:
@@ -112,7 +128,7 @@ def _row(found: Sequence[JsonObject], kueue: _Installation, results: Sequence[Re
 
 def _quota_notes(mappings: Mappings, kueue: _Installation) -> Iterator[str]:
     names = list(dict.fromkeys(mappings.names.values()))
-    if not names or part(kueue.config or {}, "resources").get("quotaCheckStrategy") == "IgnoreUndeclared":
+    if not (names and kueue.demands_quotas):
         return
     cluster_queues = [each for each in kueue.queues if each.get("kind") == "ClusterQueue"]
     if not cluster_queues:

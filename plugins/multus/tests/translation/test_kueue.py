@@ -116,3 +116,17 @@ def test_the_report_has_the_pods_of_a_job_that_it_does_not_list(version, listed)
     owned = pod("blue")
     owned["metadata"]["ownerReferences"] = [{"apiVersion": version, "kind": "Job", "name": "train"}]
     assert ("Pod" in [row["kind"] for row in report(definitions=[BLUE], pods=[owned])]) is listed
+
+
+@pytest.mark.parametrize(
+    ("network", "resources", "advised"),
+    [
+        (FAST, {"excludeResourcePrefixes": ["example.com/"]}, True),
+        (FAST, {"excludeResourcePrefixes": ["numa.dragoman.dev"]}, False),
+        (FAST, {"quotaCheckStrategy": "IgnoreUndeclared"}, False),
+        (BLUE, {}, False),
+    ],
+)
+def test_numa_tokens_are_to_be_excluded_where_kueue_would_count_them(network, resources, advised):
+    notes, _ = convert(network, config_map(**resources))
+    assert ("add numa.dragoman.dev/ to resources.excludeResourcePrefixes" in notes) is advised
