@@ -5,9 +5,12 @@ from dataclasses import dataclass, replace
 import pytest
 
 from dragoman_bond import plugin
+from dragoman_bond._members import overridden
 from dragoman_bond._parameters import BondParameters
 from dragoman_bond._settings import BondEntry, BondSettings
 from dragoman_hookspecs import CheckConfig, Device, InvalidConfig, LinkSource, Parameters, Vrf
+from dragoman_kit.managers import Port
+from dragoman_kit.netlink import LinkInfo
 from dragoman_kit.schema import decode
 from dragoman_testkit.bench import Bench, allocate
 
@@ -107,3 +110,19 @@ def test_an_entry_is_one_shared_device_or_one_for_each_bond(tmp_path):
     many, *few = Bench.of(plugin, BondSettings(bonds=bonds), tmp_path, 60).scan().devices
     assert (many.name, many.allow_multiple_allocations, many.capacity["links"].value) == ("many", True, "1000")
     assert [(each.name, each.allow_multiple_allocations) for each in few] == [("few-0", False), ("few-1", False)]
+
+
+@pytest.mark.parametrize(
+    ("wanted", "master", "words"),
+    [
+        ({"mtu": 9000}, 7, "the MTU 1500 in bond0, not its own mtu 9000"),
+        ({"mac": "02:00:00:00:00:02"}, 7, "does not keep its mac 02:00:00:00:00:02"),
+        ({"mtu": 1500, "mac": "02:00:00:00:00:0A"}, 7, None),
+        ({"mtu": 9000}, None, None),
+    ],
+)
+def test_a_parameter_that_a_member_has_lost_to_the_bond_is_a_warning(wanted, master, words):
+    link = LinkInfo(index=3, name="net1", master=master, mtu=1500, mac="02:00:00:00:00:0a")
+    ports = [Port(stacked("macvlan", "eth1", **wanted), link), Port(stacked("macvlan", "eth2", **wanted))]
+    found = list(overridden(LinkInfo(index=7, name="bond0"), ports))
+    assert words in found[0].message if words else found == []

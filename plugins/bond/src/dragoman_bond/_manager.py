@@ -88,6 +88,7 @@ class Bonds(InPodManager[BondSettings]):
         if record.allocation.claim_uid not in self._settling:
             yield from _members.unusable(link, ports)
         yield from ineffective(own(record.allocation.parameters)).values()
+        yield from _members.overridden(link, ports)
         yield from _followed_mac.problems(record.allocation.parameters, link)
 
     @hookimpl

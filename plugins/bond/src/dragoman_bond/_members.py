@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_interface
 
-from dragoman_bond._parameters import own
+from dragoman_bond._parameters import NOT_IN_FORCE, own
 from dragoman_hookspecs import Allocation, Fault, Parameters, Problem
 from dragoman_kit.managers import Port
 from dragoman_kit.netlink import LinkInfo
@@ -62,6 +62,26 @@ def shared_uplinks(members: Sequence[Allocation]) -> Iterator[Problem]:
             message=f"{names} share {uplink}, so they fail together",
             advice="offer devices of another port, and demand different ones with distinctAttribute",
         )
+
+
+def overridden(bond: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
+    """Yield a warning for each ``mtu`` and ``mac`` of a member that the bond has replaced."""
+    for port in ports:
+        if port.link is None or port.link.master != bond.index:
+            continue
+        wanted, member = port.allocation.parameters, _label(port.allocation)
+        if wanted.mtu and wanted.mtu != port.link.mtu:
+            yield Problem(
+                reason=NOT_IN_FORCE,
+                message=f"{member} has the MTU {port.link.mtu} in {bond.name}, not its own mtu {wanted.mtu}",
+                advice="set the same mtu for the bond and all its members",
+            )
+        if wanted.mac and wanted.mac.lower() != port.link.mac:
+            yield Problem(
+                reason=NOT_IN_FORCE,
+                message=f"{member} does not keep its mac {wanted.mac} in {bond.name}",
+                advice="remove the member's mac; where a bond changes the MACs of its members, set mac for the bond",
+            )
 
 
 def unusable(bond: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:

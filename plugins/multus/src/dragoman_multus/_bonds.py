@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import ClassVar, Final, NamedTuple
 
-from dragoman_hookspecs import Fault, JsonObject
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
 from dragoman_multus._annotation import Attachment
 from dragoman_multus._go_json import Fields, Findings, shown
 from dragoman_multus._network import Network, NetworkName
@@ -57,6 +57,7 @@ def connect(
             for reason in filter(None, (_why_unfit(network, each) for each in members)):
                 entry.error("", reason)
             findings.notes += (_NotRedundant(entry.path(""), each) for each in _shared_parents(members))
+            findings.notes += (ConfigWarning(entry.path(""), each) for each in _lowered_mtus(network, members))
             vfs = [requests[each.request] for each in members if _is_any_vf(each.network)]
             if len(vfs) > 1:
                 driver = devices["config"][index]["opaque"]["driver"]
@@ -97,6 +98,13 @@ def _why_unfit(bond: Network, member: _Member) -> str:
     if _sets_macs(bond) and plugin == "sriov" and not is_trusted:
         return f'{subject}, which changes the MAC of a VF without trust; set "trust": "on", or use {_KEEP_MACS}'
     return ""
+
+
+def _lowered_mtus(bond: Network, members: Sequence[_Member]) -> Iterator[str]:
+    limit = bond.parameters["mtu"]
+    for member in members:
+        if (mtu := member.network.parameters.get("mtu", 0)) > limit:
+            yield f"{bond.name} lowers the mtu {mtu} of {member.interface} to {limit}; give both definitions one mtu"
 
 
 def _shared_parents(members: Sequence[_Member]) -> Iterator[str]:

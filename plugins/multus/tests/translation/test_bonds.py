@@ -131,3 +131,10 @@ def test_a_bond_is_not_taken_to_be_on_the_default_routes_link():
     lan = {"type": "macvlan", "ipam": {"type": "host-local", "subnet": "192.0.2.0/24"}}
     own, other = (footprint(network(each, name=each["type"]), definition(each)) for each in (BOND | RANGE, lan))
     assert conflicts(own, [other]) == ()
+
+
+def test_a_bond_that_lowers_the_mtu_of_a_member_is_a_warning():
+    jumbo = MACVLAN | {"mtu": 9000}
+    (note,) = claim("port,other,bond", jumbo).notes
+    assert "lowers the mtu 9000 of net1 to 1500" in note.message
+    assert claim("port,other,bond", jumbo, BOND | {"mtu": 9000}).notes == ()
