@@ -165,3 +165,11 @@ def test_a_stable_address_stays_out_of_its_reach_between_two_pods(world, whereab
     until(lambda: None in world.holders(), "the pod has ended")
     assert (host(lease), whereabouts.add("next", SUBNET)) == (SECOND, "203.0.113.3")
     assert host(agent.assign(*world.schedule("db-0", "a", pool="shared"))) == SECOND
+
+
+def test_the_addresses_of_whereabouts_do_not_count_as_free(world, whereabouts):
+    whereabouts.add("old", SUBNET)
+    for pod in ("far", "farther"):
+        Whereabouts(world.api, "other").add(pod, SUBNET)
+    world.controller()
+    until(lambda: world.api.get(f"{POOLS}/shared").get("status", {}).get("free") == 1, "one of two is free")

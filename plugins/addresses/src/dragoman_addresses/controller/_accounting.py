@@ -13,6 +13,7 @@ from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import BATCH_SECONDS, PoolRecord, Watches, networks
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool._whereabouts import TheirAddresses
 from dragoman_addresses.spec import API_VERSION, POOLS, RefusedPool, compare_pools
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, api_path
 from dragoman_kit.controllers import WorkQueue
@@ -42,8 +43,13 @@ class Accounting:
         self._outdated: dict[str, JsonObject] = {}
         """Pools with the status that they should have."""
         self._statuses: dict[str, JsonObject] = {}
+        self._of_whereabouts = TheirAddresses(cluster, self._count_soon)
         watches.subscribe(watches.pools, self._pool_changed)
         watches.on_any_change(self._count_soon, watches.blocks, watches.claims, watches.nodes)
+
+    def close(self) -> None:
+        """Stop watching."""
+        self._of_whereabouts.close()
 
     def collect(self) -> Iterator[Metric]:
         """Yield one gauge for each count."""
@@ -81,7 +87,7 @@ class Accounting:
                 status = pool_status(body, pool, (), now)
             else:
                 reserved = conflicts.reserved(pool)
-                counts[name] = occupancy.counts(pool, IpSet.of(reserved))
+                counts[name] = occupancy.counts(pool, IpSet.of(reserved), self._of_whereabouts.of(pool).intervals)
                 status = pool_status(body, counts[name].values(), reserved, now)
             statuses[name] = status
             if status != body.get("status"):

@@ -45,7 +45,7 @@ class AddressController:
         request.metrics(lambda: "".join(generate_latest(each).decode() for each in (accounting, duplicates)))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues]
         queues += (*reservations.queues, *missing_nodes.queues, *ipam_claims.queues, *entries.queues)
-        with closing(ipam_claims), closing(entries):
+        with closing(accounting), closing(ipam_claims), closing(entries):
             controllers.run(request.stopped, watches.informers, queues)
 
     def _context_of(self, part: object) -> Context:

@@ -36,12 +36,13 @@ class Occupancy:
     blocks: IpSet
     kept: IpSet
 
-    def counts(self, pool: Pool, reserved: IpSet) -> dict[int, Counts]:
-        """Count by IP family."""
+    def counts(self, pool: Pool, reserved: IpSet, foreign: Sequence[range] = ()) -> dict[int, Counts]:
+        """Count by IP family. Another program has assigned ``foreign``, which a block can still cover."""
         counts = {}
         for family, usable in pool.usable.items():
             used, skipped = usable & self.used, (usable & reserved).intervals
-            taken = IpSet((*used.intervals, *(usable & self.kept).intervals, *skipped))
+            kept, theirs = usable & self.kept, usable & IpSet(foreign)
+            taken = IpSet((*used.intervals, *kept.intervals, *theirs.intervals, *skipped))
             claimed = IpSet((*(usable & self.blocks).intervals, *skipped))
             size = usable.size
             counts[family] = Counts(size=size, used=used.size, free=size - taken.size, unclaimed=size - claimed.size)

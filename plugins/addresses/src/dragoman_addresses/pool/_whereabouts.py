@@ -30,6 +30,7 @@ IP_POOLS = f"/apis/{API_VERSION}/ippools"
 _NETWORK_STATUS = "k8s.v1.cni.cncf.io/network-status"
 _GRANT = "set the chart value plugins.addresses.writeWhereabouts=true, or apply this release's RBAC rules"
 _ATTEMPTS = 25
+_FIRST_LIST_SECONDS = 2.0
 _ABSENT_SECONDS = 60.0
 """For this long after finding that whereabouts is not installed, a node does not ask again."""
 KEPT = ""
@@ -277,6 +278,37 @@ class Watches:
         informer = Informer(self._cluster, path, transform=_uid, on_change=on_change, tolerate=ANY_REFUSAL)
         self._informers.append(informer)
         informer.start()
+
+
+class TheirAddresses:
+    """The addresses that whereabouts has assigned. They are watched from the first question about a shared pool."""
+
+    def __init__(self, cluster: Cluster, changed: Callable[[], None]) -> None:
+        self._is_started = False
+        self._informer = Informer(
+            cluster,
+            IP_POOLS,
+            transform=_IpPool.of,
+            on_change=lambda *_: changed(),
+            tolerate=ANY_REFUSAL,
+            on_refusal=lambda _: changed(),
+            retry_seconds=_ABSENT_SECONDS,
+            optional=True,
+        )
+
+    def of(self, pool: Pool) -> IpSet:
+        """Return those of the IPPools that share the pool's ranges, as far as they are known yet."""
+        if pool.whereabouts is None or self._informer.refusal:
+            return IpSet()
+        if not self._is_started:
+            self._is_started = True
+            self._informer.start()
+            self._informer.wait(_FIRST_LIST_SECONDS)  # so that a restart does not publish a count without them
+        shared = [each for each in self._informer.snapshot().values() if each.is_for(pool)]
+        return IpSet.of(ipset.on_network(address, pool.network) for each in shared for address in each.of_whereabouts())
+
+    def close(self) -> None:
+        self._informer.stop()
 
 
 def _uid(body: JsonObject) -> str:
