@@ -71,6 +71,7 @@ class _Checker:
         for template in pod_templates(body, include_missing=True):
             if template.prefix is not None:
                 yield from _misplaced(body, template)
+                yield from _early_sysctls(template)
                 for fault in self._template(body, template):
                     yield template.finding(_annotation.located(fault, template.prefix))
 
@@ -96,9 +97,8 @@ class _Checker:
         given = {each.network: self._given(each.network, namespace) for each in attachments}
         networks = {name: network for name, found in given.items() if found and (network := self._networks[found])}
         if len(networks) == len(given):
-            notes = claim_spec(
-                attachments, networks, "", _sysctls.of_attachments(part(template.body, "spec"), text)
-            ).notes
+            sysctls = _sysctls.of_attachments(part(template.body, "spec"), text)
+            notes = claim_spec(attachments, networks, "", sysctls).notes
         else:
             notes = tuple(note for each in attachments for note in each.notes)
         warnings: list[Fault] = [each for each in notes if isinstance(each, ConfigWarning)]
@@ -143,6 +143,19 @@ def _repeated_address(template: PodTemplate, attachment: _annotation.Attachment,
         f"all replicas ask for the same static address {addresses[0]} on {attachment.network}; to give each its own, "
         "remove it and use an ipam type with a range, such as whereabouts"
     )
+
+
+def _early_sysctls(template: PodTemplate) -> Iterator[Fault]:
+    """Yield a warning for each sysctl of a link that stays in a pod with claims."""
+    spec = part(template.body, "spec")
+    if not spec.get("resourceClaims"):
+        return
+    annotation = part(template.body, "metadata", "annotations").get(NETWORKS_ANNOTATION)
+    moved = _sysctls.of_attachments(spec, str(annotation)) if annotation else []
+    for sysctl in _sysctls.of_pod(spec):
+        if sysctl.is_of_extra_link and sysctl not in moved:
+            cause = f"if {sysctl.link} comes from a claim, the pod cannot start: {sysctl.name} is written too early"
+            yield ConfigWarning(template.path(_sysctls.PATH), f"{cause}; set it in {_sysctls.IN_CLAIM}")
 
 
 def _misplaced(body: JsonObject, template: PodTemplate) -> Iterator[Fault]:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_kit.commands.workloads import pod_templates
 from dragoman_multus import _sysctls
 from dragoman_multus._annotation import parse_annotation
 from dragoman_multus._names import NETWORKS_ANNOTATION
@@ -52,12 +53,21 @@ def find(
 ) -> Iterator[Fault]:
     """Yield the notes about each pod of an object. ``is_replaced``: whether Dragoman takes over a resource."""
     namespace = str(part(body, "metadata").get("namespace") or namespace)
-    for prefix, template in objects(body):
-        if pod := _read(template, namespace, networks):
+    for template in pod_templates(body):
+        spec = _inherited(body) | part(template.body, "spec")
+        if template.prefix is not None and (pod := _read(template.body | {"spec": spec}, namespace, networks)):
             notes = list(_limits_without_network(pod, is_replaced))
             if pod.networks:
                 notes += (note for check in _CHECKS for note in check(pod))
-            yield from (replace(each, location=prefix + each.path) for each in notes)
+            yield from (replace(each, location=template.path(each.path)) for each in notes)
+
+
+def _inherited(body: JsonObject) -> JsonObject:
+    """Return the fields that Volcano's Job gives to the pods whose template lacks them."""
+    if not str(body.get("apiVersion")).startswith("batch.volcano.sh/"):
+        return {}
+    spec = part(body, "spec")
+    return {"schedulerName": spec.get("schedulerName") or "volcano", "priorityClassName": spec.get("priorityClassName")}
 
 
 def _read(template: JsonObject, namespace: str, networks: Mapping[NetworkName, Network]) -> _Pod | None:

@@ -18,6 +18,8 @@ from dragoman_multus._network import Network
 ANNOTATION: Final = "multus.dragoman.dev/sysctls"
 """The sysctls that the admission policy has taken from a pod, each as a line ``name=value``."""
 PATH: Final = "spec.securityContext.sysctls"
+IN_CLAIM: Final = "interfaceSysctlIPv4 or interfaceSysctlIPv6 of the claim, or in podSysctls of its class"
+"""Where the sysctl of a link belongs, for a pod with a claim of its own."""
 
 _PARAMETERS: Final = {"ipv4": "interfaceSysctlIPv4", "ipv6": "interfaceSysctlIPv6"}
 _FOR_PODS: Final = {
@@ -136,7 +138,7 @@ def parameters(sysctls: Iterable[Sysctl], network: Network, findings: Findings) 
         in_tuning, value = f"net.{family}.{folder}.IFNAME.{leaf}", sysctl.value.strip()
         if _of_definition(network).get(in_tuning) == value:
             continue
-        if mistake := check_pod_sysctl(in_tuning, value):
+        if mistake := check_pod_sysctl(in_tuning, value) or _range_conflict(network, leaf, value):
             findings.errors.append(_refusal(sysctl, mistake))
         elif folder == "conf" and leaf in _FOR_PODS.get(family, ()) and not _is_fixed(network, family, leaf):
             found.setdefault(_PARAMETERS[family], {})[leaf] = value
@@ -149,6 +151,13 @@ def parameters(sysctls: Iterable[Sysctl], network: Network, findings: Findings) 
     return found
 
 
+def _range_conflict(network: Network, leaf: str, value: str) -> str:
+    """The check of the merged parameters sees only static addresses."""
+    if leaf == "disable_ipv6" and value != "0" and any(each.subnet.version == 6 for each in network.ipam.ranges):
+        return f"turns IPv6 off, but {network.name} assigns an IPv6 address; remove it, or use a network without one"
+    return ""
+
+
 def _of_definition(network: Network) -> dict[str, str]:
     """Return the sysctls that a definition sets, by their names in the tuning plugin."""
     found = dict(network.parameters.get("podSysctls", {}))
@@ -159,8 +168,12 @@ def _of_definition(network: Network) -> dict[str, str]:
 
 
 def _is_fixed(network: Network, family: str, leaf: str) -> bool:
-    """A definition may also set it for ``all`` links, or for one by its name."""
-    return any(re.fullmatch(rf"net\.{family}\.conf\.[^.]+\.{leaf}", name) for name in _of_definition(network))
+    """A definition may also set it for ``all`` links, or for a name that the pod can give to this one."""
+    for name, value in _of_definition(network).items():
+        sysctl = Sysctl(name, value)
+        if sysctl.link not in ("lo", "eth0") and sysctl.parts == ["net", family, "conf", sysctl.link, leaf]:
+            return True
+    return False
 
 
 def _refusal(sysctl: Sysctl, message: str) -> SysctlRefused:

@@ -191,3 +191,12 @@ def test_definitions_that_assign_one_address_on_one_wire_name_each_other():
 def test_one_static_address_for_several_replicas_gets_a_warning(config, entry, kind, spec, count):
     workload = manifest(kind, spec=spec | {"template": template(json.dumps([{"name": "blue"} | entry]))})
     assert ["same static address 192.0.2.5" in each for each in check(definition(config), workload)] == [True] * count
+
+
+@pytest.mark.parametrize(("networks", "link", "count"), [("", "net1", 1), ("", "eth0", 0), ("blue", "net1", 0)])
+def test_a_sysctl_that_the_runtime_writes_before_the_link_of_a_claim_exists_is_a_warning(networks, link, count):
+    context = {"sysctls": [{"name": f"net.ipv4.conf.{link}.rp_filter", "value": "0"}]}
+    found = check(pod(networks, securityContext=context, resourceClaims=[{"name": "nic"}]))
+    assert [each.partition(",")[0] for each in found] == [
+        "spec.securityContext.sysctls: if net1 comes from a claim"
+    ] * count

@@ -89,3 +89,10 @@ def test_a_static_pod_cannot_move():
     body = pod("blue")
     body["metadata"]["annotations"]["kubernetes.io/config.mirror"] = "0a1b"
     assert "static pod" in last(*NETWORKS, body).errors[0].message
+
+
+@pytest.mark.parametrize(("fields", "scheduler"), [({}, "volcano"), ({"schedulerName": "batch"}, "batch")])
+def test_the_pods_of_a_volcano_job_have_its_scheduler(fields, scheduler):
+    spec = {"tasks": [{"replicas": 1, "template": template("blue")}], **fields}
+    (note,) = last(*NETWORKS, manifest("Job", apiVersion="batch.volcano.sh/v1alpha1", spec=spec)).notes
+    assert f"only if {scheduler} allocates claims" in note.message

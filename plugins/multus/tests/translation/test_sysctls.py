@@ -64,6 +64,7 @@ def test_a_sysctl_that_pods_may_not_set_works_once_the_advice_is_followed(name):
             "1",
             "disable_ipv6",
         ),
+        (definition(ipam("whereabouts", range="2001:db8::/64")), "net.ipv6.conf.net1.disable_ipv6", "1", "IPv6 off"),
     ],
 )
 def test_a_sysctl_that_cannot_take_effect_is_an_error(blue, name, value, words):
@@ -77,6 +78,11 @@ def test_a_class_keeps_what_its_definition_sets(link):
     plain, fixed = (class_config(each)["allowed"] for each in (network(MACVLAN), network(MACVLAN, tuning)))
     assert plain.keys() - fixed.keys() == {"interfaceSysctlIPv6.accept_ra"}
     assert not [name for name in plain if "forwarding" in name or "proxy" in name]
+
+
+def test_what_a_definition_sets_for_eth0_leaves_the_pod_its_choice():
+    result = last(tuned({"net.ipv4.conf.eth0.rp_filter": "1"}), with_sysctls({"net.ipv4.conf.net1.rp_filter": "2"}))
+    assert claimed(result) == [{"podIfName": "net1", "interfaceSysctlIPv4": {"rp_filter": "2"}}]
 
 
 def test_pods_share_a_template_only_if_their_sysctls_agree():

@@ -12,7 +12,6 @@ from dragoman_multus._explain.origins import template_of
 from dragoman_multus._workloads import part
 
 _IN_DEFINITION: Final = "the definition's tuning plugin"
-_IN_CLAIM: Final = "interfaceSysctlIPv4 or interfaceSysctlIPv6 of the claim, or in podSysctls of its class"
 
 
 def explain_sysctls(request: ExplainSubject) -> Iterator[Cause]:
@@ -20,7 +19,7 @@ def explain_sysctls(request: ExplainSubject) -> Iterator[Cause]:
     early = [each for each in _sysctls.of_pod(part(request.subject, "spec")) if each.is_of_extra_link]
     if not (early and request.stuck and request.claims and _sandbox_failed(request)):
         return
-    place = _IN_DEFINITION if template_of(request.subject) else _IN_CLAIM
+    place = _IN_DEFINITION if template_of(request.subject) else _sysctls.IN_CLAIM
     for sysctl in early:
         yield Cause(
             text=f"the runtime writes its sysctl {sysctl.name} before any link of a claim exists",
