@@ -12,7 +12,7 @@ from prometheus_client import generate_latest
 from prometheus_client.metrics_core import CounterMetricFamily, Metric
 
 from dragoman_hookspecs import HeldDevice, Netns
-from dragoman_kit.hardware import rdma
+from dragoman_kit.hardware import list_folder, rdma, read_attribute
 from dragoman_rdma import _sysfs
 
 _LABELS = ("namespace", "pod", "device", "port")
@@ -91,8 +91,8 @@ class Scrape:
 
 
 def _counters(port: Path) -> dict[str, int]:
-    files = (*_sysfs.children(port / "counters"), *_sysfs.children(port / "hw_counters"))
-    texts = {file.name: _sysfs.read(file) for file in files if file.name != "lifespan"}  # a setting of the cache
+    files = (*list_folder(port / "counters"), *list_folder(port / "hw_counters"))
+    texts = {file.name: read_attribute(file) for file in files if file.name != "lifespan"}  # a setting of the cache
     return {name: int(text) for name, text in texts.items() if text.isdecimal()}
 
 

@@ -8,7 +8,7 @@ from ipaddress import IPv6Address, ip_interface
 from pathlib import Path
 
 from dragoman_hookspecs import Attached
-from dragoman_rdma import _sysfs
+from dragoman_kit.hardware import list_folder, read_attribute
 
 _POLL_SECONDS = 0.02
 
@@ -19,7 +19,7 @@ def attributes(ports: Sequence[Path], link: Attached, deadline: float) -> dict[s
     The kernel adds a GID shortly after its address, so a missing one is awaited until the monotonic ``deadline``.
     """
     wanted = _gids_of(link)
-    ports = [port for port in ports if _sysfs.read(port / "link_layer") == "Ethernet"]
+    ports = [port for port in ports if read_attribute(port / "link_layer") == "Ethernet"]
     if not (wanted and ports):
         return {}
     while True:
@@ -43,11 +43,11 @@ def _indexes(ports: Sequence[Path], interface: str, gids: Collection[str]) -> di
     """Leave out a GID with several entries: another pod has the same address and interface name, in another VLAN."""
     found: dict[str, list[int]] = {gid: [] for gid in gids}
     for port in ports:
-        for entry in _sysfs.children(port / "gids"):
+        for entry in list_folder(port / "gids"):
             if (
-                (gid := _sysfs.read(entry)) in found
-                and _sysfs.read(port / "gid_attrs/types" / entry.name) == "RoCE v2"
-                and _sysfs.read(port / "gid_attrs/ndevs" / entry.name) == interface
+                (gid := read_attribute(entry)) in found
+                and read_attribute(port / "gid_attrs/types" / entry.name) == "RoCE v2"
+                and read_attribute(port / "gid_attrs/ndevs" / entry.name) == interface
             ):
                 found[gid].append(int(entry.name))
     return {gid: indexes[0] for gid, indexes in found.items() if len(indexes) == 1}

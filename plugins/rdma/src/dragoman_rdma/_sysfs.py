@@ -1,4 +1,4 @@
-"""Reads an RDMA device's ports in sysfs, on the host or in a pod."""
+"""Finds an RDMA device's ports in sysfs, on the host or in a pod."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 
 from dragoman_hookspecs import Netns
 from dragoman_kit import netns as namespaces
-from dragoman_kit.hardware import rdma
+from dragoman_kit.hardware import list_folder, rdma
 
 # mount.h. These system calls have the same numbers on every architecture that Kubernetes supports.
 _FSOPEN, _FSCONFIG, _FSMOUNT = 430, 431, 432
@@ -38,23 +38,7 @@ def devices_folder(sys: Path, netns: Netns | None) -> Iterator[Path]:
 
 def ports(device: Path) -> list[Path]:
     """Return the folders of a device's ports in order; none if the device is gone."""
-    return sorted(children(device / "ports"), key=lambda port: int(port.name))
-
-
-def children(folder: Path) -> list[Path]:
-    """List a folder, which a driver may lack."""
-    try:
-        return list(folder.iterdir())
-    except FileNotFoundError:
-        return []
-
-
-def read(path: Path) -> str:
-    """Return a file's text, or "". The kernel fails the read of an empty GID entry or an unsupported counter."""
-    try:
-        return path.read_bytes().decode(errors="replace").strip()
-    except OSError:
-        return ""
+    return sorted(list_folder(device / "ports"), key=lambda port: int(port.name))
 
 
 def _mount_sysfs() -> int:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from dragoman_hookspecs import ClaimDevice, DeviceDescription, Record
-from dragoman_kit.hardware import rdma
+from dragoman_kit.hardware import rdma, read_attribute
 from dragoman_rdma import _gids, _sysfs
 
 _VARIABLES = {"nccl": ("NCCL_IB_HCA", "="), "ucx": ("UCX_NET_DEVICES", ""), "nvshmem": ("NVSHMEM_HCA_LIST", "")}
@@ -67,4 +67,4 @@ def _read(sys: Path, record: Record, access: rdma.Access, deadline: float) -> _F
 def _ports(device: Path, record: Record) -> list[Path]:
     """Return a device's ports. A link on a parent uses only the parent's."""
     ports, parent = _sysfs.ports(device), record.allocation.device.attributes.get("parentIfName")
-    return [port for port in ports if _sysfs.read(port / "gid_attrs/ndevs/0") == parent] or ports
+    return [port for port in ports if read_attribute(port / "gid_attrs/ndevs/0") == parent] or ports

@@ -5,7 +5,16 @@ Each kind of hardware has a module: ``pci``, ``pci_drivers`` and ``vfio`` for PC
 """
 
 from dragoman_kit.hardware._sriov_kernel import LinuxKernel, SriovKernel
-from dragoman_kit.hardware._sysfs import device_of, has_link_elsewhere, is_netvsc, link_count, name_of, with_lower_links
+from dragoman_kit.hardware._sysfs import (
+    device_of,
+    has_link_elsewhere,
+    is_netvsc,
+    link_count,
+    list_folder,
+    name_of,
+    read_attribute,
+    with_lower_links,
+)
 from dragoman_kit.hardware._vf_counters import VfCounters
 
 __all__ = [
@@ -16,6 +25,8 @@ __all__ = [
     "has_link_elsewhere",
     "is_netvsc",
     "link_count",
+    "list_folder",
     "name_of",
+    "read_attribute",
     "with_lower_links",
 ]

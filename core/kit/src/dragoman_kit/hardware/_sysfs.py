@@ -9,6 +9,22 @@ from dragoman_kit.netlink import LinkInfo
 from dragoman_kit.netlink._link_snapshot import as_snapshot
 
 
+def read_attribute(path: Path) -> str:
+    """Return the stripped text of a file in sysfs, or "" if it is missing or its driver fails the read."""
+    try:
+        return path.read_bytes().decode(errors="surrogateescape").strip()
+    except OSError:
+        return ""
+
+
+def list_folder(folder: Path) -> list[Path]:
+    """Return the sorted entries of a folder in sysfs; none if it is missing."""
+    try:
+        return sorted(folder.iterdir())
+    except FileNotFoundError:
+        return []
+
+
 def device_of(sys: Path, link: LinkInfo) -> str | None:
     """Return the folder of a host link's device relative to ``sys``, such as ``devices/pci0000:00/0000:00:03.0``.
 

@@ -19,6 +19,7 @@ from pathlib import Path
 from dragoman_hookspecs import DeviceError, DeviceNode, JsonObject, Link, Netns, Record
 from dragoman_kit import netns as namespaces
 from dragoman_kit.hardware import _sysfs, pci
+from dragoman_kit.hardware._sysfs import list_folder, read_attribute
 from dragoman_kit.netlink import LinkInfo, Rtnl, step, wire
 from dragoman_kit.netlink._genl import messages, open_socket
 from dragoman_kit.netlink._link_snapshot import as_snapshot
@@ -93,7 +94,7 @@ def devices(sys: Path) -> list[RdmaDevice]:
         for folder in folders:
             # Old kernels give rxe the hardware of its link, but only rxe has "parent".
             if (parent := _parent(folder)) and not (folder / "parent").exists():
-                ports = _children(folder / "ports")
+                ports = list_folder(folder / "ports")
                 found.append(RdmaDevice(name=folder.name, parent=parent, links=_links(folder), ports=len(ports)))
         if folders == _folders(sys):  # Otherwise one was renamed while it was read.
             return found
@@ -101,8 +102,8 @@ def devices(sys: Path) -> list[RdmaDevice]:
 
 def instances(sys: Path) -> list[Instance]:
     """List the hardware RDMA devices of all namespaces. sysfs hides one that is in a pod, but not its ``uverbs``."""
-    verbs = _children(sys / "class/infiniband_verbs")
-    parents = {name: parent for node in verbs if (name := _read(node / "ibdev")) and (parent := _parent(node))}
+    verbs = list_folder(sys / "class/infiniband_verbs")
+    parents = {name: parent for node in verbs if (name := read_attribute(node / "ibdev")) and (parent := _parent(node))}
     known = set(parents.values())
     parents |= {device.name: device.parent for device in devices(sys) if device.parent not in known}
     nodes = _character_devices(sys, parents)
@@ -116,7 +117,7 @@ def names_of(sys: Path, parent: str) -> list[str]:
 
 def is_exclusive(sys: Path) -> bool:
     """Return whether an RDMA device is visible only in the network namespace that it was moved to."""
-    return _read(sys / "module/ib_core/parameters/netns_mode") == "N"
+    return read_attribute(sys / "module/ib_core/parameters/netns_mode") == "N"
 
 
 def of_parent(sys: Path, name: str) -> list[str]:
@@ -197,7 +198,7 @@ def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
 def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
     """Return the RDMA devices of each record, with or without a link. Reads nothing for a record that has none."""
     known = functools.cache(lambda: instances(sys))
-    name_of = functools.cache(lambda node: _read(sys / "class/infiniband_verbs" / Path(node).name / "ibdev"))
+    name_of = functools.cache(lambda node: read_attribute(sys / "class/infiniband_verbs" / Path(node).name / "ibdev"))
     found = []
     for record in records:
         state = record.prepared.state if record.prepared else {}
@@ -253,8 +254,8 @@ class RdmaMover:
         The list is empty if the device is not there. Raises ``DeviceError``.
         """
         if netns is None or not is_exclusive(self._sys):
-            ports = _children(self._sys / "class/infiniband" / name / "ports")
-            return [state for port in ports if (state := _read(port / "state").rpartition(" ")[2])]
+            ports = list_folder(self._sys / "class/infiniband" / name / "ports")
+            return [state for port in ports if (state := read_attribute(port / "state").rpartition(" ")[2])]
         with (
             step(f"read the ports of RDMA device {name}"),
             namespaces.opened(netns) as handle,
@@ -313,7 +314,7 @@ def _character_devices(sys: Path, names: Iterable[str]) -> dict[str, list[str]]:
     for folder in (
         (*sys.glob("class/infiniband_verbs/uverbs*"), *sys.glob("class/infiniband_mad/umad*")) if nodes else ()
     ):
-        nodes.get(_read(folder / "ibdev"), []).append(folder.name)
+        nodes.get(read_attribute(folder / "ibdev"), []).append(folder.name)
     return {name: [f"/dev/infiniband/{node}" for node in sorted(own)] for name, own in nodes.items()}
 
 
@@ -352,14 +353,7 @@ def _move(socket: Rtnl, name: str, destination: int) -> bool:
 
 
 def _folders(sys: Path) -> list[Path]:
-    return _children(sys / "class/infiniband")
-
-
-def _children(folder: Path) -> list[Path]:
-    try:
-        return sorted(folder.iterdir())
-    except FileNotFoundError:
-        return []
+    return list_folder(sys / "class/infiniband")
 
 
 def _parent(folder: Path) -> str | None:
@@ -370,12 +364,5 @@ def _parent(folder: Path) -> str | None:
 
 
 def _links(folder: Path) -> frozenset[str]:
-    names = [_read(folder / "parent"), *(_read(port / "gid_attrs/ndevs/0") for port in _children(folder / "ports"))]
-    return frozenset(filter(None, names))
-
-
-def _read(path: Path) -> str:
-    try:
-        return path.read_text(errors="surrogateescape").strip()
-    except OSError:
-        return ""
+    files = [folder / "parent", *(port / "gid_attrs/ndevs/0" for port in list_folder(folder / "ports"))]
+    return frozenset(filter(None, map(read_attribute, files)))

@@ -19,6 +19,7 @@ from dragoman_hookspecs import (
     Verified,
 )
 from dragoman_kit.hardware import _sysfs, rdma
+from dragoman_kit.hardware._sysfs import read_attribute
 from dragoman_kit.hardware.rdma import Instance, RdmaMover
 
 __all__ = ["Facts", "RdmaOnly"]
@@ -45,12 +46,13 @@ class Facts:
     def read(cls, sys: Path, name: str) -> Facts:
         """Read them from sysfs. What it does not show is None."""
         folder = sys / "class/infiniband" / name
-        states = {port: _read(port / "state").rpartition(" ")[2] for port in sorted(folder.glob("ports/*"))}
+        states = {port: read_attribute(port / "state").rpartition(" ")[2] for port in sorted(folder.glob("ports/*"))}
         port = min(states, key=lambda port: states[port] != _ACTIVE, default=folder / "ports/1")
-        guid, rate = _read(folder / "node_guid"), re.match(r"(\d+(\.\d+)?) Gb/sec", _read(port / "rate"))
+        guid = read_attribute(folder / "node_guid")
+        rate = re.match(r"(\d+(\.\d+)?) Gb/sec", read_attribute(port / "rate"))
         return cls(
             name=name,
-            link_layer=_read(port / "link_layer") or None,
+            link_layer=read_attribute(port / "link_layer") or None,
             state=states.get(port) or None,
             guid=guid if guid.strip("0:") else None,
             speed=round(float(rate[1]) * 1000) if rate and states.get(port) == _ACTIVE else None,
@@ -148,10 +150,3 @@ class RdmaOnly:
         name = min((each.name for each in rdma.from_state(state)), default=None)
         values = {"rdmaDevice": name, "guid": state.get("guid")}
         return {key: value for key, value in values.items() if value}
-
-
-def _read(path: Path) -> str:
-    try:
-        return path.read_text(errors="replace").strip()
-    except OSError:
-        return ""
