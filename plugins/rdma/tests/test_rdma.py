@@ -115,10 +115,6 @@ class TestContract(LinkPluginContract):
     def simulate_drift(self, link):
         self.node.tos(link.host_name[-1]).write_text("0")
 
-    @pytest.mark.xfail(strict=True, reason="the node's class is in the plan, which is gone if the undo was skipped")
-    def test_a_sweep_removes_leftovers_and_keeps_the_rest(self, restart, link, other, state):
-        super().test_a_sweep_removes_leftovers_and_keeps_the_rest(restart, link, other, state)
-
 
 def test_the_lists_have_each_device_once_in_the_order_of_the_requests_and_by_its_present_name(node):
     node.rdma.rename("mlx5_2", "roce2")
@@ -172,6 +168,40 @@ def test_the_class_of_nvidias_driver_is_set_and_restored(node, before, restored)
     assert node.bench.verify(link) == [""]
     node.detach(link)
     assert file.read_text() == restored
+
+
+@pytest.mark.parametrize(("meanwhile", "expected"), [("rename", 8), ("move", 8), ("new value", 32), ("reboot", 96)])
+def test_a_sweep_restores_a_class_unless_the_node_has_set_its_own_since(node, tmp_path, meanwhile, expected):
+    node.attach(own(), tos=96)
+    number = 1
+    match meanwhile:
+        case "rename":
+            number = 7
+            node.rdma.rename("mlx5_1", "mlx5_7")
+            node.tos(1).parents[2].rename(node.tos(7).parents[2])
+        case "move":
+            node.rdma.set_mode(exclusive=True)
+            node.rdma.move("mlx5_1", specs.Netns(path="pod", cookie="1"))
+            node.bench.sweep()
+            node.rdma.move("mlx5_1", None)
+            node.tos().write_text("0")
+        case "new value":
+            node.tos().write_text("32")
+        case "reboot":
+            write_files(tmp_path / "proc/sys/kernel/random", boot_id="another")
+            node.context = replace(node.context, host=replace(node.context.host, proc=tmp_path / "proc"))
+    node.start()
+    node.bench.sweep()
+    assert int(node.tos(number).read_text()) == expected
+    assert not list(node.context.state_dir.rglob("*.json"))
+
+
+def test_a_pod_that_starts_before_the_sweep_does_not_take_a_leftover_class_for_the_nodes(node):
+    node.attach(own(), tos=96)
+    node.start()
+    node.detach(node.attach(own(), tos=106))
+    assert int(node.tos().read_text()) == 8
+    assert not list(node.context.state_dir.rglob("*.json"))
 
 
 def test_a_class_that_the_driver_lacks_is_a_problem_until_the_pod_ends_also_after_a_restart(node):

@@ -28,6 +28,7 @@ from dragoman_hookspecs import (
 from dragoman_kit.hardware import rdma
 from dragoman_kit.netlink import step
 from dragoman_rdma import _plan, _workload
+from dragoman_rdma._leftovers import Leftovers
 from dragoman_rdma._parameters import TYPE, RdmaSettings
 from dragoman_rdma._plan import Plan
 from dragoman_rdma._traffic_class import TrafficClasses
@@ -40,6 +41,7 @@ class Rdma:
         self._context = context
         self._sys = context.host.sys
         self._classes = TrafficClasses(self._sys)
+        self._leftovers = Leftovers(context, self._classes)
         self._links: dict[str, Attachment] = {}
         """By id, for the report of problems."""
         self._links_lock = threading.Lock()
@@ -70,6 +72,8 @@ class Rdma:
         [device] = self._own_devices([request.link])
         with step(f"read the traffic class of RDMA device {device}"):
             plan = _plan.create(self._classes, device, request.link.parameters)
+            if device:
+                plan = Plan(plan.before | self._leftovers.unrestored(request.link, device), plan.obstacles)
         stored: JsonObject = msgspec.json.decode(msgspec.json.encode(plan))
         return stored
 
@@ -79,6 +83,8 @@ class Rdma:
         link = request.link
         [device] = self._own_devices([link])
         if device:
+            with step(f"record the traffic class of RDMA device {device}"):
+                self._leftovers.record(link, device)
             self._write(device, Plan.of(link).wanted(link.parameters))
         with self._links_lock:
             self._links[link.id] = link
@@ -98,6 +104,8 @@ class Rdma:
             if not rdma.RdmaMover(self._sys).is_on_host(device):
                 raise DeviceError(f"RDMA device {device} is not back on the host yet")
             self._write(device, before)
+            with step(f"forget the traffic class of RDMA device {device}"):
+                self._leftovers.forget(link)
 
     @hookimpl
     def verify_links(self, request: VerifyLinks) -> list[str]:
@@ -107,10 +115,12 @@ class Rdma:
 
     @hookimpl
     def sweep_links(self, request: SweepLinks) -> None:
-        """Report the problems of just these links, also after a restart."""
+        """Report the problems of just these links, also after a restart, and restore the classes of all others."""
         with self._links_lock:
             self._links = {link.id: link for link in request.links}
             self._report()
+        with step("restore the traffic classes that ended pods have left"):
+            self._leftovers.sweep(request.links)
 
     def _own_devices(self, links: Sequence[Attachment]) -> list[str | None]:
         """Return the RDMA device that each link has to itself."""

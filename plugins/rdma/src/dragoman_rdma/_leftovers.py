@@ -1,0 +1,94 @@
+"""Restores a traffic class whose link ended without its steps, as it does while the plugin is not loaded.
+
+The link's plan is gone by then, so each device in a pod also has a file with the node's values.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from pathlib import Path
+
+import msgspec
+
+from dragoman_hookspecs import Attachment, Context
+from dragoman_kit import files
+from dragoman_kit.hardware import rdma, read_attribute
+from dragoman_kit.host import tags
+from dragoman_rdma._parameters import TOS
+from dragoman_rdma._plan import Plan
+from dragoman_rdma._traffic_class import TrafficClasses
+
+
+class _Change(msgspec.Struct, frozen=True, kw_only=True):
+    """``parent`` is the hardware of the RDMA device that had this ``name``."""
+
+    boot_id: str
+    parent: str
+    name: str
+    before: dict[str, int]
+    written: dict[str, int]
+
+
+class Leftovers:
+    """``device`` is the current name of a link's own RDMA device. Methods raise ``OSError``."""
+
+    def __init__(self, context: Context, classes: TrafficClasses) -> None:
+        self._sys = context.host.sys
+        self._folder = context.state_dir / "traffic-classes"
+        self._boot_id = read_attribute(context.host.proc / "sys/kernel/random/boot_id")
+        self._classes = classes
+
+    def record(self, link: Attachment, device: str) -> None:
+        """Note what a link is about to change. The kernel's values end with the boot, so this needs no fsync."""
+        plan = Plan.of(link)
+        parent = next((each.parent for each in rdma.instances(self._sys) if each.name == device), None)
+        if parent and plan.before:
+            written = plan.wanted(link.parameters)
+            change = _Change(boot_id=self._boot_id, parent=parent, name=device, before=plan.before, written=written)
+            files.write_atomic(self._path(link), msgspec.json.encode(change), durable=False)
+
+    def forget(self, link: Attachment) -> None:
+        """Note that the link's device has the node's values again."""
+        files.remove(self._path(link), durable=False)
+
+    def unrestored(self, link: Attachment, device: str) -> dict[str, int]:
+        """Return the node's values that an earlier link on the same device has not restored."""
+        change = self._read(self._path(link))
+        return self._to_restore(change, device) if change else {}
+
+    def sweep(self, links: Iterable[Attachment]) -> None:
+        """Restore the devices of all other links. One that is hidden in a pod waits for a later sweep."""
+        for path in set(self._folder.glob("*.json")) - set(map(self._path, links)):
+            if (change := self._read(path)) and (device := self._current_name(change)):
+                if not (self._sys / "class/infiniband" / device).exists():
+                    continue
+                for key, value in self._to_restore(change, device).items():
+                    self._classes.write(device, key, value)
+            files.remove(path, durable=False)
+
+    def _to_restore(self, change: _Change, device: str) -> dict[str, int]:
+        """Leave out a setting that someone has changed since, or that the agent may no longer write."""
+        found = {}
+        for key, value in change.before.items():
+            now = None if self._classes.is_read_only(device, key) else self._classes.read(device, key)
+            is_reset_by_move = key == TOS and now == 0 and rdma.is_exclusive(self._sys)
+            if now == change.written[key] or is_reset_by_move:
+                found[key] = value
+        return found
+
+    def _current_name(self, change: _Change) -> str | None:
+        names = rdma.names_of(self._sys, change.parent)
+        if len(names) == 1:
+            return names[0]
+        return change.name if change.name in names else None
+
+    def _read(self, path: Path) -> _Change | None:
+        """Return a change of this boot. A power loss may have damaged the file of an earlier one."""
+        try:
+            change = msgspec.json.decode(path.read_bytes(), type=_Change)
+        except (FileNotFoundError, msgspec.DecodeError):
+            return None
+        return change if change.boot_id == self._boot_id else None
+
+    def _path(self, link: Attachment) -> Path:
+        return self._folder / f"{tags.digest(link.record.allocation.device.identity, 16)}.json"
