@@ -14,7 +14,7 @@ NO_WARNINGS = {
     "shown as UpgradeBlocked": "CapabilityMissing CdiDirChanged DriverChanged GaveBack MountMissing NamespaceMismatch "
     "NoHandover PluginFailing PluginLost SettingsRefused StateDirChanged",
     "events of the type Normal": "AddressesProbed DeviceRecovered NetworkReady ProblemResolved",
-    "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool "
+    "only in the facts of another problem": "LinkDeleted LinkDown NoCarrier NoParent NoPool NotYetStable "
     "KernelUnsupported LinkUnusable PfNotProvisioned RdmaPortInactive TooFewQueues VfLost VfUnavailable",
     "only in conditions": "Applied AttachFailed FewUnclaimed Healthy Low NotAttached Ready",
     "not reasons": "AreYouThere DeviceClass InfiniBand NoExecute NoSchedule PeerSet Pod ResourceClaim Warning",

@@ -59,6 +59,20 @@ async def test_a_single_outage_clears_quickly_and_so_does_one_much_later(seconds
             await node.clock.advance(301)
 
 
+async def test_a_link_that_is_back_is_not_reported_as_down_and_the_advice_is_to_wait():
+    node = Wired()
+    async with node.running():
+        for expected in ("it works again", "it is flapping"):
+            await node.scan(carrier=False, losses=1)
+            (down,) = node.health.reports()
+            await node.scan()
+            (back,) = node.health.reports()
+            assert back.message.startswith(expected)
+            assert (down.cause.reason, back.cause.advice.startswith("wait")) == ("NoCarrier", True)
+            await node.clock.advance(20)
+        assert down.message == back.message
+
+
 async def test_a_cable_that_negotiates_twice_is_one_outage():
     node = Wired()
     async with node.running():
@@ -98,7 +112,7 @@ async def test_one_blip_that_is_over_before_the_scan_taints_nothing_but_many_do(
         assert not node.tainted()
         await node.clock.advance(400)
         await node.scan(losses=5)
-        assert "eth1 lost its carrier; it is flapping" in node.health.reports()[0].message
+        assert "last failure: host link eth1 lost its carrier" in node.health.reports()[0].message
         assert 118 <= await node.seconds_until_clear() <= 121
 
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from dragoman.model.devices.host_links import HostLink, moved_link
 from dragoman.model.devices.inventory import MergedInventory, NodeDevice
-from dragoman_hookspecs import Health, HealthReport
+from dragoman_hookspecs import Health, HealthReport, Problem
 
 MIN_HOLD, MAX_HOLD = 120.0, 300.0
 """Seconds for which a flapping device must be stable. Failures more than ``MAX_HOLD`` apart are unrelated."""
@@ -71,14 +71,21 @@ class _History:
     def is_flapping(self, now: float) -> bool:
         return bool(self.hold) and (self.failing or now < self.last_failure + self.hold)
 
-    def delay_recovery(self, report: HealthReport, now: float) -> HealthReport:
+    def delay_recovery(self, report: HealthReport, now: float, settle: float) -> HealthReport:
         if self.is_flapping(now):
-            why = report.message if self.failing else self.cause
+            # One message for both states of the link, so that a flap does not rewrite the pod's status.
             message = f"it is flapping, and stays unhealthy until it has been stable for {self.hold:.0f} s"
-            return replace(report, health=Health.UNHEALTHY, message=f"{why}; {message}" if why else message)
-        if self.settling and not self.failing:
-            return replace(report, health=Health.UNHEALTHY, message="healthy again, but not yet for long enough")
-        return report
+            why = report.message if self.failing else self.cause
+            if why:
+                message += f"; last failure: {why}"
+            advice = "wait; if a link keeps failing, check its cable and its switch port"
+        elif self.settling and not self.failing:
+            message = f"it works again, but has not yet been stable for {settle:.0f} s"
+            advice = "wait; it recovers by itself"
+        else:
+            return report
+        cause = report.cause if self.failing else Problem(reason="NotYetStable", message=message, advice=advice)
+        return replace(report, health=Health.UNHEALTHY, message=message, cause=cause)
 
 
 class Debouncer:
@@ -144,7 +151,7 @@ class Debouncer:
             history.last_failure = now
         recent = report.health is Health.HEALTHY and now < history.last_failure + self._settle
         history.failing, history.settling = failing, failing or (history.settling and recent)
-        delayed = history.delay_recovery(report, now)
+        delayed = history.delay_recovery(report, now, self._settle)
         self._follow_outage(history, delayed, now, has_failed=bool(failures))
         return delayed
 
