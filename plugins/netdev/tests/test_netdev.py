@@ -130,6 +130,24 @@ def test_a_selector_can_ask_for_a_kind_of_function(tmp_path, add_nic, fields, se
     assert [device.link for device in devices] == selected
 
 
+@pytest.mark.parametrize(
+    ("fields", "is_reported"),
+    [
+        ({"if_names": ("ens1",)}, True),
+        ({"pci_addrs": ("3b:00.0",)}, True),
+        ({"if_names": ("ens*",)}, False),
+        ({"if_names": ("ens1",), "vendor_ids": ("8086",)}, False),
+    ],
+)
+def test_a_nic_that_is_named_exactly_and_only_lacks_rdma_is_reported(tmp_path, add_nic, fields, is_reported):
+    selectors, links = [NamedSelector(name="rail1", rdma=True, **fields)], [add_nic("ens1")]
+    devices, problems = discover(tmp_path, selectors, links)
+    assert not devices
+    assert [(each.links, each.entries) for each in problems] == [(("ens1",), ("rail1",))] * is_reported
+    SimulatedRdma(tmp_path).add("mlx5_0", tmp_path / "devices/pci0000:3a/0000:3b:00.0")
+    assert discover(tmp_path, selectors, links)[1] == []
+
+
 def test_an_unplugged_cable_makes_the_nic_unhealthy_and_its_speed_unknown(tmp_path, add_nic):
     (device,), _ = discover(tmp_path, EVERYTHING, [add_nic("ens1")])
     assert (device.name, device.unhealthy) == ("nic-0000-3b-00-0", "link ens1 has no carrier")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from dragoman_hookspecs import AttributeValue, Device, DeviceError, Problem
@@ -14,7 +14,7 @@ from dragoman_kit.hardware.rdma_only import Facts
 from dragoman_kit.host import Selected, Selector, identity, select, tags
 from dragoman_kit.netlink import LinkInfo
 from dragoman_netdev import functions
-from dragoman_netdev.settings import by_entry, fitting, with_entry
+from dragoman_netdev.settings import NamedSelector, by_entry, fitting, with_entry
 
 _IMMOVABLE = frozenset({"bond", "bridge", "openvswitch", "team", "vrf"})
 
@@ -75,6 +75,8 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
                 nic = _Nic(selected=selected, multiport=multiport, twins=twins)
                 if _is_offered(sys, selectors, nic):
                     devices.append(with_entry(_device(sys, nic, rdma_devices), entry))
+            elif problem := _missing_rdma(sys, selectors, link):
+                problems.append(problem)
         except (OSError, DeviceError) as error:
             headline = f"link {link.name} is not offered"
             problems.append(not_offered("LinkUnusable", headline, str(error), link=link.name, entries=matches))
@@ -86,6 +88,21 @@ def _select(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> Selecte
     if found and len(narrowed := fitting(sys, selectors, found.function)) < len(selectors):
         return select(sys, narrowed, link)
     return found
+
+
+def _missing_rdma(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> Problem | None:
+    """Explain an unselected link that a selector names exactly, and would match without ``rdma``."""
+    entries = []
+    for each in selectors:
+        if isinstance(each, NamedSelector) and each.rdma and each.matches_name(link):
+            found = _select(sys, [replace(each, rdma=False)], link)
+            if found and found.by_name:
+                entries.append(each.name)
+    if not entries:
+        return None
+    headline, evidence = f"link {link.name} is not offered", "its selector asks for an RDMA device, and it has none"
+    problem = not_offered("LinkUnusable", headline, evidence, link=link.name, entries=entries)
+    return replace(problem, advice="load the NIC's RDMA driver on the node, such as mlx5_ib, or change the selector")
 
 
 def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:
