@@ -15,12 +15,14 @@ pytestmark = pytest.mark.asyncio
 DEVICE = "nic-0000-01-00-0"
 
 
-async def with_rdma_device(make_trial, tmp_path):
-    function = FakeSysfs(tmp_path).add_pf("ib0", bus=1, vfs=0)
-    shutil.rmtree(function / "net")
-    rdma = SimulatedRdma(tmp_path)
-    rdma.add("mlx5_0", function)
-    trial = await make_trial(deviceManagerConfigs={"netdev": {"selectors": [{"pciAddrs": [function.name]}]}})
+async def with_rdma_device(make_trial, tmp_path, count=1):
+    sysfs, rdma, addresses = FakeSysfs(tmp_path), SimulatedRdma(tmp_path), []
+    for number in range(count):
+        function = sysfs.add_pf(f"ib{number}", bus=number + 1, vfs=0)
+        shutil.rmtree(function / "net")
+        rdma.add(f"mlx5_{number}", function)
+        addresses.append(function.name)
+    trial = await make_trial(deviceManagerConfigs={"netdev": {"selectors": [{"pciAddrs": addresses}]}})
     trial.configure(paths=trial.settings()["paths"] | {"sys": str(tmp_path)})
     await trial.start()
     return trial, rdma, function
@@ -77,3 +79,13 @@ async def test_only_the_pod_whose_containers_list_no_claim_gets_one_warning(make
     (event,) = (each for each in trial.api.list("events") if each["reason"] == "DeviceNodesUnused")
     assert event["count"] == 1
     assert "/dev/infiniband/uverbs0 of claim nic (request net); add {name: nic}" in event["message"]
+
+
+async def test_a_container_with_a_device_list_from_each_of_two_claims_is_warned(make_trial, tmp_path):
+    trial, _, _ = await with_rdma_device(make_trial, tmp_path, count=2)
+    lists = objects.config({"linkPlugins": {"rdma": {"deviceLists": ["nccl"]}}})
+    template = objects.template("rail", objects.devices([objects.request()], [lists]))
+    trial.apply(template, objects.pod("worker", templates={"a": "rail", "b": "rail"}))
+    await trial.until(lambda: trial.events("worker", "VariableOverwritten"), "the pod is warned")
+    (message,) = trial.events("worker", "VariableOverwritten")
+    assert "container app gets NCCL_IB_HCA from only one of the claims a, b" in message

@@ -31,3 +31,9 @@ def test_a_running_pod_has_it_in_the_first_line(tmp_path):
 def test_the_agents_event_covers_the_nodes_of_other_managers(tmp_path):
     warning = event("DeviceNodesUnused", "no container gets /dev/fpga0")
     assert "but no container gets /dev/fpga0" in explain(tmp_path, *world(link("192.0.2.7/24")), warning)
+
+
+def test_the_agents_warning_of_an_overwritten_variable_is_shown(tmp_path):
+    warning = event("VariableOverwritten", "container c gets NCCL_IB_HCA from only one of the claims a, b")
+    text = explain(tmp_path, *world(link("192.0.2.7/24")), warning | {"type": "Warning"})
+    assert "container c gets NCCL_IB_HCA" in text

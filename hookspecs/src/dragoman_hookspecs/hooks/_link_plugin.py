@@ -90,7 +90,8 @@ def describe_claim(request: DescribeClaim) -> Sequence[DeviceDescription]:  # ty
     """Return, for each device in order, further metadata and variables for its containers. Optional.
 
     When: whenever a claim's files are written: at prepare, after an attach or a change of addresses, and at start. It
-    is called for every claim, whether or not that names the plugin.
+    is called for every claim, whether or not that names the plugin. For a new pod with device nodes and several claims
+    it is called once more, to warn of variables that those claims set differently.
     How often: any number of times.
     May already be true: the containers run. They see new metadata at once, and new variables when they restart.
     Never: change anything.

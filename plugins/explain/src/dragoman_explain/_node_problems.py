@@ -20,7 +20,7 @@ from dragoman_kit.wording import some
 
 _SHOWN_ELSEWHERE: Final = ("PrepareFailed", "ClaimFailing", "PodWaiting", "DeviceUnhealthy", "PolicyNotLoaded")
 """The status of the pod or its claims shows whether these concern it."""
-_LASTING: Final = ("StartedWithoutDevice", "DeviceNotRecorded")
+_LASTING: Final = ("StartedWithoutDevice", "DeviceNotRecorded", "VariableOverwritten")
 """Reasons of events that matter as long as their pod exists."""
 _ALIGN: Final = (
     "its traffic is slower; to align them, give the kubelet a Topology Manager policy, list a resource with the NICs "

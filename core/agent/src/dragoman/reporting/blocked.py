@@ -15,7 +15,7 @@ from dragoman.plugins.catalog import is_named
 EFFECTS = {
     "builtin.address_holders": "connectivity tests do not find other hosts that have a probe's address",
     "builtin.claim_problems": "status and metrics omit failed prepares, waiting pods and ignored parameters",
-    "builtin.device_nodes": "pods are not warned of device nodes that none of their containers gets",
+    "builtin.device_nodes": "pods are not warned of unused device nodes and overwritten variables",
     "builtin.events": "the agent writes no events on pods, claims and the node, so explain and connectivity know less",
     "builtin.fragments": "ConfigFragments are ignored, and Multus networks that need them get no devices",
     "builtin.health": "unhealthy devices are not tainted, and neither the kubelet nor status learns of them",

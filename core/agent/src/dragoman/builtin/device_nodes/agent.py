@@ -10,11 +10,14 @@ from loguru import logger
 
 from dragoman.aio.backoff import Backoff
 from dragoman.app.components import Components
+from dragoman.builtin.device_nodes._variables import RequestVariables, overwritten
 from dragoman.builtin_registry import hookimpl
 from dragoman.kube.client.rest import decode
 from dragoman.model.allocations.descriptions import is_available
+from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
+from dragoman.reconcile import link_steps
 from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector
 from dragoman_kit import device_nodes
 
@@ -27,10 +30,10 @@ class _Device(NamedTuple):
 
 @hookimpl
 def extend_agent(agent: Components) -> object:
-    return _UnusedNodes(agent)
+    return _PodWarnings(agent)
 
 
-class _UnusedNodes:
+class _PodWarnings:
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._seen: dict[str, asyncio.Task[None] | None] = {}
@@ -74,9 +77,30 @@ class _UnusedNodes:
             device_nodes.RequestNodes(names=_names_in(pod, each.claim), request=each.request, paths=each.paths)
             for each in devices
         ]
-        if problem := device_nodes.unused(pod["spec"], nodes):
+        variables = await self._variables(sandbox, pod)
+        for problem in filter(None, (device_nodes.unused(pod["spec"], nodes), overwritten(pod["spec"], variables))):
             message = f"{problem.message}; {problem.advice}, and recreate the pod"
             self._agent.current.engine.context.events.enqueue(Event.on_pod(sandbox, problem.reason, message))
+
+    async def _variables(self, sandbox: Sandbox, pod: JsonObject) -> list[RequestVariables]:
+        """Ask the link plugins, if the pod has several claims."""
+        engine = self._agent.current.engine
+        claims: dict[str, list[AllocationRow]] = {}
+        for row in engine.sandboxes.rows(sandbox):
+            if not (row.admin_access or row.failure):
+                claims.setdefault(row.claim.name, []).append(row)
+        if len(claims) < 2:
+            return []
+        found: list[RequestVariables] = []
+        for claim, rows in claims.items():
+            try:
+                descriptions = await link_steps.describe(engine.context, rows)
+            except DragomanError as error:
+                logger.warning("cannot compare the variables of claim {} with others of {}: {}", claim, sandbox, error)
+                continue
+            for name in _names_in(pod, claim):
+                found += (RequestVariables(name, key.request, each.env) for key, each in descriptions.items())
+        return found
 
     async def _read(self, sandbox: Sandbox) -> JsonObject | None:
         """The agent may list pods, but not get one."""

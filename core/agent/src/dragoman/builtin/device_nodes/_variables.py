@@ -1,0 +1,46 @@
+"""Finds variables that two claims of one container set differently. The runtime keeps only one value."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from dragoman_hookspecs import JsonObject, Problem
+from dragoman_kit.wording import some
+
+
+class RequestVariables(NamedTuple):
+    """What link plugins set for a device of a request or subrequest. ``claim`` is a name in ``spec.resourceClaims``."""
+
+    claim: str
+    request: str
+    env: Mapping[str, str]
+
+
+def overwritten(spec: JsonObject, requests: Sequence[RequestVariables]) -> Problem | None:
+    """Return one warning about all containers in a pod's spec."""
+    containers, claims, variables = set[str](), set[str](), set[str]()
+    for container in (*spec["containers"], *(spec.get("initContainers") or ())):
+        first: dict[str, RequestVariables] = {}
+        for request in _used_by(container, requests):
+            for name, value in request.env.items():
+                other = first.setdefault(name, request)
+                if other.claim != request.claim and other.env[name] != value:
+                    containers.add(container["name"])
+                    claims.update((other.claim, request.claim))
+                    variables.add(name)
+    if not variables:
+        return None
+    return Problem(
+        reason="VariableOverwritten",
+        message=f"container {some(sorted(containers))} gets {some(sorted(variables))} "
+        f"from only one of the claims {some(sorted(claims))}",
+        advice="put these devices into one claim, with a request for each",
+    )
+
+
+def _used_by(container: JsonObject, requests: Sequence[RequestVariables]) -> Iterator[RequestVariables]:
+    for use in (container.get("resources") or {}).get("claims") or ():
+        for each in requests:
+            if use["name"] == each.claim and use.get("request") in (None, "", each.request.partition("/")[0]):
+                yield each
