@@ -1564,6 +1564,14 @@ spec:
                                 nullable: true
                           nullable: true
                     nullable: true
+                  singleCdiSpec:
+                    pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                    minimum: 0
+                    maximum: 1
+                    x-kubernetes-preserve-unknown-fields: true
+                    description: Give new links one CDI spec instead of three, so that many pods start sooner. Release 0.1.2
+                      lacks this.
+                    nullable: true
                   inventory:
                     type: object
                     description: When the device managers scan for devices.

@@ -128,3 +128,10 @@ def case(node: Node, agent: Agent) -> Iterator[Case]:
     node.repair()
     agent.repair()
     case.close()
+
+
+@pytest.fixture(params=["three-specs", pytest.param("single-spec", marks=pytest.mark.extended)])
+def _each_cdi_layout(request: pytest.FixtureRequest, agent: Agent) -> None:
+    if request.param == "single-spec":
+        agent.settings["singleCdiSpec"] = True
+        agent.restart()

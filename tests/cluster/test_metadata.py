@@ -63,6 +63,7 @@ def test_a_direct_claim_is_told_by_its_name_and_cannot_be_changed(case: Case) ->
             case.exec("red", "sh", "-c", change)
 
 
+@pytest.mark.usefixtures("_each_cdi_layout")
 def test_a_claim_of_a_template_is_told_by_its_name_in_the_pod_with_what_was_found_out_later(case: Case) -> None:
     path = f"{BASE}/resourceclaimtemplates/uplink/net/{FILE}"
     case.create(template("nic", request("net", "lab"), config=[config(NET1)]))
@@ -88,6 +89,7 @@ def test_an_alternative_is_told_by_its_full_name(case: Case) -> None:
     assert [each.name for each in metadata.requests] == ["net/slow"]
 
 
+@pytest.mark.usefixtures("_each_cdi_layout")
 def test_a_container_is_told_of_the_requests_that_it_names_only(case: Case) -> None:
     case.create(claim("nic", request("one", "lab"), request("two", "uplink")))
     containers = [container("first", {"name": "nic", "request": "one"}), container("both", "nic"), container("none")]

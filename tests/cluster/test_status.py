@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 
 import grpc
+import pytest
 
 from dragoman.kubelet._proto import podresources_pb2
 from tests.cluster import borrowed, build, files
@@ -71,6 +72,7 @@ def test_the_kubelet_tells_the_devices_of_a_pod_on_its_socket(case: Case) -> Non
     }
 
 
+@pytest.mark.usefixtures("_each_cdi_layout")
 def test_the_pod_shows_the_health_of_its_device_and_no_new_pod_gets_it(case: Case) -> None:
     name = LENDERS[1]
     selector = [{"cel": {"expression": f'device.attributes["{DRIVER}"].ifName == "{name}"'}}]

@@ -14,8 +14,11 @@ from dragoman.kubelet.environment import prepare_environment
 from dragoman_kit import netns
 from dragoman_kit.files import write_atomic
 from dragoman_kit.netlink import Netlink
+from dragoman_testkit.sandbox.pods import Hold
+from dragoman_testkit.sandbox.pods._status import pod_spec
 from tests.compat.releases import FIRST, LAST, SECOND, V0_1_1, V0_1_2, each_release
 from tests.e2e import objects, thirdparty
+from tests.e2e.test_single_cdi_spec import metadata_file
 from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace
 
@@ -183,4 +186,48 @@ async def test_a_rollback_leaves_a_link_plugins_work_in_pods_and_refuses_new_cla
         await trial.start()
         await eventually(lambda: group_in("second") == 7, "the plugin reaches the pod that started without it")
         await trial.running("refused")
+        await trial.clean()
+
+
+@pytest.mark.soak
+@each_release(V0_1_2)
+async def test_after_a_rollback_a_single_cdi_spec_still_guards_its_link_and_is_removed(released_python):
+    async def next_container(pod, name):
+        """Start one with the ids that the kubelet has stored, as at a restart."""
+        node, spec = trial.node, pod_spec(trial.api.get("pods", pod, "default"), [("nic", trial.claim_of(pod))])
+        [guard] = node.kubelet.cdi_devices(spec, "app")
+        container = await node.runtime.create_container(node.pods.sandbox(pod), name, cdi_devices=[guard])
+        await node.runtime.start_container(container)
+        return container
+
+    async with workplace() as make:
+        trial = await make()
+        old, new = trial.agent, trial.another_agent("new", singleCdiSpec=True)
+        old.python, trial.agent = released_python, new
+        trial.node.pods.components.before_sandbox = hold = Hold()
+        hold.hold("prepared")
+        await trial.start()
+        for pod in ("running", "prepared"):
+            trial.start_pod(pod, {"podIfName": "net1"})
+        await trial.running("running")
+        await hold.arrived("prepared")
+        assert list(trial.node.cdi_dir.glob("*.json")) == trial.guards_of("running")
+
+        assert await new.terminate() == 0
+        await old.start()
+        await next_container("running", "second")
+        await old.kill()
+        hold.release("prepared")
+        await trial.until(lambda: "unresolvable CDI devices" in trial.waits("prepared"), "the container is held back")
+        await old.start()
+        await trial.running("prepared")
+        assert list(trial.pod_links("prepared")) == ["net1"]
+        uid = trial.claim_of("prepared")["metadata"]["uid"]
+        trial.delete_pod("prepared")
+        await trial.ended("prepared")
+        assert not list(trial.node.cdi_dir.glob(f"*{uid}*"))
+
+        assert await old.terminate() == 0
+        await trial.start()
+        assert b'"net1"' in (await next_container("running", "third")).read(metadata_file())
         await trial.clean()

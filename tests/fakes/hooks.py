@@ -290,7 +290,7 @@ class FakeHooks(Hooks):
         return await self._run("container_edits", type_, record.allocation.device.name, ContainerEdits, record)
 
     async def write_metadata(
-        self, claim: MetadataClaim, devices: Sequence[MetadataDevice]
+        self, claim: MetadataClaim, devices: Sequence[MetadataDevice], *, accepts_edits: bool = False
     ) -> Sequence[WrittenMetadata]:
         """Remember what was to be written and answer ``writers``."""
 

@@ -55,6 +55,7 @@ class FakeNode:
         self.ledger = Ledger.open(folder / "state", boot, expected=any(folder.glob(f"cdi/{DRIVER}-*")))
         self.ledgers: list[Ledger] = former.ledgers if former else []
         self.ledgers.append(self.ledger)
+        self.single_spec = False
         self.late: list[str] = []
         self.returned: list[AllocationRow] = []
         self.lost: Mapping[str, str] = {}
@@ -75,6 +76,7 @@ class FakeNode:
             node_claims=self.source,
             pod_resources=self.pod_resources,
             find=self.find,
+            wants_single_spec=lambda: self.single_spec,
             on_late_attach=self.late.extend,
             on_freed=self.returned.extend,
             on_lost=lambda lost: setattr(self, "lost", lost),

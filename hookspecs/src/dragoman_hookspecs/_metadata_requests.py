@@ -43,10 +43,17 @@ class MetadataDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WriteMetadata:
-    """All devices of one claim, in the order of the allocation. Attribute values are in API form."""
+    """What a writer is to describe.
+
+    ``claim``: the claim's identity.
+    ``devices``: all its devices, in the order of the allocation. Attribute values are in API form.
+    ``accepts_edits``: the writer may return ``edits`` instead of writing a CDI spec. It is the same at every call for a
+    prepared claim.
+    """
 
     claim: MetadataClaim
     devices: Sequence[MetadataDevice]
+    accepts_edits: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

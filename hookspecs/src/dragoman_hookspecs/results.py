@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from dragoman_hookspecs._problems import Problem as Problem  # noqa: PLC0414 - a released path
-from dragoman_hookspecs.allocations import Attached, Prepared
+from dragoman_hookspecs.allocations import Attached, ContainerEdits, Prepared
 from dragoman_hookspecs.errors import Fault
 
 
@@ -80,9 +80,14 @@ class Verified:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WrittenMetadata:
-    """Result of ``write_metadata``: CDI device ids for each request (top-level request name)."""
+    """Result of ``write_metadata``, by top-level request name.
+
+    ``cdi_devices``: the ids of the CDI devices in the writer's own specs.
+    ``edits``: what the agent is to add to its spec, which saves the runtime a file. Only with ``accepts_edits``.
+    """
 
     cdi_devices: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    edits: Mapping[str, ContainerEdits] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -87,6 +87,7 @@ def test_an_attach_that_fails_at_first_is_made_up_for(stand: Case, odd: Script) 
     _heals(stand)
 
 
+@pytest.mark.usefixtures("_each_cdi_layout")
 def test_a_sandbox_that_is_remade_while_the_agent_is_dead_is_no_way_past_the_guard(stand: Case) -> None:
     stand.create(
         witness.pod(stand, "always"),
@@ -138,6 +139,7 @@ def test_with_the_agent_dead_a_second_pod_can_start_without_the_exclusive_device
     stand.until(lambda: "net1" in stand.exec("second", "ip", "link"), "the device follows to the second pod")
 
 
+@pytest.mark.usefixtures("_each_cdi_layout")
 def test_pods_of_a_claim_with_an_exclusive_device_run_one_after_the_other(stand: Case) -> None:
     request = objects.request("nic", "lab")
     stand.create(objects.claim("one", request, config=[objects.config({"podIfName": "net1"})]))
@@ -162,6 +164,7 @@ def test_pods_of_a_claim_with_an_exclusive_device_run_one_after_the_other(stand:
     witness.saw(stand, "first", "never", "always", "job")
 
 
+@pytest.mark.usefixtures("_each_cdi_layout")
 def test_a_pod_in_the_hosts_network_never_starts_and_is_told_why(stand: Case) -> None:
     _start(stand, hostNetwork=True)
     pods = "always", "never", witness.pod_of(stand, "job")

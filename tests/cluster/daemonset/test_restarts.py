@@ -65,6 +65,7 @@ def test_pods_that_run_go_on_and_pods_that_start_get_their_devices(stand: Case, 
     stand.until(lambda: slices(stand), "the devices are published")
 
 
+@pytest.mark.usefixtures("_each_cdi_layout")
 def test_after_a_reboot_pods_get_their_devices_again(stand: Case) -> None:
     stand.create(witness.pod(stand, "once", policy="Never"))
     stand.running("once")

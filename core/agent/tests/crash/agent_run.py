@@ -152,6 +152,7 @@ class AgentRun:
             hooks=self.hooks,
             links=self.links,
             cdi=self.world.cdi,
+            wants_single_spec=lambda: self.world.single_specs,
             clock=self.clock,
             events=MemoryEvents(),
             claims=self.world.claims,

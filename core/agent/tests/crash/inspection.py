@@ -6,7 +6,6 @@ no other link, file or folder, and the host side of every link that is not in a 
 
 from __future__ import annotations
 
-import contextlib
 import json
 import socket
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -112,7 +111,7 @@ def open_guards(world: World, ignore: str = "") -> list[str]:
     found = []
     for path in world.cdi_dir.glob(f"{DRIVER}-guard_*.json"):
         (device,) = json.loads(path.read_bytes())["devices"]
-        (mount,) = device["containerEdits"]["mounts"]
+        mount = device["containerEdits"]["mounts"][0]
         name = device["name"].rpartition(".")[2]
         for pod in world.pods.values():
             if pod.netns.path == mount["hostPath"] and name not in {ignore, *TARGETS}:
@@ -224,21 +223,23 @@ def _compare_inside(name: str, now: Picture, wanted: Picture) -> Iterator[str]:
 
 
 def _cdi_violations(world: World, rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow]) -> Iterator[str]:
-    wanted = {f"{DRIVER}-metadata_{row.claim.uid}.json" for row in rows}
+    wanted = {f"{DRIVER}-metadata_{row.claim.uid}.json" for row in rows if not world.single_specs}
+    suffix = ".prepared" if world.single_specs else ".json"
     guards: dict[str, str] = {}
     for row in rows:
-        wanted |= {name for name in world.cdi.file_names(row.key) if "-device_" in name}
+        wanted |= {name for name in world.cdi.file_names(row.key) if "-device_" in name and name.endswith(suffix)}
     for attachment in attachments:
         (name,) = (name for name in world.cdi.file_names(attachment.key.allocation) if "-guard_" in name)
         guards[name] = attachment.netns_path
     there = {path.name: path for path in world.cdi_dir.iterdir()} if world.cdi_dir.is_dir() else {}
     yield from _differences("the CDI folder has", there, dict.fromkeys(wanted | guards.keys()), lambda *_: ())
-    for name, path in there.items():
-        with contextlib.suppress(KeyError):
-            (device,) = json.loads(path.read_bytes())["devices"][:1]
-            (mount,) = device["containerEdits"]["mounts"][:1]
-            if name in guards and mount["hostPath"] != guards[name]:
-                yield f"guard {name} mounts {mount['hostPath']}, not {guards[name]}"
+    specs = {name: json.loads(path.read_bytes()) for name, path in there.items() if path.suffix == ".json"}
+    for name in guards.keys() & specs.keys():
+        namespace, *metadata = specs[name]["devices"][0]["containerEdits"]["mounts"]
+        if namespace["hostPath"] != guards[name]:
+            yield f"guard {name} mounts {namespace['hostPath']}, not {guards[name]}"
+        if bool(metadata) != world.single_specs:
+            yield f"guard {name} has the further mounts {metadata}"
 
 
 def _state_violations(world: World, rows: Iterable[AllocationRow]) -> Iterator[str]:

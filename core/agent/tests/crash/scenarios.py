@@ -47,6 +47,18 @@ def one_pod(world: World) -> None:
     world.start_pod(world.claim("a", *DEVICES))
 
 
+def single_specs(world: World) -> None:
+    """One claim with two links that get one CDI spec each."""
+    world.single_specs = True
+    world.claim("a", "dummy0", "up0-mv0")
+
+
+def pod_with_single_specs(world: World) -> None:
+    """That claim and its pod."""
+    single_specs(world)
+    world.start_pod(world.named("a"))
+
+
 def pod_ends(world: World) -> None:
     """The pod ends while no agent is there."""
     world.end_pod(world.named("a"))
@@ -278,6 +290,11 @@ SCENARIOS = {
     "detach": Scenario(setting=one_pod, act=detach, meanwhile=pod_stops),
     "free": Scenario(setting=one_claim, act=free, going=frozenset({"a"})),
     "free-attached": Scenario(setting=one_pod, act=free_attached, meanwhile=pod_stops, going=frozenset({"a"})),
+    "single-spec-prepare": Scenario(setting=single_specs, act=prepare),
+    "single-spec-attach": Scenario(setting=pod_with_single_specs, act=attach),
+    "single-spec-free": Scenario(
+        setting=pod_with_single_specs, act=free_attached, meanwhile=pod_stops, going=frozenset({"a"})
+    ),
     "device-deleted": Scenario(setting=one_pod, act=restore_deleted, deleted="dummy0"),
     "driver-reloaded": Scenario(setting=one_pod, act=restore_card, resets_card=True),
     "vlan-cleared": Scenario(setting=one_pod, act=repair_vlans),

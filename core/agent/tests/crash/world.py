@@ -78,6 +78,7 @@ class World:
     pods: dict[str, Pod] = field(default_factory=dict)
     running: set[str] = field(default_factory=set)
     boots: int = 1
+    single_specs: bool = False
 
     @property
     def card(self) -> Hardware:

@@ -114,6 +114,7 @@ allocation_keys = full(
 allocation_rows = full(
     AllocationRow,
     device_class=words,
+    single_spec=st.booleans(),
     key=allocation_keys,
     claim=full(ClaimRef, uid=words, namespace=words, name=words),
     position=st.integers(0, 100),

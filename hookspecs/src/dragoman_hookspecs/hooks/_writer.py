@@ -13,7 +13,7 @@ from dragoman_hookspecs.results import WrittenMetadata
 
 @hook_of(Writer, required=True)
 def write_metadata(request: req.WriteMetadata) -> WrittenMetadata:  # type: ignore[empty-body]
-    """Write files for the claim, and return the CDI devices that expose them.
+    """Write files for the claim, and return the CDI devices or edits that expose them.
 
     When: at the end of prepare, after each attach or repair, and at start for prepared claims.
     How often: any number of times. Writing the same data again must change nothing.

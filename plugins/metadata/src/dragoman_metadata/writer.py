@@ -1,4 +1,4 @@
-"""The writer plugin: one metadata file per request, mounted read-only through one CDI spec per claim."""
+"""The writer plugin: one metadata file per request, mounted read-only through CDI."""
 
 from __future__ import annotations
 
@@ -77,18 +77,17 @@ class MetadataWriter:
 
     @hookimpl
     def write_metadata(self, request: WriteMetadata) -> WrittenMetadata:
-        """Write the files, then the spec that exposes them."""
+        """Write the files, then the spec that exposes them, unless the agent takes the mounts into its own."""
         claim, groups = request.claim, _by_request(request.devices)
         edits: dict[str, ContainerEdits] = {}
         for name, devices in groups.items():
             container = f"{BASE}/{_folder(claim, name)}/{self._context.driver_name}{SUFFIX}"
             path = self._write(claim, name, devices)
-            edits[_cdi_device(claim.uid, name)] = ContainerEdits(
-                mounts=(Mount(host_path=str(path), container_path=container),)
-            )
-        if not edits:
-            return WrittenMetadata()
-        spec = cdi.spec(self._context.driver_name, "metadata", edits)
+            edits[name] = ContainerEdits(mounts=(Mount(host_path=str(path), container_path=container),))
+        if request.accepts_edits or not edits:
+            return WrittenMetadata(edits=edits)
+        cdi_devices = {_cdi_device(claim.uid, name): each for name, each in edits.items()}
+        spec = cdi.spec(self._context.driver_name, "metadata", cdi_devices)
         files.write_atomic(self._spec(claim.uid), spec, durable=False)
         return WrittenMetadata(cdi_devices={name: (self._cdi_id(claim.uid, name),) for name in groups})
 

@@ -132,6 +132,7 @@ class Components:
         settings, builtins, devices = self.live.now, self.builtins, self.devices
         context = replace(
             self.clients.engine_context(ledger, self.hooks, settings.node, devices.advertised.find, events=self),
+            wants_single_spec=lambda: self.live.now.single_cdi_spec,
             on_rows_changed=self.devices_changed,
             on_freed=devices.inventory.returned,
             on_late_attach=lambda names: builtins.notify(builtin_hooks.devices_attached_late, devices=names),

@@ -53,7 +53,7 @@ class CurrentLedger:
             raise DriverChanged(settings.driver_name, str(previous), ledger.meta(DRIVER_ORIGIN_KEY) or "")
         known = (cdi.file_names(row.key) for row in ledger.allocations())
         # Undoing such a step would take the device from a pod that has started since.
-        finished = [key for key in _unfinished(ledger) if cdi.file_names(key) <= (specs or set())]
+        finished = [key for key in _unfinished(ledger) if specs and cdi.is_guard_open(key)]
         if finished or (specs and not ledger.rebuilt and specs.difference(*known)):
             logger.warning("the CDI specs are ahead of the ledger, so it is out of date")
             ledger.begin_rebuild([row.key for key in finished for row in ledger.of_claim(key.claim_uid)])
@@ -89,7 +89,7 @@ def _unfinished(ledger: Ledger) -> list[AllocationKey]:
 
 
 async def _specs(cdi: CdiFolder) -> set[str] | None:
-    """Return the CDI specs. A prepared device has one until it is freed or the host reboots."""
+    """Return our files in the CDI folder. A prepared device has one until it is freed or the host reboots."""
     try:
         return set(await cdi.present())
     except DragomanError:

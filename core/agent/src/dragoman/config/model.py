@@ -17,7 +17,7 @@ from dragoman.model.devices.pools import PoolConfig
 from dragoman_hookspecs import HOST_ONLY, json_key
 from dragoman_hookspecs.values import Format, Seconds, one_of
 
-LIVE = frozenset({"device_manager_configs", "plugin_configs", "pools", "logging", "monitoring"})
+LIVE = frozenset({"device_manager_configs", "plugin_configs", "pools", "single_cdi_spec", "logging", "monitoring"})
 """Fields that a running agent applies at once; the others keep their value until it restarts."""
 
 Section = Mapping[str, Any]
@@ -227,6 +227,8 @@ class Settings:
     """Distributions or entry points that are never imported. ``builtin.NAME`` is a built-in, ``builtin`` all."""
     pools: tuple[PoolConfig, ...] = ()
     """Which devices are published, under which ``pool`` attribute. Without pools, every device is published."""
+    single_cdi_spec: bool = False
+    """Give new links one CDI spec instead of three, so that many pods start sooner. Release 0.1.2 lacks this."""
     paths: Paths = field(default_factory=Paths, metadata=HOST_ONLY)
     inventory: InventorySettings = field(default_factory=InventorySettings)
     limits: Limits = field(default_factory=Limits)

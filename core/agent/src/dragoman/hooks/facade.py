@@ -268,11 +268,11 @@ class Hooks:
         return edits
 
     async def write_metadata(
-        self, claim: MetadataClaim, devices: Sequence[MetadataDevice]
+        self, claim: MetadataClaim, devices: Sequence[MetadataDevice], *, accepts_edits: bool = False
     ) -> Sequence[WrittenMetadata]:
         """Ask every writer that is enabled, in order; raises the first failure."""
         name = f"{claim.namespace}/{claim.name} ({claim.uid})"
-        request = WriteMetadata(claim=claim, devices=tuple(devices))
+        request = WriteMetadata(claim=claim, devices=tuple(devices), accepts_edits=accepts_edits)
         return [
             await calls.call("write_metadata", request, about=About(claim=name, key=("claim", claim.uid)))
             for calls in self._writers()

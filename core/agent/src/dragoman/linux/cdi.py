@@ -8,6 +8,9 @@ pod's network namespace, so a stale spec from a dead sandbox blocks the containe
 A device with nothing to attach is guarded by its own spec, which is removed while the device is lost. That needs no
 further id in the response, so it also holds for claims that the kubelet had prepared by an agent without this rule.
 
+With ``singleCdiSpec``, a link has only its guard, whose spec then has all edits. It is the guard's id that stays,
+because every release opens, closes and removes that spec at the right time.
+
 Specs need no fsync: a reboot may empty the folder anyway, and recovery rewrites them before a container needs one.
 """
 
@@ -19,7 +22,8 @@ from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from dragoman.model.allocations.records import AllocationKey
+from dragoman.model.allocations.descriptions import merged_edits
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman_hookspecs import ContainerEdits, DragomanError, Mount, Netns
 from dragoman_kit import cdi, files
 
@@ -58,17 +62,20 @@ class CdiFolder:
 
     async def write_device(self, key: AllocationKey, edits: ContainerEdits) -> None:
         """Write the device's spec, atomically; writing the same again changes nothing."""
-        # A device without edits is invalid for CDI, so one variable is always set.
-        variable = "DRA_DEVICE_" + "".join(c if c.isalnum() else "_" for c in key.device).upper()
-        edits = ContainerEdits(
-            env={variable: key.request, **edits.env}, device_nodes=edits.device_nodes, mounts=edits.mounts
-        )
-        self._write("device", key, edits)
+        self._write("device", key, _with_variable(key, edits))
 
-    def device_nodes(self, key: AllocationKey) -> list[str] | None:
+    async def mark_prepared(self, key: AllocationKey) -> None:
+        """Create an empty file in place of the device's spec. Runtimes ignore it, but it exposes an outdated ledger."""
+        path = self._mark(key)
+        with _as_cdi_error(path, "written"):
+            self._folder.mkdir(parents=True, exist_ok=True)
+            path.touch()
+
+    def device_nodes(self, row: AllocationRow) -> list[str] | None:
         """Return the paths of the nodes in the device's spec, or None while that cannot be read."""
+        path = self._path("guard" if row.single_spec else "device", row.key)
         try:
-            (device,) = json.loads(self._path("device", key).read_bytes())["devices"]
+            (device,) = json.loads(path.read_bytes())["devices"]
         except (OSError, ValueError, KeyError):
             return None
         return [each["path"] for each in device["containerEdits"].get("deviceNodes", ())]
@@ -77,10 +84,10 @@ class CdiFolder:
         """Remove the device's spec; absent is success."""
         self._remove(self._path("device", key))
 
-    async def open_guard(self, key: AllocationKey, netns: Netns) -> None:
-        """Write the guard's spec: one read-only mount of the namespace handle."""
-        target = self.guard_mount(key)
-        self._write("guard", key, ContainerEdits(mounts=(Mount(host_path=netns.path, container_path=target),)))
+    async def open_guard(self, key: AllocationKey, netns: Netns, edits: ContainerEdits | None = None) -> None:
+        """Write the guard's spec: a read-only mount of the namespace, and the edits of a device without a spec."""
+        guard = ContainerEdits(mounts=(Mount(host_path=netns.path, container_path=self.guard_mount(key)),))
+        self._write("guard", key, guard if edits is None else merged_edits(guard, _with_variable(key, edits)))
 
     def is_guard_open(self, key: AllocationKey) -> bool:
         """Return whether the guard's spec exists."""
@@ -91,13 +98,13 @@ class CdiFolder:
         self._remove(self._path("guard", key))
 
     async def remove(self, key: AllocationKey) -> None:
-        """Remove device and guard; absent is success."""
-        self._remove(self._path("guard", key))
-        self._remove(self._path("device", key))
+        """Remove all files of an allocation; absent is success."""
+        for path in self._paths(key):
+            self._remove(path)
 
     def file_names(self, key: AllocationKey) -> frozenset[str]:
         """Return the names of the files that belong to an allocation."""
-        return frozenset(self._path(class_, key).name for class_ in ("device", "guard"))
+        return frozenset(path.name for path in self._paths(key))
 
     async def present(self) -> Sequence[str]:
         """List the file names of this driver's specs."""
@@ -126,6 +133,12 @@ class CdiFolder:
         with _as_cdi_error(path, "removed"):
             files.remove(path, durable=False)
 
+    def _paths(self, key: AllocationKey) -> tuple[Path, ...]:
+        return self._path("guard", key), self._path("device", key), self._mark(key)
+
+    def _mark(self, key: AllocationKey) -> Path:
+        return self._path("device", key).with_suffix(".prepared")
+
     def _path(self, class_: str, key: AllocationKey) -> Path:
         # Use a digest, because the full name can exceed the limit for file names.
         return self._folder / f"{self._driver}-{class_}_{key.claim_uid}_{_digest(key)}.json"
@@ -137,6 +150,12 @@ def _as_cdi_error(path: Path, what: str) -> Iterator[None]:
         yield
     except OSError as error:
         raise CdiError(f"{path} cannot be {what}: {error}; check the folder of CDI specs (paths.cdiDir)") from error
+
+
+def _with_variable(key: AllocationKey, edits: ContainerEdits) -> ContainerEdits:
+    """A device without edits is invalid for CDI, so one variable is always set."""
+    variable = "DRA_DEVICE_" + "".join(c if c.isalnum() else "_" for c in key.device).upper()
+    return merged_edits(ContainerEdits(env={variable: key.request}), edits)
 
 
 def _digest(key: AllocationKey) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from dragoman.hooks import LazyRecords, PluginMissing
@@ -16,8 +16,8 @@ from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import Allocation, DeviceError, DragomanError, Prepared, Recovered, Verified
 
 
-async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[str, ...]]:
-    """Prepare all devices of a claim and return the metadata's CDI ids. A failure may leave PREPARING rows."""
+async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
+    """Prepare all devices of a claim and write its files. A failure may leave PREPARING rows."""
     installed = [info.kind for info in context.hooks.managers()] + context.hooks.link_plugins.installed()
     planned = plan_claim(claim, context.driver, context.pool, context.find, installed)
     for each in planned:
@@ -45,7 +45,10 @@ async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[st
                 rows[index] = await _assign_addresses(context, row)
                 rows[index] = await _set_up(context, rows[index])
                 await link_steps.admit(context, rows[index])
-            files = await describe.write_files(context, rows)
+            content = await describe.collect(context, rows)
+            if context.wants_single_spec() and describe.suits_single_spec(rows, content):
+                rows = [replace(row, single_spec=True) for row in rows]
+            files = await describe.write_files(context, rows, content)
         except Exception:
             context.ledger.put_allocations(rows)  # free_device gets the results so far
             raise

@@ -100,7 +100,7 @@ class ClaimService:
         try:
             claim = await self._read(ref)
             outcome = await self._until_prepared(ref, claim)
-            devices = describe.answer(self._context, outcome.rows, outcome.files or {})
+            devices = describe.answer(self._context, outcome.rows, outcome.files or describe.Files())
         except Exception as error:  # noqa: BLE001 - one claim must not fail the batch
             if call in self._preparing:  # otherwise nothing would ever clear the failure
                 self.on_prepared(ref, claim, Failure(error))

@@ -50,6 +50,7 @@ class EngineContext:
     on_reconciled: Callable[[str], None] = lambda _: None
     container_blockers: ContainerBlockers = lambda *_: asyncio.sleep(0, ())
     resync_runtime: Callable[[], None] = lambda: None
+    wants_single_spec: Callable[[], bool] = lambda: False
     complete_parameters: Callable[[JsonObject], Awaitable[JsonObject]] | None = None
 
     sandboxes: SandboxTable = field(default_factory=SandboxTable)

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field
 
 from dragoman.hooks import PluginMissing
 from dragoman.model.allocations.descriptions import (
     Findings,
     device_status,
     is_available,
+    merged_edits,
     metadata_claim,
     metadata_device,
     with_attributes,
@@ -19,48 +20,86 @@ from dragoman.model.claims.claim import PreparedDevice, base_request
 from dragoman.model.claims.status import ClaimStatus
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import ContainerEdits, DeviceDescription, Metadata, Record
+from dragoman_hookspecs import ContainerEdits, DeviceDescription, Link, Metadata, MetadataDevice, Record
+
+_NO_EDITS = ContainerEdits()
 
 
-async def write_files(context: EngineContext, rows: Sequence[AllocationRow]) -> Mapping[str, tuple[str, ...]]:
-    """Write a claim's metadata and device specs, and return the metadata's CDI ids by request. Idempotent."""
-    devices, specs = [], {}
+@dataclass(frozen=True, slots=True)
+class Content:
+    """What a claim's containers are to get. A lost device has no edits: its nodes may be another device's by now."""
+
+    devices: Sequence[MetadataDevice]
+    edits: Mapping[AllocationKey, ContainerEdits]
+
+
+@dataclass(frozen=True, slots=True)
+class Files:
+    """The writers' CDI ids, and the edits that are left to the guards of a claim with single specs."""
+
+    writer_ids: Mapping[AllocationKey, Sequence[str]] = field(default_factory=dict)
+    guard_edits: Mapping[AllocationKey, ContainerEdits] = field(default_factory=dict)
+
+
+async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Content:
+    """Ask the managers and link plugins about the devices of a claim."""
+    devices, edits = [], {}
     descriptions = await link_steps.describe(context, [row for row in rows if not (row.admin_access or row.failure)])
     for row in rows:
         added = descriptions.get(row.key, DeviceDescription())
         attachment = context.ledger.attached(row.key)
         record = context.record(row, attachment)
         if row.admin_access or (attachment is None and context.redundant_link(row)):
-            specs[row.key] = ContainerEdits()
-        elif not row.failure:  # the device nodes of a lost device may be another device's by now
-            edits = await context.hooks.container_edits(row.manager, record)
-            specs[row.key] = replace(edits, env={**added.env, **edits.env})
+            edits[row.key] = _NO_EDITS
+        elif not row.failure:
+            own = await context.hooks.container_edits(row.manager, record)
+            edits[row.key] = merged_edits(ContainerEdits(env=added.env), own)
         device = metadata_device(row, attachment, await _metadata(context, row, record))
         devices.append(with_attributes(device, added.attributes))
-    ids: dict[str, tuple[str, ...]] = {}
-    for written in await context.hooks.write_metadata(metadata_claim(rows[0]), devices):
-        for request, names in written.cdi_devices.items():
-            ids[request] = (*ids.get(request, ()), *names)
-    # Last, because a spec lets containers start if its device has nothing to attach.
-    for key, edits in specs.items():
-        await context.cdi.write_device(key, edits)
-    return ids
+    return Content(devices, edits)
 
 
-def answer(
-    context: EngineContext, rows: Sequence[AllocationRow], metadata: Mapping[str, tuple[str, ...]]
-) -> tuple[PreparedDevice, ...]:
+def suits_single_spec(rows: Sequence[AllocationRow], content: Content) -> bool:
+    """Return whether all devices are plain links.
+
+    An earlier release drops the edits from a guard, so after a rollback a container would lack its device nodes. And
+    a redundant port has to lose its edits while its guard stays open.
+    """
+    are_links = all(isinstance(row.target, Link) and not row.target.redundant_ports for row in rows)
+    return are_links and not any(edits.device_nodes or edits.mounts for edits in content.edits.values())
+
+
+async def write_files(context: EngineContext, rows: Sequence[AllocationRow], content: Content) -> Files:
+    """Write a claim's metadata and device specs. Idempotent."""
+    single = all(row.single_spec for row in rows)
+    written = await context.hooks.write_metadata(metadata_claim(rows[0]), content.devices, accepts_edits=single)
+    ids, guard_edits, seen = {}, {}, set()
+    for row in rows:
+        request = base_request(row.key.request)
+        answers = () if request in seen else written  # a request's files travel with its first device
+        seen.add(request)
+        ids[row.key] = [name for each in answers for name in each.cdi_devices.get(request, ())]
+        if single:
+            added = (each.edits.get(request, _NO_EDITS) for each in answers)
+            guard_edits[row.key] = merged_edits(content.edits.get(row.key, _NO_EDITS), *added)
+            await context.cdi.mark_prepared(row.key)
+        elif row.key in content.edits:
+            # After the metadata, because this spec lets containers start if its device has nothing to attach.
+            await context.cdi.write_device(row.key, content.edits[row.key])
+    return Files(ids, guard_edits)
+
+
+def answer(context: EngineContext, rows: Sequence[AllocationRow], files: Files) -> tuple[PreparedDevice, ...]:
     """Return the answer to prepare. A device's own CDI id comes first, because the kubelet shows health under it."""
-    unused = dict(metadata)
     return tuple(
         PreparedDevice(
             requests=(base_request(row.key.request),),
             pool=row.key.pool,
             device=row.key.device,
             cdi_device_ids=(
-                context.cdi.device_id(row.key),
+                *([] if row.single_spec else [context.cdi.device_id(row.key)]),
                 *([context.cdi.guard_id(row.key)] if row.target else []),
-                *unused.pop(base_request(row.key.request), ()),
+                *files.writer_ids.get(row.key, ()),
             ),
             share_id=row.key.share_id or None,
         )

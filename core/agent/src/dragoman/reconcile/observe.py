@@ -15,7 +15,8 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import ClaimState, DeviceState, Goal, Presence
-from dragoman_hookspecs import DeviceError, Netns
+from dragoman.reconcile.describe import Files
+from dragoman_hookspecs import ContainerEdits, DeviceError, Netns
 
 
 @dataclass(slots=True)
@@ -24,6 +25,7 @@ class _DeviceCache:
 
     link: Presence | None = None
     guard_open: bool | None = None
+    guard_edits: ContainerEdits | None = None
     missing: bool = False
     pending: bool = False
     suspect: bool = False
@@ -45,7 +47,7 @@ class Observer:
         self._sandbox: Sandbox | None = None
         self._stopped: set[str] = set()
         self._devices: defaultdict[AllocationKey, _DeviceCache] = defaultdict(_DeviceCache)
-        self._files: Mapping[str, tuple[str, ...]] | None = None
+        self._files: Files | None = None
 
     @property
     def sandbox(self) -> Sandbox | None:
@@ -53,14 +55,18 @@ class Observer:
         return self._sandbox
 
     @property
-    def files(self) -> Mapping[str, tuple[str, ...]] | None:
-        """The metadata's CDI ids by request; None while the files may be out of date."""
+    def files(self) -> Files | None:
+        """The result of writing the files; None while they may be out of date."""
         return self._files
 
     @property
     def drift(self) -> Mapping[AllocationKey, tuple[str, ...]]:
         """The host-side settings that differ from the parameters, for the devices that have any."""
         return {key: device.drift for key, device in self._devices.items() if device.drift}
+
+    def guard_edits(self, key: AllocationKey) -> ContainerEdits | None:
+        """Return what a device's guard has to carry, or None if the device has a spec of its own."""
+        return self._devices[key].guard_edits
 
     def link_drift(self, key: AllocationKey) -> Mapping[str, str]:
         """Return what link plugins have to repair on a device's link, by plugin."""
@@ -93,9 +99,14 @@ class Observer:
         for device in self._select(key):
             device.link = None
 
-    def record_files(self, files: Mapping[str, tuple[str, ...]]) -> None:
-        """Store the CDI ids of the files just written."""
+    def record_files(self, files: Files) -> None:
+        """Store the result of writing the files. An open guard whose edits have changed is written again."""
         self._files = files
+        for key in self._devices.keys() | files.guard_edits.keys():
+            device, edits = self._devices[key], files.guard_edits.get(key)
+            if device.guard_open and edits != device.guard_edits:
+                device.guard_open = None
+            device.guard_edits = edits
 
     def record_guard(self, key: AllocationKey, *, is_open: bool) -> None:
         """Store whether containers can start with the device."""

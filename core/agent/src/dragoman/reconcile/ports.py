@@ -129,17 +129,20 @@ class CdiFiles(Protocol):
     async def write_device(self, key: AllocationKey, edits: ContainerEdits) -> None:
         """Write the device's spec."""
 
+    async def mark_prepared(self, key: AllocationKey) -> None:
+        """Leave evidence of a prepared device that has no spec besides its guard's."""
+
     async def remove_device(self, key: AllocationKey) -> None:
         """Remove the device's spec."""
 
-    async def open_guard(self, key: AllocationKey, netns: Netns) -> None:
-        """Write the guard's spec."""
+    async def open_guard(self, key: AllocationKey, netns: Netns, edits: ContainerEdits | None = None) -> None:
+        """Write the guard's spec, with the edits of a device that has no other."""
 
     async def close_guard(self, key: AllocationKey) -> None:
         """Remove the guard's spec."""
 
     async def remove(self, key: AllocationKey) -> None:
-        """Remove both specs."""
+        """Remove all files of an allocation."""
 
     async def prune(self, keep: Collection[AllocationKey]) -> None:
         """Remove the specs of all other allocations."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 
 from dragoman.aio.backoff import Backoff
@@ -38,14 +38,14 @@ class Request:
 
 @dataclass(slots=True)
 class Outcome:
-    """What a pass did, and the claim's rows and metadata CDI ids at its end."""
+    """What a pass did, and the claim's rows and files at its end."""
 
     done: set[Step] = field(default_factory=set)
     failed: dict[Step, Failure] = field(default_factory=dict)
     taken: list[DeviceUse] = field(default_factory=list)
     """Devices that were in use when the claim was marked FREEING."""
     rows: tuple[AllocationRow, ...] = ()
-    files: Mapping[str, tuple[str, ...]] | None = None
+    files: describe.Files | None = None
 
 
 KEEP = Request()
@@ -133,7 +133,8 @@ class Worker:
                 ledger.put_allocations([replace(row, reserved_for=request.claim.reserved_for) for row in rows])
                 self.observer.invalidate_files()
             case Action.WRITE_FILES:
-                self.observer.record_files(await describe.write_files(context, rows))
+                content = await describe.collect(context, rows)
+                self.observer.record_files(await describe.write_files(context, rows, content))
 
     async def _device_step(self, action: Action, key: AllocationKey, outcome: Outcome) -> None:
         context, observer = self._context, self.observer
@@ -167,7 +168,7 @@ class Worker:
         await context.runtime_calls.release_if_slow(attachment.sandbox, context.container_blockers)
         if blockers := await context.container_blockers(attachment.sandbox, REPORT_TIMEOUT):
             raise AttachPending(f"{attachment.sandbox} waits for {blockers[0]}")
-        await context.cdi.open_guard(key, attachment.netns)
+        await context.cdi.open_guard(key, attachment.netns, self.observer.guard_edits(key))
         self.observer.record_guard(key, is_open=True)
         running = context.sandboxes.running.get(attachment.key.sandbox_id)
         if running is not None and not running.runtime_waits:

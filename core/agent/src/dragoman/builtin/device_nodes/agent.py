@@ -64,7 +64,7 @@ class _PodWarnings:
             if row.admin_access:
                 continue
             is_ready = is_available(row, engine.context.ledger.attached(row.key))
-            if not is_ready or (paths := self._agent.clients.cdi.device_nodes(row.key)) is None:
+            if not is_ready or (paths := self._agent.clients.cdi.device_nodes(row)) is None:
                 return None
             if paths:
                 found.append(_Device(row.claim.name, row.key.request, paths))

@@ -1,4 +1,4 @@
-"""What metadata files and claim status say about a prepared device."""
+"""What metadata files, CDI specs and claim status say about a prepared device."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from dragoman.model.slices.attribute_json import attribute_json
 from dragoman.model.slices.limits import ENTRIES_PER_DEVICE
 from dragoman_hookspecs import (
     AttributeValue,
+    ContainerEdits,
     InPlace,
     JsonObject,
     Metadata,
@@ -74,6 +75,15 @@ def with_attributes(device: MetadataDevice, added: Mapping[str, AttributeValue])
         if len(attributes) < ENTRIES_PER_DEVICE:
             attributes.setdefault(name, attribute_json(value))
     return replace(device, attributes=attributes)
+
+
+def merged_edits(*parts: ContainerEdits) -> ContainerEdits:
+    """Return edits with the effect of all parts. Of two variables with one name, the later counts."""
+    return ContainerEdits(
+        env={name: value for part in parts for name, value in part.env.items()},
+        device_nodes=tuple(node for part in parts for node in part.device_nodes),
+        mounts=tuple(mount for part in parts for mount in part.mounts),
+    )
 
 
 def is_available(row: AllocationRow, attachment: AttachmentRow | None) -> bool:

@@ -41,7 +41,7 @@ _ROW = {
     "plan": "plan",
     "parameters": "config",
 }
-_ROW_IF_SET = {"addresses": "addresses", "logical_pool": "pool"}
+_ROW_IF_SET = {"addresses": "addresses", "logical_pool": "pool", "single_spec": "singleCdiSpec"}
 _DEVICE = {"identity": "identity", "link": "hostLink"}
 _UNPUBLISHED = {
     name: json_key(name)
@@ -97,7 +97,7 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
     device = document["device"]
     attributes = {name: attribute_json(value) for name, value in row.device.attributes.items()}
     data = {"apiVersion": VERSION, **_to_entry(document, _ROW), **_to_entry(device, _DEVICE)}
-    data |= {key: value for key, value in _to_entry(document, _ROW_IF_SET).items() if value is not None}
+    data |= _if_set(_to_entry(document, _ROW_IF_SET))
     data |= _if_set(_to_entry(device, _UNPUBLISHED))
     data["advertised"] = _if_set({"attributes": attributes, **_without_empty(_to_entry(device, _ADVERTISED))})
     if prepared := document["prepared"]:

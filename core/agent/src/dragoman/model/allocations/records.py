@@ -50,7 +50,8 @@ class AllocationRow:
     ``manager`` is the manager's type, ``distribution`` and ``plugin_version`` the distribution that wrote the state.
     ``device`` is the advertised device at prepare time, ``parameters`` the effective parameters as JSON.
     ``position`` orders the rows of a claim as the allocation does. ``failure`` is why the device is lost or,
-    in a FREEING row, why it is not free yet.
+    in a FREEING row, why it is not free yet. ``single_spec``: the kubelet was given the guard's CDI id in place of the
+    device's and the metadata's. The kubelet stores the ids, so this is decided once, for all rows of a claim.
     """
 
     key: AllocationKey
@@ -72,6 +73,7 @@ class AllocationRow:
     addresses: AssignedAddresses | None = None
     failure: str = ""
     device_class: str = ""
+    single_spec: bool = False
 
     @property
     def target(self) -> Target:
