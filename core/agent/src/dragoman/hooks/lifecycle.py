@@ -109,8 +109,9 @@ class Lifecycle:
 
     def not_served(self) -> list[tuple[PluginStatus, Descriptor]]:
         """Return the plugins that could not be created, or that another thread has only just created."""
-        refused, served = self._plugins.refused, [calls.plugin.descriptor for calls in self.served]
-        return [*refused, *((each.status, each.descriptor) for each in self._plugins if each.descriptor not in served)]
+        refused, served = self._plugins.refused, {id(calls.plugin.descriptor) for calls in self.served}
+        new = [(each.status, each.descriptor) for each in self._plugins if id(each.descriptor) not in served]
+        return [*refused, *new]
 
     def statuses(self) -> Sequence[PluginStatus]:
         """Return every plugin's status, including failed starts, crashed controllers and hanging calls."""

@@ -53,17 +53,17 @@ class LinkHooks:
 
     def loaded(self) -> dict[str, LinkPlugin]:
         """Return the plugins that can be called, by type and in the order of their steps."""
-        found = sorted((plugin for plugin, _ in self._loaded()), key=lambda each: (each.order, each.type))
-        return {each.type: each for each in found}
+        return {plugin.type: plugin for plugin, _ in self._in_order()}
 
     def wanted(self, named: Collection[str]) -> list[LinkPlugin]:
         """Return the enabled plugins that act on a link whose parameters name these, in order."""
-        acting = (each for each in self.loaded().values() if each.all_links or each.type in named)
-        return [each for each in acting if self._calls(each).plugin.enabled]
+        enabled = (plugin for plugin, calls in self._in_order() if calls.plugin.enabled)
+        return [each for each in enabled if each.all_links or each.type in named]
 
     def required(self, named: Collection[str]) -> list[LinkPlugin]:
         """Like ``wanted``, but raise ``PluginMissing`` if the link would have to do without one."""
-        missing = set(named) - {each.type for each in self.wanted(named)}
+        wanted = self.wanted(named)
+        missing = set(named) - {each.type for each in wanted}
         unavailable = [(calls.plugin.status, plugin) for plugin, calls in self._loaded() if not calls.plugin.enabled]
         for status, plugin in (*unavailable, *self._refused()):
             broken = status.state is not PluginState.DISABLED
@@ -73,7 +73,7 @@ class LinkHooks:
             name = min(missing)
             package = package_note("linkPlugins", name)
             raise PluginMissing(f"link plugin {name} is not installed on this node{package}; install its distribution")
-        return self.wanted(named)
+        return wanted
 
     def broken(self, type_: str) -> PluginMissing | None:
         """Return why a plugin is not loaded, unless it was removed or turned off."""
@@ -124,8 +124,8 @@ class LinkHooks:
 
     def describers(self, named: Collection[str]) -> list[LinkPlugin]:
         """Return the plugins that describe a claim which names these. A disabled one still serves its own claims."""
-        able = (each for each in self.loaded().values() if self._calls(each).plugin.has("describe_claim"))
-        return [each for each in able if each.type in named or self._calls(each).plugin.enabled]
+        able = ((plugin, calls) for plugin, calls in self._in_order() if calls.plugin.has("describe_claim"))
+        return [plugin for plugin, calls in able if plugin.type in named or calls.plugin.enabled]
 
     async def describe(self, plugin: LinkPlugin, devices: Sequence[ClaimDevice]) -> Sequence[DeviceDescription]:
         """Return what the plugin adds to each device of one claim. Raises ``DeviceError``."""
@@ -138,13 +138,9 @@ class LinkHooks:
             raise DeviceError(f"link plugin {plugin.type}: {error}") from error
         return found
 
-    def verifies(self, plugin: LinkPlugin) -> bool:
-        """Return whether the plugin can verify its work."""
-        return self._calls(plugin).plugin.has("verify_links")
-
     async def verify(self, plugin: LinkPlugin, links: Sequence[Attachment]) -> Sequence[str]:
         """Return what differs for each link, or ""."""
-        if not (links and self.verifies(plugin)):
+        if not (links and self._calls(plugin).plugin.has("verify_links")):
             return [""] * len(links)
         await self._settled(calls := self._calls(plugin))
         found: Sequence[str] = await calls.call("verify_links", VerifyLinks(links=tuple(links)))
@@ -170,6 +166,9 @@ class LinkHooks:
         return (
             (plugin, calls) for calls in self._served() if isinstance(plugin := calls.plugin.descriptor, LinkPlugin)
         )
+
+    def _in_order(self) -> list[tuple[LinkPlugin, PluginCalls]]:
+        return sorted(self._loaded(), key=lambda pair: (pair[0].order, pair[0].type))
 
     def _calls(self, plugin: LinkPlugin) -> PluginCalls:
         return next(calls for each, calls in self._loaded() if each.type == plugin.type)

@@ -19,6 +19,7 @@ class Index(Generic[K, R]):
         self._rows: dict[K, R] = {}
         self._groupings = groupings
         self._groups: dict[tuple[str, Hashable], dict[K, None]] = {}
+        self.changes = 0
 
     def __iter__(self) -> Iterator[R]:
         return iter(self._rows.values())
@@ -29,6 +30,7 @@ class Index(Generic[K, R]):
 
     def put(self, key: K, row: R) -> None:
         """Insert or replace a row. One that is replaced keeps its place."""
+        self.changes += 1
         old = self._rows.get(key)
         self._rows[key] = row
         before, after = set(self._groups_of(old)), list(self._groups_of(row))
@@ -39,6 +41,7 @@ class Index(Generic[K, R]):
 
     def remove(self, key: K) -> None:
         """Remove a row; absent is success."""
+        self.changes += 1
         for group in set(self._groups_of(self._rows.pop(key, None))):
             self._leave(group, key)
 

@@ -228,6 +228,12 @@ class Ledger:
         self._meta.pop(_REBUILDING, None)
         self.rebuilt, self._partial = False, set()
 
+    @property
+    def revision(self) -> int:
+        """A number that grows with every change of a row. It is not stored."""
+        self._check_open()
+        return self._allocations.changes + self._attachments.changes
+
     def allocations(self) -> Sequence[AllocationRow]:
         """List all rows, ordered by claim UID and position."""
         self._check_open()

@@ -37,6 +37,11 @@ class Table(Generic[K, R, S]):
                 self._index.put(row.key, row)
         return damaged
 
+    @property
+    def changes(self) -> int:
+        """How often a row has been put or removed."""
+        return self._index.changes
+
     def rows(self) -> Sequence[R]:
         """List all rows in insertion order."""
         return list(self._index)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from typing import NamedTuple
 
 from loguru import logger
 
@@ -140,31 +141,46 @@ async def undo(
     return errors
 
 
-async def differences(
-    context: EngineContext, plugin: LinkPlugin, links: Sequence[tuple[AllocationRow, AttachmentRow]]
-) -> list[str]:
-    """Return what one plugin has to repair on each attached link, or "". Raises ``DragomanError``."""
-    hooks, found, applied = context.hooks.link_plugins, [""] * len(links), []
-    for index, (row, attachment) in enumerate(links):
-        if (entry := attachment.link_plan(plugin.type)) and not entry.pending:
-            applied.append(index)
-        elif isinstance(row.target, Link) and plugin in hooks.wanted(link_plugins.named(row.parameters)):
+class Subject(NamedTuple):
+    """An attached link that concerns a plugin. ``view`` is None until the plugin's steps have run for it."""
+
+    row: AllocationRow
+    attachment: AttachmentRow
+    view: Attachment | None
+
+
+def subject(context: EngineContext, plugin: LinkPlugin, row: AllocationRow) -> Subject | None:
+    """Return a device's link if it is attached, and the plugin has acted on it or is meant to."""
+    if (attachment := context.ledger.attached(row.key)) is None:
+        return None
+    if (entry := attachment.link_plan(plugin.type)) and not entry.pending:
+        return Subject(row, attachment, view(context, plugin, row, attachment))
+    is_meant = plugin.all_links or plugin.type in link_plugins.named(row.parameters)
+    return Subject(row, attachment, None) if is_meant and isinstance(row.target, Link) else None
+
+
+async def differences(context: EngineContext, plugin: LinkPlugin, links: Sequence[Subject]) -> list[str]:
+    """Return what one plugin has to repair on each link, or "". Raises ``DragomanError``."""
+    hooks, found = context.hooks.link_plugins, []
+    results = iter(await hooks.verify(plugin, [each.view for each in links if each.view]))
+    is_enabled = plugin in hooks.wanted([plugin.type])
+    for _, attachment, applied in links:
+        if applied:
+            found.append(next(results))
+        else:
             # Only the runtime knows the pod's labels, and after a restart its list may still be on the way.
-            found[index] = NOT_APPLIED if entry or attachment.key.sandbox_id in context.sandboxes.running else ""
-    if hooks.verifies(plugin):
-        results = await hooks.verify(plugin, [view(context, plugin, *links[index]) for index in applied])
-        for index, result in zip(applied, results, strict=True):
-            found[index] = result
+            has_labels = attachment.link_plan(plugin.type) or attachment.key.sandbox_id in context.sandboxes.running
+            found.append(NOT_APPLIED if is_enabled and has_labels else "")
     return found
 
 
 async def verify(context: EngineContext, row: AllocationRow) -> dict[str, str]:
     """Return what the plugins have to repair on one link, by plugin."""
     found = {}
-    if attachment := context.ledger.attached(row.key):
-        for plugin in context.hooks.link_plugins.loaded().values():
+    for plugin in context.hooks.link_plugins.loaded().values():
+        if link := subject(context, plugin, row):
             with suppress(DragomanError):  # logged by the call; it must not stop the manager's repair
-                (found[plugin.type],) = await differences(context, plugin, [(row, attachment)])
+                (found[plugin.type],) = await differences(context, plugin, [link])
     return {type_: difference for type_, difference in found.items() if difference}
 
 

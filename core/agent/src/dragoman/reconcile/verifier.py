@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import suppress
+from functools import partial
 from typing import NamedTuple
 
 from dragoman.aio.wakeup import Wakeup
-from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.row_cache import RowCache
 from dragoman.reconcile.standby import StandbyLinks
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DeviceError, DragomanError, LinkPlugin, Record
@@ -35,7 +37,8 @@ class Verifier:
         self._context = context
         self._workers = workers
         self._standby = StandbyLinks(context)
-        self._subjects: dict[str, dict[AllocationKey, _Subject]] = {}
+        self._subjects: dict[str, RowCache[_Subject]] = {}
+        self._links: dict[str, RowCache[link_steps.Subject]] = {}
         self._failed_at: dict[str, float] = {}
         self.link_errors: dict[str, str] = {}
         """Why a link plugin's last verification or sweep failed, by its type."""
@@ -65,7 +68,7 @@ class Verifier:
         links = self._context.links
         for each in self._context.ledger.attachments():
             with suppress(DeviceError):
-                if links.held_namespaces.find(each.key.allocation) and links.find_netns(each.netns_path) != each.netns:
+                if links.find_netns(each.netns_path) != each.netns and links.held_namespaces.find(each.key.allocation):
                     yield each.key.allocation.claim_uid
 
     async def _round(self, manager: str) -> None:
@@ -87,8 +90,10 @@ class Verifier:
 
     async def _verify_links(self, plugin: LinkPlugin) -> None:
         ledger = self._context.ledger
-        links = [(row, each) for row in ledger.allocations() if row.serves_pods and (each := ledger.attached(row.key))]
-        for (row, _), found in zip(links, await link_steps.differences(self._context, plugin, links), strict=True):
+        if plugin.type not in self._links:
+            self._links[plugin.type] = RowCache(ledger, partial(link_steps.subject, self._context, plugin))
+        links = self._links[plugin.type].values()
+        for (row, *_), found in zip(links, await link_steps.differences(self._context, plugin, links), strict=True):
             if ledger.allocation(row.key) is None:
                 continue
             worker = self._workers[row.claim.uid]
@@ -110,11 +115,12 @@ class Verifier:
         context, now = self._context, self._context.clock.monotonic()
         if manager in self._failed_at and now < self._failed_at[manager] + AFTER_FAILURE:
             return []
-        if not (subjects := self._subjects_of(manager)):
+        if manager not in self._subjects:
+            self._subjects[manager] = RowCache(context.ledger, partial(self._subject, manager))
+        if not (subjects := self._subjects[manager].values()):
             return []
-        records = [context.with_siblings(each.row, each.record) for each in subjects]
         try:
-            results = await context.hooks.verify_devices(manager, records)
+            results = await context.hooks.verify_devices(manager, [each.record for each in subjects])
         except DragomanError:
             self._failed_at[manager] = now
             return []
@@ -124,7 +130,8 @@ class Verifier:
                 continue
             worker = self._workers[row.claim.uid]
             observer = worker.observer
-            if context.ledger.attachment(row.key) is attachment:  # otherwise the next round has newer ones
+            has_news = result.problems != worker.reporter.warnings.get(row.key, ())
+            if has_news and context.ledger.attachment(row.key) == attachment:  # or the next round has newer ones
                 worker.reporter.verified(row, result.problems)
             readdressed = attachment is not None and result.attached not in (None, attachment.attached)
             if result.lost or readdressed or result.drift != observer.drift.get(row.key, ()):
@@ -132,16 +139,12 @@ class Verifier:
                 uids.append(row.claim.uid)
         return uids
 
-    def _subjects_of(self, manager: str) -> Sequence[_Subject]:
-        """Return the devices that no step is moving or restoring. Records are reused: most rounds change nothing."""
-        context, before, found = self._context, self._subjects.get(manager, {}), {}
-        for row in context.ledger.allocations():
-            if row.manager != manager or not row.serves_pods or row.failure:
-                continue
-            attachment, known = context.ledger.attachment(row.key), before.get(row.key)
-            if known is not None and known.row is row and known.attachment is attachment:
-                found[row.key] = known
-            elif attachment is None or attachment.state is AttachmentState.ATTACHED:
-                found[row.key] = _Subject(row, attachment, context.record(row, attachment))
-        self._subjects[manager] = found
-        return list(found.values())
+    def _subject(self, manager: str, row: AllocationRow) -> _Subject | None:
+        """Return a device of the manager, unless a step is moving or restoring it."""
+        if row.manager != manager or row.failure:
+            return None
+        context = self._context
+        attachment = context.ledger.attachment(row.key)
+        if attachment is not None and attachment.state is not AttachmentState.ATTACHED:
+            return None
+        return _Subject(row, attachment, context.with_siblings(row, context.record(row, attachment)))

@@ -111,6 +111,8 @@ class ClaimProblems:
 
     def _of_devices(self) -> Iterator[Problem]:
         for uid, worker in self._workers.items():
+            if not any(worker.reporter.warnings.values()):
+                continue
             for row in self._context.ledger.of_claim(uid):
                 for each in worker.reporter.warnings.get(row.key, ()):
                     message = f"device {row.key.device} of {row.claim}: {each.message}"

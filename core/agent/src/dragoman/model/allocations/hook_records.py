@@ -17,7 +17,7 @@ from dragoman.model.claims.addresses import with_addresses
 from dragoman_hookspecs import Allocation, Attachment, InvalidConfig, JsonObject, LinkPlugin, Parameters, Pod, Record
 from dragoman_hookspecs.descriptors import Schema
 
-_IMMUTABLE = (type(None), str, int, tuple)
+_SCALARS = (type(None), str, int, float)
 
 
 def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parameters.Kind | None) -> Record:
@@ -84,7 +84,13 @@ def _cached(document: bytes, own: Schema | None) -> tuple[dict[str, Any], list[s
     """Return the decoded fields and the names of the mutable ones. Validation costs more than most hooks."""
     decoded = _decode(msgspec.json.decode(document), own)
     values = {field.name: getattr(decoded, field.name) for field in fields(decoded)}
-    return values, [name for name, value in values.items() if not isinstance(value, _IMMUTABLE)]
+    return values, [name for name, value in values.items() if not _is_immutable(value)]
+
+
+def _is_immutable(value: Any) -> bool:
+    if getattr(getattr(value, "__dataclass_params__", None), "frozen", False):
+        return all(_is_immutable(getattr(value, field.name)) for field in fields(value))
+    return all(map(_is_immutable, value)) if isinstance(value, tuple) else isinstance(value, _SCALARS)
 
 
 def _decode(values: JsonObject, own: Schema | None) -> Parameters:

@@ -1,0 +1,44 @@
+"""Values that are computed from ledger rows, for checks that repeat every few seconds and mostly find no change."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from itertools import groupby
+from typing import Generic, TypeVar
+
+from dragoman.ledger.ledger import Ledger
+from dragoman.model.allocations.records import AllocationRow
+
+T = TypeVar("T")
+
+
+class RowCache(Generic[T]):
+    """``compute`` may read the rows and attachments of its row's claim, and returns None for a row to leave out."""
+
+    def __init__(self, ledger: Ledger, compute: Callable[[AllocationRow], T | None]) -> None:
+        self._ledger = ledger
+        self._compute = compute
+        self._revision = -1
+        self._by_claim: dict[str, tuple[object, list[T]]] = {}
+        self._values: list[T] = []
+
+    def values(self) -> Sequence[T]:
+        """Return the values of the rows that serve pods. Only those of changed claims are computed again."""
+        if self._revision != self._ledger.revision:
+            self._update()
+        return self._values
+
+    def _update(self) -> None:
+        ledger, by_claim = self._ledger, {}
+        for uid, group in groupby(ledger.allocations(), lambda row: row.key.claim_uid):
+            rows = list(group)
+            known, values = self._by_claim.get(uid, (None, []))
+            if known is None or known != self._inputs(rows):
+                values = [value for row in rows if row.serves_pods and (value := self._compute(row)) is not None]
+            if values:
+                by_claim[uid] = self._inputs(rows), values
+        self._by_claim, self._revision = by_claim, ledger.revision
+        self._values = [value for _, values in by_claim.values() for value in values]
+
+    def _inputs(self, rows: Sequence[AllocationRow]) -> object:
+        return [(row, self._ledger.attachments_of(row.key)) for row in rows]
