@@ -1,4 +1,4 @@
-"""dragoman-rdma on the kernel's RDMA stack, with perftest as its user."""
+"""dragoman-rdma on the kernel's RDMA stack, with perftest and UCX as its users."""
 
 import asyncio
 from pathlib import Path
@@ -19,6 +19,12 @@ pytestmark = pytest.mark.extended
 LISTS = {"deviceLists": ["nccl", "ucx", "nvshmem"]}
 SIZE, MESSAGES = 4096, 50
 PERFTEST = f"ib_write_bw -d {{rdmaDevice}} -x {{rdmaGidIndex}} -F -s {SIZE} -n {MESSAGES}"
+UCX_IN_LAB = (
+    "UCX_TLS=rc"  # the lab's containers could share memory
+    " UCX_IB_RX_QUEUE_LEN=128 UCX_IB_RX_BUFS_GROW=128 UCX_IB_TX_BUFS_GROW=64"  # they may lock only 8 MiB
+    " UCX_UD_ETH_DGID_CHECK=n"  # with this check, UCX 1.13 drops every datagram that rxe delivers
+)
+UCX = f"{UCX_IN_LAB} UCX_IB_GID_INDEX={{rdmaGidIndex}} ucx_perftest -t tag_bw -w 1 -s {SIZE} -n {MESSAGES}"
 CONFIGFS = Path("/sys/kernel/config/rdma_cm")
 
 
@@ -48,7 +54,7 @@ async def run_between_pods(lab, command):
 
 
 @pytest.mark.usefixtures("roce")
-@pytest.mark.parametrize("command", [PERFTEST], ids=["perftest"])
+@pytest.mark.parametrize("command", [PERFTEST, UCX], ids=["perftest", "ucx"])
 async def test_a_benchmark_runs_on_the_variables_and_metadata_and_is_counted(lab, command):
     lab.api.delete("deviceclasses", "rdma", "")
     lab.apply(objects.device_class("rdma", parameters={"parentRdma": True, "linkPlugins": {"rdma": LISTS}}))

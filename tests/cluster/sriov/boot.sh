@@ -2,6 +2,7 @@
 # What an init system would do on the node. guest.py sets the variables.
 set -eu
 modprobe --all virtio_blk ext4 rdma_rxe rdma_ucm
+mount -t configfs configfs /sys/kernel/config
 
 # Settings and logs are in the host's folder. State needs a real file system, for overlays and locks.
 mount --bind /run/lab "$DISK"
