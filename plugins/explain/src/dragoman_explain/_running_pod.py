@@ -77,7 +77,7 @@ def _without_address(links: Sequence[Link], generated: Collection[str]) -> Itera
         if link.routes is not None and not (link.addresses or link.bond):
             yield Cause(
                 text=f"{link.interface} has no IP address from {link.source}",
-                advice="check its DHCP server"
+                advice="check its DHCP server or address provider; a link that inherits needs an address on the node"
                 if link.learns_routes
                 else "unless the application configures the link, give the network addresses, and recreate the pod",
             )
