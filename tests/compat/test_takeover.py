@@ -190,6 +190,7 @@ async def test_a_rollback_leaves_a_link_plugins_work_in_pods_and_refuses_new_cla
 
 
 @pytest.mark.soak
+@pytest.mark.extended
 @each_release(V0_1_2)
 async def test_after_a_rollback_a_single_cdi_spec_still_guards_its_link_and_is_removed(released_python):
     async def next_container(pod, name):
