@@ -65,6 +65,8 @@ async def test_a_benchmark_runs_on_the_variables_and_metadata_and_is_counted(lab
     for pod in ADDRESSES:
         await lab.sh(rdma.open_socket(pod), pod)
     assert await lab.node.pods.container("client").exec("printenv", "UCX_NET_DEVICES") == "rxe_virt1:1\n"
+    # The first scrape loads the counters' code, which under emulation can outlast the limit for a plugin's metrics.
+    await eventually(lambda: metric(lab, "transmit_bytes"), "the devices are counted")
     assert await metric(lab, "transmit_bytes") == {("rxe_virt0", ""): 0, ("rxe_virt1", ""): 0}
 
     await run_between_pods(lab, command)
