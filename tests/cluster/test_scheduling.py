@@ -80,6 +80,7 @@ def test_a_class_gives_devices_of_its_pool_only(case: Case) -> None:
         assert _attribute(case, _result(case, case.claim(pool))["device"], "pool") == pool
 
 
+@pytest.mark.extended
 def test_an_unhealthy_link_is_passed_over_while_there_is_a_healthy_one(case: Case) -> None:
     case.create(objects.template("nic", objects.request("net", "borrowed")))
     borrowed.complain(case.agent.complaints, {LENDERS[0]: "its cable is out"})
@@ -113,6 +114,7 @@ def test_a_link_that_leaves_the_host_is_offered_no_longer_and_again_when_it_is_b
     case.running("red")
 
 
+@pytest.mark.extended
 def test_a_device_that_is_offered_no_longer_stays_until_its_pod_is_gone(case: Case) -> None:
     case.create(objects.claim("nic", objects.request("net", "lab")), objects.pod("red", objects.of_claim("nic")))
     case.running("red")
@@ -143,6 +145,7 @@ def test_a_claim_that_cannot_be_met_stays_pending_with_a_reason_until_it_can(cas
     case.running("blue")
 
 
+@pytest.mark.extended
 def test_a_node_without_pools_does_not_stop_scheduling_for_a_class_that_reads_the_pool(case: Case) -> None:
     """The class ``lab`` reads ``pool`` without a guard. A copy of what the agent publishes stands for another node."""
     pools = case.agent.settings.pop("pools")
