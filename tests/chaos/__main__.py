@@ -36,7 +36,14 @@ def main() -> int:
     logs = Path(tempfile.mkdtemp(prefix=f"dragoman-chaos-{arguments.seed}-"))
     _log_to(logs / "chaos.log")
     log.info("seed %d, logs in %s", arguments.seed, logs)
-    outcome = run(arguments.seed, faults, logs, bug=planted.BUGS.get(arguments.plant), keep_going=arguments.keep_going)
+    outcome = run(
+        arguments.seed,
+        faults,
+        logs,
+        bug=planted.BUGS.get(arguments.plant),
+        keep_going=arguments.keep_going,
+        single_cdi_spec=arguments.single_cdi_spec,
+    )
     _summarise(outcome)
     if not outcome.violations:
         log.info("PASSED with seed %d", arguments.seed)
@@ -45,8 +52,9 @@ def main() -> int:
         return 0
     log.error("the last faults:\n%s", "\n".join(f"  {fault}" for fault in outcome.begun[-15:]))
     log.error("violations:\n%s", "\n".join(f"  {finding}" for finding in outcome.violations))
-    plant = f" --plant {arguments.plant}" if arguments.plant else ""
-    log.error("FAILED; logs are in %s; repeat with --seed %d --faults %d%s", logs, arguments.seed, len(faults), plant)
+    flags = f" --plant {arguments.plant}" if arguments.plant else ""
+    flags += " --single-cdi-spec" if arguments.single_cdi_spec else ""
+    log.error("FAILED; logs are in %s; repeat with --seed %d --faults %d%s", logs, arguments.seed, len(faults), flags)
     return 1
 
 
@@ -57,6 +65,7 @@ def _arguments() -> argparse.Namespace:
     length.add_argument("--faults", type=int, metavar="N", help="cause this many faults")
     length.add_argument("--minutes", type=float, default=3, metavar="M", help="cause faults for this long (default: 3)")
     parser.add_argument("--plant", choices=planted.BUGS, help="run agents that have this bug")
+    parser.add_argument("--single-cdi-spec", action="store_true", help="set singleCdiSpec, except during rollbacks")
     parser.add_argument("--keep-going", action="store_true", help="go on after a violation, and always keep the logs")
     parser.add_argument("--list", action="store_true", help="only print the faults")
     arguments = parser.parse_args()

@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.chaos import kernel
+from tests.chaos.installation import SINGLE_CDI_SPEC
 from tests.chaos.loop import Loop
 from tests.chaos.schedule import Fault
 from tests.chaos.supervisor import NETWORK, POWER, Supervisor
@@ -217,6 +218,7 @@ class Injector:
         """
         until(lambda: not self._state_faults, "no node is losing its state", 900)
         values = self._values | {"image.tag": agent_image.RELEASED}
+        values.pop(SINGLE_CDI_SPEC, None)  # the release would refuse the key
         with self._api, tempfile.TemporaryDirectory() as chart:
             shutil.copytree(agent_image.released_chart(), chart, dirs_exist_ok=True)
             shutil.copytree(helm.CHART / _CRDS, Path(chart, _CRDS), dirs_exist_ok=True)

@@ -11,6 +11,7 @@ if TYPE_CHECKING:
     from tests.cluster.cluster import Cluster
 
 
+SINGLE_CDI_SPEC = "settings.singleCdiSpec"
 GRACE = 120
 """Seconds that a deleted Node keeps its addresses: longer than any fault leaves its pods running."""
 

@@ -47,7 +47,13 @@ class Outcome:
 
 
 def run(
-    seed: int, faults: Sequence[Fault], logs: Path, *, bug: planted.Bug | None = None, keep_going: bool = False
+    seed: int,
+    faults: Sequence[Fault],
+    logs: Path,
+    *,
+    bug: planted.Bug | None = None,
+    keep_going: bool = False,
+    single_cdi_spec: bool = False,
 ) -> Outcome:
     """Run until the first violation, or to the end with ``keep_going``. A failed run leaves evidence in ``logs``."""
     archives = [agent_image.archives() / f"{agent_image.STANDARD}.tar"]
@@ -57,6 +63,7 @@ def run(
     with fresh_cluster(NODES, _KUBELET, archives) as cluster:
         try:
             values = installation.values(cluster) | installation.of_a_run()
+            values |= {installation.SINGLE_CDI_SPEC: True} if single_cdi_spec else {}
             values |= planted.plant(bug, cluster.control_plane.disk / "planted") if bug else {}
             with Injector(cluster, values) as injector, Loop(lambda: _link_pod_logs(cluster), 2.0):
                 outcome.begun, outcome.done = injector.begun, injector.done
