@@ -1569,8 +1569,8 @@ spec:
                     minimum: 0
                     maximum: 1
                     x-kubernetes-preserve-unknown-fields: true
-                    description: Give new links one CDI spec instead of three, so that many pods start sooner. Release 0.1.2
-                      lacks this.
+                    description: Give new links one CDI spec instead of three, which saves the runtime work when many pods
+                      start.
                     nullable: true
                   inventory:
                     type: object

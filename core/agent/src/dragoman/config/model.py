@@ -228,7 +228,7 @@ class Settings:
     pools: tuple[PoolConfig, ...] = ()
     """Which devices are published, under which ``pool`` attribute. Without pools, every device is published."""
     single_cdi_spec: bool = False
-    """Give new links one CDI spec instead of three, so that many pods start sooner. Release 0.1.2 lacks this."""
+    """Give new links one CDI spec instead of three, which saves the runtime work when many pods start."""
     paths: Paths = field(default_factory=Paths, metadata=HOST_ONLY)
     inventory: InventorySettings = field(default_factory=InventorySettings)
     limits: Limits = field(default_factory=Limits)

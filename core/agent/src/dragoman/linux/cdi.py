@@ -107,7 +107,7 @@ class CdiFolder:
         return frozenset(path.name for path in self._paths(key))
 
     async def present(self) -> Sequence[str]:
-        """List the file names of this driver's specs."""
+        """List the file names of this driver's specs, and those from ``mark_prepared``."""
         prefixes = (f"{self._driver}-device_", f"{self._driver}-guard_")
         with _as_cdi_error(self._folder, "listed"):
             names = [path.name for path in self._folder.iterdir()] if self._folder.is_dir() else []
