@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import random
 import statistics
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -11,6 +12,7 @@ from typing import TextIO
 from dragoman_hookspecs import JsonObject
 
 _PLACES = {"s": 2, "MB": 1, "ms": 1, "x": 2, "%": 2}
+_RESAMPLES = 10_000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -58,6 +60,36 @@ def spread(values: Sequence[float], unit: str, digits: int = 1) -> str:
 def percentile(values: Sequence[float], percent: float) -> float:
     """Return the smallest value that so many percent of all do not exceed."""
     return sorted(values)[max(0, math.ceil(len(values) * percent / 100) - 1)]
+
+
+def ratio_interval(ours: Sequence[float], theirs: Sequence[float]) -> tuple[float, float]:
+    """Return a 95 % bootstrap interval for the ratio of the medians."""
+    draw = random.Random(0).choices
+    ratios = [middle(draw(ours, k=len(ours))) / middle(draw(theirs, k=len(theirs))) for _ in range(_RESAMPLES)]
+    return percentile(ratios, 2.5), percentile(ratios, 97.5)
+
+
+@dataclass(frozen=True, slots=True)
+class Measure:
+    """A field of the records that a comparison collects. ``goal`` is for the ratio."""
+
+    field: str
+    name: str
+    unit: str
+    goal: float | None = None
+
+    def compare(self, label: str, ours: Sequence[object], theirs: Sequence[object]) -> Figure:
+        """Return the ratio of the medians, with its interval and both sides' values in the note."""
+        own, other = ([getattr(record, self.field) for record in side] for side in (ours, theirs))
+        low, high = ratio_interval(own, other)
+        return Figure(
+            key=f"{label}.{self.field}",
+            name=f"{label}: {self.name}",
+            value=middle(own) / middle(other),
+            unit="x",
+            goal=self.goal,
+            note=f"95 %: {low:.2f} to {high:.2f}; {spread(own, self.unit)} against {spread(other, self.unit)}",
+        )
 
 
 def write_table(out: TextIO, figures: Iterable[Figure]) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import time
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -14,6 +15,12 @@ def cpu_seconds(pid: int, *, children: bool = False) -> float:
     """Return the seconds that its threads, ended ones too, spent in user and kernel mode since it began."""
     after_name = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     return sum(map(int, after_name[11 : 15 if children else 13])) / _TICKS
+
+
+def machine_cpu_seconds() -> float:
+    """Return the machine's busy time without that of this process."""
+    user, nice, system, _, _, hard, soft = map(int, Path("/proc/stat").read_text().split()[1:8])
+    return (user + nice + system + hard + soft) / _TICKS - time.process_time()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

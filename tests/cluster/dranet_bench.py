@@ -9,12 +9,11 @@ import os
 import signal
 import sys
 import time
-from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from tests.bench import process
-from tests.bench.figures import Figure, middle, spread, write_table
+from tests.bench.figures import Measure, middle, write_table
 from tests.cluster import agent as agents
 from tests.cluster import files, objects
 from tests.cluster.api import Object
@@ -24,12 +23,19 @@ from tests.cluster.part import Part
 from tests.cluster.tools import Failed
 
 PODS = 16
-WAVES = 3
+WAVES = 5
 """Measured waves of pods in each of a driver's two turns."""
 _ADDRESS = "192.0.2.10/24"
 _POLL_SECONDS, _START_TIMEOUT = 0.1, 120.0
 _SETTLE_SECONDS = 3.0
 """Both drivers rescan and publish shortly after links have moved, which is part of a claim's cost."""
+_MEASURES = (
+    Measure("start", f"start of the last of {PODS} pods", "s", 1.05),
+    Measure("median", "start of the median pod", "s", 1.05),
+    Measure("machine_cpu", "CPU time of the machine", "s"),
+    Measure("cpu", "CPU per claim", "ms", 1.3),
+    Measure("memory", "resident memory", "MB", 1.58),
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,13 +46,16 @@ class Wave:
     """Seconds until the last pod runs."""
     median: float
     """Seconds until the median pod runs."""
+    machine_cpu: float
+    """Seconds of CPU of all programs until the last pod runs."""
     cpu: float
     """Milliseconds of CPU for one claim's whole life."""
     memory: float
     """Resident MB while the pods run."""
 
     def __str__(self) -> str:
-        return f"last pod {self.start:.1f} s, median {self.median:.1f} s, CPU {self.cpu:.0f} ms, {self.memory:.1f} MB"
+        times = f"last pod {self.start:.1f} s, median {self.median:.1f} s"
+        return f"{times}, machine {self.machine_cpu:.1f} s, CPU {self.cpu:.0f} ms, {self.memory:.1f} MB"
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,18 +74,19 @@ def bench(binary: Path) -> int:
         raise Failed(f"{binary}: no such file; --dranet takes the path of a dranet binary")
     with fresh() as node:
         case, ours, theirs = _set_up(node, binary.resolve())
-        for driver in (ours, theirs, theirs, ours):  # this order cancels a steady drift of the machine
+        for driver in (*ours, theirs, theirs, *reversed(ours)):  # this order cancels a steady drift of the machine
             driver.part.start(node.spaces)
             _wave(case, driver, 1)  # warms up
             for _ in range(WAVES):
                 driver.waves.append(_wave(case, driver, PODS))
-                sys.stderr.write(f"{driver.name}: {driver.waves[-1]}, load {os.getloadavg()[0]:.0f}\n")
+                sys.stderr.write(f"{driver.part.name}: {driver.waves[-1]}, load {os.getloadavg()[0]:.0f}\n")
             driver.part.end(signal.SIGTERM)
-    write_table(sys.stdout, _figures(ours.waves, theirs.waves))
+    figures = (each.compare(driver.part.name, driver.waves, theirs.waves) for driver in ours for each in _MEASURES)
+    write_table(sys.stdout, figures)
     return 0
 
 
-def _set_up(node: Node, binary: Path) -> tuple[Case, Driver, Driver]:
+def _set_up(node: Node, binary: Path) -> tuple[Case, list[Driver], Driver]:
     links = (f"link add bench{n} up type veth peer name wire{n}\nlink set wire{n} up\n" for n in range(PODS))
     node.run("ip", "-batch", "-", stdin="".join(links))
     agents.install(node)
@@ -86,15 +96,17 @@ def _set_up(node: Node, binary: Path) -> tuple[Case, Driver, Driver]:
         "health": {},
         "logging": {},
     }
-    agent = agents.Agent(node, settings=settings)
-    del agent.part.env["PYTHONPATH"]  # the test suite's own device manager
-    agent.start()  # writes its settings, credentials and bytecode
-    agent.terminate()
-    case = Case(node, agent, "bench")
+    ours = []
+    for layout, setting in agents.CDI_LAYOUTS.items():
+        agent = agents.Agent(node, layout, settings | setting)
+        del agent.part.env["PYTHONPATH"]  # the test suite's own device manager
+        agent.start()  # writes its settings, credentials and bytecode
+        agent.terminate()
+        ours.append(Driver(agents.DRIVER, agent.part, {"podIfName": "net1", "addresses": [_ADDRESS]}))
+    case = Case(node, None, "bench")
     case.open()
-    ours = Driver(agents.DRIVER, agent.part, {"podIfName": "net1", "addresses": [_ADDRESS]})
     theirs = Driver("dra.net", _dranet(node, binary), {"interface": {"name": "net1", "addresses": [_ADDRESS]}})
-    for driver in (ours, theirs):
+    for driver in (ours[0], theirs):
         selectors = [{"cel": {"expression": f'device.driver == "{driver.name}"'}}]
         node.api.apply(objects.device_class(driver.name) | {"spec": {"selectors": selectors}})
         config = {"opaque": {"driver": driver.name, "parameters": driver.parameters}}
@@ -127,9 +139,10 @@ def _wave(case: Case, driver: Driver, pods: int) -> Wave:
     case.until(lambda: _published(case, driver) == PODS, f"{driver.name} publishes {PODS} devices")
     names = [f"pod-{number}" for number in range(pods)]
     claim, script = objects.of_template(driver.name, "net"), f"ip address show net1 2>&1; {objects.FOREVER}"
-    cpu, began = process.cpu_seconds(pid), time.perf_counter()
+    cpu, machine, began = process.cpu_seconds(pid), process.machine_cpu_seconds(), time.perf_counter()
     case.create(*(objects.pod(name, claim, script=script, dnsPolicy="Default") for name in names))
     starts = _starts(case, pods, began)
+    machine = process.machine_cpu_seconds() - machine
     time.sleep(_SETTLE_SECONDS)
     memory = process.memory(pid).rss
     for name in names:
@@ -138,7 +151,7 @@ def _wave(case: Case, driver: Driver, pods: int) -> Wave:
     api.request("DELETE", api.path("Pod"))
     case.until(lambda: not api.list("ResourceClaim") and not api.list("Pod"), "pods and claims are gone")
     time.sleep(_SETTLE_SECONDS)
-    return Wave(max(starts), middle(starts), 1000 * (process.cpu_seconds(pid) - cpu) / pods, memory)
+    return Wave(max(starts), middle(starts), machine, 1000 * (process.cpu_seconds(pid) - cpu) / pods, memory)
 
 
 def _starts(case: Case, pods: int, began: float) -> list[float]:
@@ -156,18 +169,3 @@ def _starts(case: Case, pods: int, began: float) -> list[float]:
 def _published(case: Case, driver: Driver) -> int:
     slices = case.node.api.list("ResourceSlice", fieldSelector=f"spec.driver={driver.name}")
     return sum(len(each["spec"].get("devices", ())) for each in slices)
-
-
-def _figures(ours: Sequence[Wave], theirs: Sequence[Wave]) -> list[Figure]:
-    figures = []
-    for key, name, unit, goal in (
-        ("start", f"start of the last of {PODS} pods", "s", 1.05),
-        ("median", "start of the median pod", "s", 1.05),
-        ("cpu", "CPU per claim", "ms", 1.3),
-        ("memory", "resident memory", "MB", 1.7),
-    ):
-        sides = [[getattr(wave, key) for wave in waves] for waves in (ours, theirs)]
-        note = " against ".join(spread(each, unit) for each in sides)
-        ratio = middle(sides[0]) / middle(sides[1])
-        figures.append(Figure(key=key, name=f"{name}, against dranet", value=ratio, unit="x", goal=goal, note=note))
-    return figures

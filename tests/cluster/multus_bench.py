@@ -12,14 +12,15 @@ import os
 import re
 import sys
 import time
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 from tests.bench import process
-from tests.bench.figures import Figure, middle, spread, write_table
-from tests.cluster import agent_image, multus, objects
+from tests.bench.figures import Measure, write_table
+from tests.cluster import agent_image, configs, multus, objects
+from tests.cluster.agent import CDI_LAYOUTS
 from tests.cluster.api import Object
 from tests.cluster.case import Case
 from tests.cluster.cluster import Cluster
@@ -27,10 +28,16 @@ from tests.cluster.machine import fresh_disk
 from tests.cluster.real_multus import PROGRAMS, RealMultus
 from tests.cluster.tools import Failed
 
-PODS, WAVES = 100, 3
+PODS, WAVES = 100, 5
 _RANGE = "198.18.0.0/24"
 _COMPONENTS = frozenset({"dragoman", "macvlan", *PROGRAMS})
 _POLL_SECONDS, _TIMEOUT = 0.5, 600.0
+_MEASURES = (
+    Measure("seconds", f"time until {PODS} pods run", "s", 1.05),
+    Measure("cpu", "CPU time of the machine", "s"),
+    Measure("requests", "API requests", "requests"),
+    Measure("memory", "peak memory of the components", "MB"),
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,21 +56,23 @@ class Wave:
 def bench(folder: Path) -> int:
     """Measure both and print the figures. Raises ``Failed`` if a pod lacks an address of its own."""
     with _cluster() as with_multus, _cluster() as with_dragoman:
-        plain = [_wave(_warm(with_multus, "plain", objects.pod), objects.pod, PODS)]
+        _wave(_warm(with_multus, "plain", objects.pod), objects.pod, PODS)
         real = RealMultus(with_multus.control_plane, folder)
         real.start()
         with_dragoman.install({"multus": {"namespaces": ["dragoman-pods"], "coexist": False}}, "--wait")
-        ours: list[Wave] = []
-        theirs: list[Wave] = []
-        turns = [
-            (ours, _with_network(with_dragoman, "dragoman-pods", {"type": "whereabouts", "range": _RANGE})),
-            (theirs, _with_network(with_multus, "multus", real.ipam(range=_RANGE))),
-        ]
+        ours = _with_network(with_dragoman, "dragoman-pods", {"type": "whereabouts", "range": _RANGE})
+        theirs = _with_network(with_multus, "multus", real.ipam(range=_RANGE))
+        waves: dict[str, list[Wave]] = {side: [] for side in (*CDI_LAYOUTS, "Multus")}
+        order = deque(waves)
         for _ in range(WAVES):
-            for waves, case in turns:
-                waves.append(_wave(case, _annotated, PODS))
-            turns.reverse()
-    write_table(sys.stdout, _figures(ours, theirs, plain))
+            for side in order:
+                sys.stderr.write(f"{side}\n")
+                if side in CDI_LAYOUTS:
+                    _configure(ours, CDI_LAYOUTS[side])
+                waves[side].append(_wave(ours if side in CDI_LAYOUTS else theirs, _annotated, PODS))
+            order.rotate()
+    figures = (each.compare(side, waves[side], waves["Multus"]) for side in CDI_LAYOUTS for each in _MEASURES)
+    write_table(sys.stdout, figures)
     return 0
 
 
@@ -76,6 +85,11 @@ def _cluster() -> Iterator[Cluster]:
             yield cluster
         finally:
             cluster.stop()
+
+
+def _configure(case: Case, settings: Object) -> None:
+    case.node.api.apply(configs.manifest("NodeConfig", case.node.name, settings))
+    configs.wait_for(case.node.api, "NodeConfig", case.node.name, "Applied")
 
 
 def _annotated(name: str, **spec: object) -> Object:
@@ -105,14 +119,15 @@ def _wave(case: Case, pod: Callable[..., Object], count: int) -> Wave:
 
 def _start(case: Case, pods: Sequence[Object]) -> Wave:
     requests, polls, memory = _requests(case), 0, 0.0
-    daemons, cpu, began = _daemons(case), _cpu_seconds(), time.perf_counter()
+    daemons, cpu, began = _daemons(case), process.machine_cpu_seconds(), time.perf_counter()
     case.create(*pods)
     while (polls := polls + 1) and case.api.list("Pod", fieldSelector="status.phase!=Running", limit="1"):
         if time.perf_counter() - began > _TIMEOUT:
             raise Failed(f"not all pods in {case.namespace} run after {_TIMEOUT:g} s")
         memory = max(memory, _memory(case))
         time.sleep(_POLL_SECONDS)
-    wave = Wave(time.perf_counter() - began, _cpu_seconds() - cpu, _requests(case) - requests - polls, memory)
+    seconds, cpu = time.perf_counter() - began, process.machine_cpu_seconds() - cpu
+    wave = Wave(seconds, cpu, _requests(case) - requests - polls, memory)
     spent = (f"{name} {seconds:.1f}" for name, seconds in (_daemons(case) - daemons).most_common())
     sys.stderr.write(f"CPU seconds of the daemons: {', '.join(spent)}\n")
     if "annotations" in pods[0]["metadata"]:
@@ -125,12 +140,6 @@ def _start(case: Case, pods: Sequence[Object]) -> Wave:
 def _requests(case: Case) -> float:
     counts = re.findall(r"^apiserver_request_total\{.*\} (\S+)$", case.api.raw("GET", "/metrics"), re.MULTILINE)
     return sum(map(float, counts))
-
-
-def _cpu_seconds() -> float:
-    """Return the machine's busy time without that of this process."""
-    user, nice, system, _, _, hard, soft = map(int, Path("/proc/stat").read_text().split()[1:8])
-    return (user + nice + system + hard + soft) / os.sysconf("SC_CLK_TCK") - time.process_time()
 
 
 def _daemons(case: Case) -> Counter[str]:
@@ -152,16 +161,3 @@ def _memory(case: Case) -> float:
             if (folder / "comm").read_text().strip() in _COMPONENTS:
                 pages += int((folder / "statm").read_text().split()[1])
     return pages * os.sysconf("SC_PAGE_SIZE") / 1e6
-
-
-def _figures(*sides: Sequence[Wave]) -> Iterator[Figure]:
-    for key, name, unit, goal in (
-        ("seconds", f"time until {PODS} pods run", "s", 1.0),
-        ("cpu", "CPU time of the machine", "s", None),
-        ("requests", "API requests", "requests", None),
-        ("memory", "peak memory of the components", "MB", None),
-    ):
-        values = [[getattr(wave, key) for wave in waves] for waves in sides]
-        ours, theirs, plain = map(middle, values)
-        note = f"{spread(values[0], unit)} against {spread(values[1], unit)}; plain pods {plain:.1f}"
-        yield Figure(key=key, name=f"{name}, against Multus", value=ours / theirs, unit="x", goal=goal, note=note)
