@@ -106,7 +106,7 @@ def _set_up(node: Node, binary: Path) -> tuple[Case, list[Driver], Driver]:
     case = Case(node, None, "bench")
     case.open()
     theirs = Driver("dra.net", _dranet(node, binary), {"interface": {"name": "net1", "addresses": [_ADDRESS]}})
-    for driver in (ours[0], theirs):
+    for driver in (ours[0], theirs):  # both layouts use one class and template
         selectors = [{"cel": {"expression": f'device.driver == "{driver.name}"'}}]
         node.api.apply(objects.device_class(driver.name) | {"spec": {"selectors": selectors}})
         config = {"opaque": {"driver": driver.name, "parameters": driver.parameters}}

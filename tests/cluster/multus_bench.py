@@ -56,7 +56,7 @@ class Wave:
 def bench(folder: Path) -> int:
     """Measure both and print the figures. Raises ``Failed`` if a pod lacks an address of its own."""
     with _cluster() as with_multus, _cluster() as with_dragoman:
-        _wave(_warm(with_multus, "plain", objects.pod), objects.pod, PODS)
+        _wave(_warm(with_multus, "plain", objects.pod), objects.pod, PODS)  # prints the baseline
         real = RealMultus(with_multus.control_plane, folder)
         real.start()
         with_dragoman.install({"multus": {"namespaces": ["dragoman-pods"], "coexist": False}}, "--wait")
