@@ -12,14 +12,14 @@ import dragoman_macvlan
 import dragoman_sriov
 from dragoman.builtin.status.packages import changed_packages
 from dragoman.cli.cluster_plugins import Row, grouped
-from dragoman.model.causes import Explanation, Facts
+from dragoman.model.causes import Explanation, Facts, warnings_of
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.model.devices.publication import Decision, Intended
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.reporting.chain import Pools, diagnose
 from dragoman.reporting.manager_progress import ManagerFacts
 from dragoman_explain.command import command
-from dragoman_hookspecs import Device
+from dragoman_hookspecs import Device, Inventory, Problem
 from tests.e2e import objects
 
 NOW = dt.datetime(2030, 1, 1, tzinfo=dt.UTC)
@@ -159,6 +159,30 @@ def test_a_disabled_manager_is_not_blamed_for_a_misspelt_filter(parent, names_ma
 def test_the_chain_does_not_grow_with_the_devices():
     devices = [macvlan_on(f"eth{number}", refusal=f"cause {number % 50}") for number in range(1000)]
     assert len(json.dumps(report("a", facts(devices=devices)))) < 4096
+
+
+def test_a_warning_beyond_those_of_the_chain_is_not_lost_in_silence(explain):
+    warnings = [Explanation(f"link wan{number} is missing", Facts(links=(f"wan{number}",))) for number in range(6)]
+    first, *_ = explain(f'{NIC}.parentIfName == "wan5"', a=facts(warnings={"macvlan": warnings}))
+    assert "macvlan has 6 warnings" in first
+
+
+def test_a_refusal_beyond_those_of_the_chain_is_not_lost_in_silence(explain):
+    devices = [macvlan_on(f"wan{number}", refusal=f"cause {number}") for number in range(6)]
+    first, *_ = explain(f'{NIC}.parentIfName == "wan5"', a=facts(devices=devices))
+    assert "withheld for 6 reasons" in first
+
+
+def test_nodes_whose_causes_do_not_fit_into_the_answer_are_named(explain):
+    nodes = {name: facts(devices=[macvlan_on("wan", refusal=f"cause of {name}")]) for name in "abcdef"}
+    assert "further findings on node f are not shown" in "".join(explain(f'{NIC}.parentIfName == "wan"', **nodes))
+
+
+@pytest.mark.parametrize("count", [16, 17])
+def test_a_warning_says_if_its_facts_lack_entries(count):
+    cause = Problem(reason="NoParent", message="link eth9 is missing", entries=tuple(map(str, range(count))))
+    (warning,) = warnings_of(Inventory(devices=(), causes=(cause,)))
+    assert (f"16 of its {count} entries" in warning.message) == (len(warning.facts.entries) < count)
 
 
 def test_nodes_with_the_same_plugin_share_a_row():

@@ -45,6 +45,18 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
         )
 
 
+def note_on_cut(cause: Problem) -> str:
+    """Return what to append to the cause's message if its ``Facts`` lack names, or ""."""
+    lists = (
+        (cause.links, _MAX_NAMES, "links"),
+        (cause.entries, _MAX_NAMES, "entries"),
+        (cause.pod_uids, _MAX_PODS, "pods"),
+        (cause.addresses, _MAX_NAMES, "addresses"),
+    )
+    cut = [f"{limit} of its {len(names)} {noun}" for names, limit, noun in lists if len(names) > limit]
+    return f" (explain shows this for only {' and '.join(cut)})" if cut else ""
+
+
 OptionalFacts = Facts | msgspec.UnsetType
 NO_FACTS: Final = msgspec.UNSET
 """It is false, and left out of JSON."""
@@ -70,5 +82,5 @@ def text_only_warnings(listing: Inventory) -> tuple[str, ...]:
 
 def warnings_of(listing: Inventory) -> list[Explanation]:
     """Return all of a manager's warnings."""
-    with_facts = [Explanation(each.message, Facts.of(each)) for each in listing.causes]
+    with_facts = [Explanation(cause.message + note_on_cut(cause), Facts.of(cause)) for cause in listing.causes]
     return [*with_facts, *map(Explanation, text_only_warnings(listing))]

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from dragoman.config import Settings
 from dragoman.config.spelling import suggestion
-from dragoman.model.causes import NO_FACTS, Explanation, Facts
+from dragoman.model.causes import NO_FACTS, Explanation, Facts, note_on_cut
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.pools import PoolConfig, matches
 from dragoman.model.devices.publication import Decision, Intended
@@ -68,7 +68,7 @@ def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[Problem]:
         if problems := plugin.reported.problems:
             secrets = list(secrets_in(schema.encode(plugin.settings)))
             for each in problems:
-                message = f"plugin {plugin.status.name}: {redact_text(each.message, secrets)}"
+                message = f"plugin {plugin.status.name}: {redact_text(each.message, secrets)}{note_on_cut(each)}"
                 advice = redact_text(each.advice, secrets)
                 has_facts = any((each.links, each.entries, each.evidence, each.pod_uids, each.addresses))
                 facts = Facts.of(each, secrets) if has_facts else NO_FACTS

@@ -153,12 +153,16 @@ def _not_found(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
     if plugin.state is PluginState.DEGRADED:
         _, advice = PLUGIN_PROBLEMS[plugin.state]
         yield bounded_stop(Step.FOUND, f"the device manager {plugin.type} does not work: {plugin.reason}", advice)
-    for problem in inventory_problems(facts.warnings.get(plugin.type, ())[:_MAX_STOPS]):
+    warnings = facts.warnings.get(plugin.type, ())
+    for problem in inventory_problems(warnings[:_MAX_STOPS]):
         links, entries = (problem.facts.links, problem.facts.entries) if problem.facts else ((), ())
         # A pool or a class may have the right spelling of a link that the settings misspell.
         missing = [link for link in links if link not in facts.links]
         meant = [link for link in sorted(facts.links) if near_miss(link, missing)]
         yield bounded_stop(Step.FOUND, problem.message, problem.advice, [*links, *entries, *meant])
+    if rest := warnings[_MAX_STOPS:]:
+        names = (name for _, known in rest if known for name in (*known.links, *known.entries))
+        yield _left_out(Step.FOUND, f"the device manager {plugin.type} has {len(warnings)} warnings", names)
 
 
 def _not_published(type_: str, decisions: Sequence[Decision]) -> Iterator[Stop]:
@@ -170,7 +174,15 @@ def _not_published(type_: str, decisions: Sequence[Decision]) -> Iterator[Stop]:
     for decision in decisions:
         if decision.refusal and not decision.intended:
             withheld[decision.refusal].append(decision)
-    yield from map(withheld_stop, list(withheld.values())[:_MAX_STOPS])
+    groups = list(withheld.values())
+    yield from map(withheld_stop, groups[:_MAX_STOPS])
+    if rest := [decision for group in groups[_MAX_STOPS:] for decision in group]:
+        yield _left_out(Step.PUBLISHED, f"{type_} devices are withheld for {len(groups)} reasons", _values(rest))
+
+
+def _left_out(step: Step, summary: str, values: Iterable[str]) -> Stop:
+    cause = f"{summary}, and only the first {_MAX_STOPS} are checked here"
+    return bounded_stop(step, cause, "run dragoman status on the node to see the others", values)
 
 
 def withheld_stop(decisions: Sequence[Decision]) -> Stop:

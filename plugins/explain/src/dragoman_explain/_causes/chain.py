@@ -64,8 +64,12 @@ def follow_chain(cluster: ClusterState, report: Report, facts: ClusterFacts) -> 
             found.correct |= search.correct_names()
             for doubt in search.doubts(is_explained=failure is not None):
                 doubts[doubt][node.node] = None
+    failures = dict(sorted(failures.items(), key=lambda item: item[0].problem.reason in _OF_BYSTANDERS))
     found.notes = [f"on {node_names(list(nodes))}, {doubt}" for doubt, nodes in doubts.items()][:_MAX_GROUPS]
     found.causes = _causes(report, failures, found.nodes)
+    left_out = [*list(failures.values())[_MAX_GROUPS:], *list(doubts.values())[_MAX_GROUPS:]]
+    if others := sorted({name for nodes in left_out for name in nodes}):
+        found.notes.append(f"further findings on {node_names(others)} are not shown; run dragoman status NODE")
     return found if found.causes else replace(found, nodes=set())
 
 
@@ -75,7 +79,7 @@ def _causes(report: Report, failures: dict[_Failure, dict[str, None]], explained
     if has_error and any(node.reasons for node in unexplained):
         return []  # some node has such devices, and the selector's error keeps the pod from it
     causes: list[Cause] = []
-    for failure in sorted(failures, key=lambda each: each.problem.reason in _OF_BYSTANDERS)[:_MAX_GROUPS]:
+    for failure in list(failures)[:_MAX_GROUPS]:
         nodes, advice = list(failures[failure]), failure.problem.advice
         if has_error:
             advice += "; also guard the selector with has(), because it fails for devices without the attribute"
