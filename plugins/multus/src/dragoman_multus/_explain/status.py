@@ -8,18 +8,18 @@ from collections.abc import Iterator, Mapping, Sequence, Set
 from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary
 from dragoman_kit.commands.kinds import (
     ADDRESS_POOLS,
-    CLAIM_TEMPLATES,
     DEVICE_CLASSES,
     NETWORK_DEFINITIONS,
     RESOURCE_SLICES,
 )
-from dragoman_kit.json_access import object_at, objects_at
+from dragoman_kit.json_access import object_at
 from dragoman_kit.wording import some
 from dragoman_multus import _node_tags
 from dragoman_multus._definition import sharing
 from dragoman_multus._definition.addressing import gateway_warnings
-from dragoman_multus._definition.names import class_name, pool_name, resource_attributes, tag_name
+from dragoman_multus._definition.names import pool_name, resource_attributes, tag_name
 from dragoman_multus._definition.network import DefaultRouteMoved, Network
+from dragoman_multus._explain import short_nodes
 from dragoman_multus._explain.served import ServedNetworks
 from dragoman_multus._explain.warnings import LASTING
 from dragoman_multus._pod import vf_count
@@ -54,28 +54,8 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:
             yield Cause(text=f"network {name} probably has a mistake in {warning}")
     yield from _trunk_advice(on_trunks)
     yield from _pod_warnings(request.pod_events())
-    of_vfs = {class_name(network.name) for network in served.networks if network.link.resource_name}
-    if of_vfs and not request.node:
-        yield from _uncounted(objects.list(CLAIM_TEMPLATES) or (), of_vfs)
-
-
-def _uncounted(templates: Sequence[JsonObject], vf_classes: set[str]) -> Iterator[Cause]:
-    """Yield one note for all templates with many VFs and no count. Unlike a pod's event, it does not expire."""
-    names = []
-    for template in templates:
-        classes = []
-        for request in objects_at(template, "spec", "spec", "devices", "requests"):
-            choices = objects_at(request, "firstAvailable") or [object_at(request, "exactly")]
-            classes.append(choices[0].get("deviceClassName"))
-        if vf_count.NAME not in classes and sum(name in vf_classes for name in classes) >= vf_count.MANY:
-            names.append(f"{template['metadata']['namespace']}/{template['metadata']['name']}")
-    if names:
-        yield Cause(
-            text=f"ResourceClaimTemplate {some(sorted(names))}: VFs are not counted first, so one node with too few "
-            "can keep a pod from being scheduled anywhere",
-            advice=f"a new annotated pod's event {vf_count.ShortNodeRisk.reason} has the reason; for converted "
-            "manifests, see the option --count-vfs of dragoman multus convert",
-        )
+    if not request.node:
+        yield from short_nodes.risks(request, served.networks, slices)
 
 
 def _trunk_advice(on_trunks: Mapping[str, Set[tuple[str, str]]]) -> Iterator[Cause]:

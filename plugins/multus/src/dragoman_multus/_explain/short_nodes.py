@@ -1,0 +1,132 @@
+"""Names what still lets one node block a pod with many VFs. Unlike a pod's event, these notes do not expire.
+
+Either the claim does not ask for the count that ``_pod.vf_count`` explains, or a node passes it and fails later.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+
+from dragoman_hookspecs import Cause, ExplainStatus, JsonObject
+from dragoman_kit.commands.kinds import CLAIM_TEMPLATES, TAINT_RULES
+from dragoman_kit.commands.terminal import node_names
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.wording import some
+from dragoman_multus._definition.names import class_name
+from dragoman_multus._definition.network import Network
+from dragoman_multus._pod import vf_count
+
+_RISK = "can keep a pod with many VFs from being scheduled anywhere"
+
+
+@dataclass(slots=True)
+class _Node:
+    """``prefixes`` are by the name of their resource."""
+
+    vfs: set[str] = field(default_factory=set)
+    prefixes: dict[str, set[str]] = field(default_factory=dict)
+    can_bond: bool = False
+
+
+def risks(request: ExplainStatus, networks: Sequence[Network], slices: Iterable[JsonObject]) -> Iterator[Cause]:
+    """Yield nothing in a cluster where no template has many VFs."""
+    of_vfs = {class_name(network.name) for network in networks if network.link.resource_name}
+    of_bonds = {class_name(network.name) for network in networks if network.link.members}
+    if not of_vfs:
+        return
+    uncounted, counted_classes = [], set[str]()
+    for template in request.objects.list(CLAIM_TEMPLATES) or ():
+        classes = list(_classes(template))
+        if sum(name in of_vfs for name in classes) < vf_count.MANY:
+            continue
+        if vf_count.NAME in classes:
+            counted_classes.update(classes)
+        else:
+            uncounted.append(f"{template['metadata']['namespace']}/{template['metadata']['name']}")
+    if uncounted:
+        yield _uncounted(uncounted)
+    if counted_classes:
+        nodes = _nodes_with_vfs(slices, request.driver)
+        yield from _tainted_vfs(request.objects.list(TAINT_RULES) or (), nodes, request.driver)
+        yield from _shared_counts(nodes)
+        if counted_classes & of_bonds:
+            yield from _without_bonds(nodes)
+
+
+def _classes(template: JsonObject) -> Iterator[str]:
+    for request in objects_at(template, "spec", "spec", "devices", "requests"):
+        choices = objects_at(request, "firstAvailable") or [object_at(request, "exactly")]
+        yield text_at(choices[0], "deviceClassName")
+
+
+def _nodes_with_vfs(slices: Iterable[JsonObject], driver: str) -> dict[str, _Node]:
+    nodes: dict[str, _Node] = defaultdict(_Node)
+    for spec in (body["spec"] for body in slices if body["spec"]["driver"] == driver):
+        node = nodes[spec["pool"]["name"]]
+        for device in objects_at(spec, "devices"):
+            if resource := _attribute(device, "resourceName"):
+                node.vfs.add(device["name"])
+                node.prefixes.setdefault(resource, set()).add(_attribute(device, "resourcePrefix"))
+            elif _attribute(device, "deviceManager") == "bond":
+                node.can_bond |= not any(map(_repels, objects_at(device, "taints")))
+    return {name: node for name, node in sorted(nodes.items()) if node.vfs}
+
+
+def _attribute(device: JsonObject, name: str) -> str:
+    return text_at(device, "attributes", name, "string")
+
+
+def _repels(taint: JsonObject) -> bool:
+    return taint.get("effect") in ("NoSchedule", "NoExecute")
+
+
+def _uncounted(templates: Sequence[str]) -> Cause:
+    return Cause(
+        text=f"ResourceClaimTemplate {some(sorted(templates))}: VFs are not counted first, so one node with too few "
+        "can keep a pod from being scheduled anywhere",
+        advice=f"a new annotated pod's event {vf_count.ShortNodeRisk.reason} has the reason; for converted "
+        "manifests, see the option --count-vfs of dragoman multus convert",
+    )
+
+
+def _tainted_vfs(rules: Iterable[JsonObject], nodes: dict[str, _Node], driver: str) -> Iterator[Cause]:
+    """A rule that names no device taints the counting device too, so its nodes are rejected at once."""
+    names, tainted = [], set[str]()
+    for rule in rules:
+        selector = object_at(rule, "spec", "deviceSelector")
+        if selector.get("driver", driver) != driver or not _repels(object_at(rule, "spec", "taint")):
+            continue
+        pools = nodes.keys() & {selector["pool"]} if "pool" in selector else nodes
+        if matching := [name for name in pools if selector.get("device") in nodes[name].vfs]:
+            names.append(rule["metadata"]["name"])
+            tainted.update(matching)
+    if names:
+        yield Cause(
+            text=f"the VFs under DeviceTaintRule {some(sorted(names))} still count as free, "
+            f"so {node_names(sorted(tainted))} {_RISK}",
+            advice="if such a pod waits, cordon the node that dragoman explain names",
+        )
+
+
+def _shared_counts(nodes: dict[str, _Node]) -> Iterator[Cause]:
+    by_resource = defaultdict(list)
+    for name, node in nodes.items():
+        for resource, prefixes in node.prefixes.items():
+            if len(prefixes - {""}) > 1:
+                by_resource[resource].append(name)
+    for resource, names in sorted(by_resource.items()):
+        yield Cause(
+            text=f"resources named {resource} differ only in their prefix and share a count, "
+            f"so {node_names(names)} {_RISK}",
+            advice="rename one of them",
+        )
+
+
+def _without_bonds(nodes: dict[str, _Node]) -> Iterator[Cause]:
+    if names := [name for name, node in nodes.items() if not node.can_bond]:
+        yield Cause(
+            text=f"with VFs but no usable bond device, {node_names(names)} {_RISK} if it also asks for a bond",
+            advice="dragoman status NODE has the cause; a bond needs the kernel module bonding",
+        )
