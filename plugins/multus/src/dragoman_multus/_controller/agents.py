@@ -76,6 +76,11 @@ class Agents:
         self.slices.listeners.append(self._node_changed)
         self.reports.listeners.append(self._node_changed)
 
+    @property
+    def has_older(self) -> bool:
+        """Whether an earlier agent may run. Unlike ``not are_upgraded``, it is False in a cluster without agents."""
+        return bool(self._older)
+
     def _node_changed(self, node: str) -> None:
         with self._lock:
             report = self.reports.first(node)

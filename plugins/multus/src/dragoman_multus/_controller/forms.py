@@ -3,6 +3,8 @@
 A class that selects a device of its own, as after an upgrade, keeps doing so while the nodes get the shared device
 beside it. It changes once all nodes that offer the first also offer the second, so no pod has to wait and no node drops
 out. The slices of a dead node never change, hence the timeout. After a restart, the stored class shows how far it got.
+
+No definition begins to share while an agent before 0.1.4 runs, which would give the shared VLANs to any class.
 """
 
 from __future__ import annotations
@@ -44,7 +46,10 @@ class Forms:
         if is_contested(definition.footprint, neighbours):
             return Choice(unshared)
         classes = self._watches.generated["DeviceClass"].get(name)
-        if not any(unshared.entry in selected_values(stored) for stored in classes):
+        selected = {value for stored in classes for value in selected_values(stored)}
+        if self._watches.agents.has_older and definition.entry not in selected:
+            return Choice(unshared)
+        if unshared.entry not in selected:
             return Choice(definition)
         self._moving_since[name] = since
         timeout = _TIMEOUT_IN_GRACE_PERIODS * self._grace_seconds
