@@ -1,7 +1,7 @@
 """On three nodes under pod churn, the whole release is upgraded from 0.1.3 and rolled back.
 
 The definitions of a bridge's VLANs move to one device and back. Their pods need a kernel whose bridges filter VLANs;
-on another one they use the untagged network.
+on another one they use the untagged network. A definition with sbr gets a parameter that 0.1.3 does not know.
 """
 
 import pytest
@@ -20,6 +20,8 @@ pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 
 OLD = V0_1_3[:7]
 VLANS = (101, 102, 103)
+RANGE = {"type": "whereabouts", "range": "198.19.200.0/24", "gateway": "198.19.200.1"}
+ROUTED = {"plugins": [{"type": "bridge", "bridge": "br9", "ipam": RANGE}, {"type": "sbr"}]}
 
 
 def values(cluster):
@@ -35,6 +37,7 @@ def shapes():
         Shape("annotated", (Need("", rules.MULTUS),)),
         Shape("bridged", (Need("", rules.MULTUS, definition=f"vlan{churning}"),)),
         Shape("guest", (Need("", rules.MULTUS, definition=f"vlan{resident}"),), resident=True),
+        Shape("routed", (Need("", rules.MULTUS, definition="routed"),)),
     )
 
 
@@ -53,6 +56,7 @@ def fleet(cluster):
             api.create(
                 multus.definition(f"vlan{vlan}", {"type": "bridge", "bridge": "br9", "vlan": vlan, "ipam": ipam})
             )
+        api.create(multus.definition("routed", ROUTED))
         with Checker(cluster) as fleet.checker, Workload(cluster, shapes=shapes(), pace=4.0) as fleet.load:
             fleet.load.wait_started(TIMEOUT)
             yield fleet
@@ -102,14 +106,44 @@ def check_service(fleet, vlan_devices):
     assert fleet.failures(handover=True) == []
 
 
+def is_confined(cluster):
+    return "confineRoutes" in str(cluster.api.get("DeviceClass", f"multus.{NAMESPACE}.routed")["spec"])
+
+
+def start_vpn_pod(cluster):
+    """Return a function that reads its routes and rules."""
+    api = cluster.api.within(NAMESPACE)
+    api.create(multus.annotated("vpn", '[{"name": "routed", "default-route": ["198.19.200.1"]}]'))
+    until(lambda: api.get("Pod", "vpn")["status"]["phase"] == "Running", "the pod runs", TIMEOUT)
+    return lambda: cluster.kubectl("exec", f"--namespace={NAMESPACE}", "vpn", "--", "sh", "-c", "ip route; ip rule")
+
+
+def prepare_rollback(cluster):
+    """Follow the changelog."""
+    annotation = "multus.dragoman.dev/legacy-routes=true"
+    cluster.kubectl("annotate", f"--namespace={NAMESPACE}", "network-attachment-definition", "routed", annotation)
+    until(lambda: not is_confined(cluster), "the class has the earlier parameters", TIMEOUT)
+    api = cluster.api.within(NAMESPACE)
+    for pod in api.list("Pod", fieldSelector="status.phase=Pending"):
+        if "-routed-" in pod["metadata"]["name"]:
+            api.delete("Pod", pod["metadata"]["name"])
+
+
 def test_pods_keep_starting_through_an_upgrade_from_0_1_3_and_a_rollback(cluster, fleet):
     cluster.install(values(cluster))
     wait_for_release(fleet, agent_image.STANDARD)
     check_service(fleet, vlan_devices=1)
+    until(lambda: is_confined(cluster), "the class has the new parameter", TIMEOUT)
+    read_routes = start_vpn_pod(cluster)
+    routes = read_routes()
+    assert [line.split()[4] for line in routes.splitlines() if line.startswith("default")] == ["net1"]
 
+    prepare_rollback(cluster)
     cluster.helm("rollback", helm.NAME)
     wait_for_release(fleet, OLD)
     check_service(fleet, vlan_devices=len(VLANS))
+    assert read_routes() == routes
+    cluster.kubectl("delete", f"--namespace={NAMESPACE}", "pod", "vpn")
 
     assert fleet.load.settle(TIMEOUT) == []
     fleet.load.drain()
