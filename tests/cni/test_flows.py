@@ -28,7 +28,20 @@ def routed(number, lan):
     return link(number, lan, ipam, entry={"ips": [lan.cidr(4, 20)]})
 
 
+def in_one_subnet(*routes, **options):
+    links = []
+    for number, of_link in enumerate(routes, 1):
+        written = [{"dst": to, "gw": LANS[0].host(4, router)} for to, router in of_link.items()]
+        links.append(
+            link(number, LANS[0], {"type": "static", "routes": written}, entry={"ips": [f"192.0.2.2{number}/24"]})
+        )
+    return Scenario(links, **options)
+
+
 KNOWN = {
+    "two default routers in one subnet": in_one_subnet({"0.0.0.0/0": 1}, {"0.0.0.0/0": 254}, lost="net2"),
+    "the other link's router": in_one_subnet({"10.21.0.0/16": 254}, {"0.0.0.0/0": 1}, rp_filter=1),
+    "no routes of its own, and a strict filter": in_one_subnet({"10.21.0.0/16": 254}, {}, rp_filter=1),
     "node ports with sbr": Scenario([static(1, {"0.0.0.0/0": 1}, SBR)]),
     "Services with sbr": Scenario([static(1, {"0.0.0.0/0": 1, "10.0.0.0/8": 254, "10.20.0.0/16": 1}, SBR)]),
     "a lost VPN": Scenario([static(1, {}, **{"default-route": ["192.0.2.1"]})]),

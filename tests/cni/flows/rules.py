@@ -11,6 +11,7 @@ from ipaddress import ip_address, ip_network
 
 from tests.cni.flows.probe import Flow
 from tests.cni.flows.scenarios import Link, Scenario
+from tests.cni.flows.topology import LANS
 
 _CLUSTER = ("node", "service", "pod")
 
@@ -65,7 +66,13 @@ def _covering(link: Link, flow: Flow) -> set:
 
 
 def _is_named(scenario: Scenario, notes: str, flow: Flow) -> bool:
-    return _is_taken_despite_sbr(scenario, notes, flow) or _is_routed_in_shared_subnet(scenario, notes, flow)
+    return _is_taken_despite_sbr(scenario, notes, flow) or _needs_facts_of_the_node(notes, flow)
+
+
+def _needs_facts_of_the_node(notes: str, flow: Flow) -> bool:
+    """A claim's rules are written before the lease's routes or the pooled address of a link in its subnet are known."""
+    is_noted = "in the subnet of the lease" in notes or f"also routes the packets from {flow.link}" in notes
+    return is_noted and flow.has_source and flow.link != "eth0" and flow.peer.role in ("remote", "internet")
 
 
 def _is_taken_despite_sbr(scenario: Scenario, notes: str, flow: Flow) -> bool:
@@ -79,17 +86,6 @@ def _is_taken_despite_sbr(scenario: Scenario, notes: str, flow: Flow) -> bool:
     return is_noted and is_unbound_call and flow.peer.role in ("intranet", "remote")
 
 
-def _is_routed_in_shared_subnet(scenario: Scenario, notes: str, flow: Flow) -> bool:
-    """Of two links in a subnet, the first keeps the default route and the second answers over its own routers.
-
-    That is the released meaning of ``addresses`` and ``routes``, and no parameter turns it off. Nor can metrics give
-    CNI's order: only 0 comes before ``eth0``, so the other link would not take over after a loss.
-    """
-    is_routed = flow.peer.role in ("remote", "internet") and flow.link != "eth0"
-    is_affected = flow.link == "net2" or all(link.has_default for link in scenario.links)
-    return is_routed and is_affected and "shares a subnet" in notes
-
-
 def _follows_lease(scenario: Scenario, flow: Flow) -> bool:
     """Packets without a source address have one default route. The cluster's networks do not need it."""
     is_leased = not scenario.moves_default and any(link.has_leased_default for link in scenario.links)
@@ -98,7 +94,7 @@ def _follows_lease(scenario: Scenario, flow: Flow) -> bool:
 
 def _gives_way(scenario: Scenario, notes: str, flow: Flow) -> bool:
     """Return whether a flow of 0.1.3 needs a route that would take the packets of one of CNI, or leak."""
-    if _follows_lease(scenario, flow):
+    if _follows_lease(scenario, flow) or _has_rival_routers(scenario, flow):
         return True
     with_sbr = [link for link in scenario.links if link.has_sbr]
     # In 0.1.3 the annotation gave such a link all default routes, and protected eth0 from the other links too.
@@ -113,6 +109,21 @@ def _gives_way(scenario: Scenario, notes: str, flow: Flow) -> bool:
     if flow.version not in scenario.versions:  # the internet, which a link's router has answered
         return any(_is_confined(link, flow) for link in with_sbr)
     return took_default and len(scenario.links) > 1
+
+
+def _has_rival_routers(scenario: Scenario, flow: Flow) -> bool:
+    """Return whether two links of one subnet lead to the peer by different routers, of which CNI's choice wins."""
+    on_lan = [link for link in scenario.links if flow.peer.machine.startswith(link.lan) and not link.has_sbr]
+    routers = [_routers(link, flow) for link in on_lan]
+    return flow.peer.role != "neighbour" and len(routers) == 2 and all(routers) and len(routers[0] | routers[1]) > 1
+
+
+def _routers(link: Link, flow: Flow) -> set[str]:
+    """``keep-cluster-routes`` makes the subnet's gateway the last resort."""
+    gateway = next(lan for lan in LANS if lan.name == link.lan).host(flow.version, 1)
+    routes = [route for route in link.ipam.get("routes", ()) if ip_network(route["dst"]) in _covering(link, flow)]
+    chosen = {router for router in link.entry.get("default-route", ()) if ip_address(router).version == flow.version}
+    return {route.get("gw", gateway) for route in routes} | chosen | ({gateway} if link.annotations else set())
 
 
 def _outranking(link: Link) -> set:

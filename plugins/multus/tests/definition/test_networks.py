@@ -336,8 +336,11 @@ def test_other_plugins_are_refused_by_name(plugins, message):
     [
         ([{"type": "ipvlan"}, {"type": "bandwidth", "capabilities": {"bandwidth": True}, "egressRate": 0}], set()),
         ([{"type": "ipvlan"}, {"type": "bandwidth", "capabilities": {"bandwidth": True}}], {"rateLimit"}),
-        ([ipam("host-local", subnet=SUBNET)], {"mac", "requestedAddresses"}),
-        ([ipam("static")], {"mac", "addresses"}),
+        (
+            [ipam("host-local", subnet=SUBNET)],
+            {"mac", "requestedAddresses", "rules.source", "rules.destination", "rules.table"},
+        ),
+        ([ipam("static")], {"mac", "addresses", "rules.source", "rules.destination", "rules.table"}),
     ],
 )
 def test_the_class_allows_only_what_an_annotation_can_set(plugins, expected):

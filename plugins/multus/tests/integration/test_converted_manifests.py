@@ -18,6 +18,12 @@ TUNING = {"type": "tuning", "promisc": True, "sysctl": {"net.ipv4.conf.all.arp_i
 LIMIT = {"type": "bandwidth", "capabilities": {"bandwidth": True}}
 MAC, IPS = "02:00:00:00:00:07", ["192.0.2.9/24"]
 TRUNK = {"vlan": 5, "vlanTrunk": [{"id": 9}], "preserveDefaultVlan": True, "promiscMode": True, "isGateway": True}
+
+
+def via(destination, gateway):
+    return {"type": "static", "routes": [{"dst": destination, "gw": gateway}]}
+
+
 ATTACHMENTS = [
     ([{"type": "macvlan", "ipam": POOLED}, {"type": "sbr"}], {"default-route": ["192.0.2.1"], "ips": IPS, "mac": MAC}),
     ([{"type": "ipvlan", "master": "eth2", "ipam": POOLED}, LIMIT], {"bandwidth": {"egressRate": 10**6}}),
@@ -25,6 +31,8 @@ ATTACHMENTS = [
     ([{"type": "bridge", "ipam": LOCAL, **TRUNK}, {"type": "vrf", "vrfname": "red"}], {"ips": IPS}),
     ([{"type": "host-device", "hwaddr": MAC, "ipam": {"type": "static"}}, {"type": "sbr", "table": 9}], {"ips": IPS}),
     ([{"type": "sriov", "vlan": 9, "trust": "on", "spoofchk": "off"}, {"type": "rdma"}], {"mac": MAC}),
+    ([{"type": "macvlan", "ipam": via("10.0.0.0/8", "198.51.100.1")}], {"ips": ["198.51.100.8/24"]}),
+    ([{"type": "macvlan", "ipam": via("10.1.0.0/16", "198.51.100.2")}], {"ips": ["198.51.100.9/24"]}),
     ([{"type": "ib-sriov", "capabilities": {"infinibandGUID": True}}], {"infiniband-guid": f"{MAC}:00:01"}),
 ]
 

@@ -122,6 +122,18 @@ def test_default_route_takes_the_default_routes_from_all_links_but_a_source_rout
     assert own_parameters(found) == [{"routes": []}, chosen, {}]
 
 
+def test_a_network_that_is_attached_twice_needs_no_rule_and_no_note():
+    found = claim("blue,blue", network(LOCAL))
+    assert own_parameters(found) == [{}, {}]
+    assert "FlowChanged" not in str(found.notes)
+
+
+@pytest.mark.parametrize(("master", "is_named"), [("eth1", True), ("eth2", False)])
+def test_a_lease_that_may_share_a_subnet_is_named(master, is_named):
+    found = claim("leased,blue", network(STATIC), network(ipam("dhcp") | {"master": master}, name="leased"))
+    assert ("net2 is in the subnet of the lease on net1" in str(found.notes)) == is_named
+
+
 def test_an_empty_default_route_keeps_that_of_its_own_network():
     found = claim([{"name": "blue"}, {"name": "blue", "default-route": []}], network(LOCAL))
     assert own_parameters(found) == [{"routes": []}, {"removeDefaultRoute": True}]

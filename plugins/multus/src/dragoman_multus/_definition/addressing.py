@@ -14,6 +14,7 @@ DEFAULT = {4: ip_network("0.0.0.0/0"), 6: ip_network("::/0")}
 """The destination of a default route, by IP version."""
 METRICS = {4: 0, 6: 1024}
 """The metric of a route that names none, such as the default route of eth0."""
+MAIN_TABLE = 254
 
 
 def parameters(network: Network) -> JsonObject:

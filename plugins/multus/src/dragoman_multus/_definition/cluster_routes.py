@@ -15,8 +15,6 @@ from dragoman_multus._json.go_json import Subnet
 
 PARAMETER = "keepClusterRoutes"
 
-_MAIN_TABLE = 254
-
 
 def decide(network: Network, path: str, *, annotated: bool | None, default: bool) -> Network:
     """Return the network with the parameter, or with a note at ``path`` if it takes Services and does not keep them.
@@ -75,5 +73,5 @@ def _preferred(network: Network, parameters: JsonObject) -> Iterator[Subnet]:
         destination, metric = ip_network(route["destination"]), route.get("metric", 0)
         is_source_routed = "sourceRouting" in parameters and not metric
         loses = not destination.prefixlen and (is_source_routed or metric > addressing.METRICS[destination.version])
-        if route.get("table", _MAIN_TABLE) == _MAIN_TABLE and not loses:
+        if route.get("table", addressing.MAIN_TABLE) == addressing.MAIN_TABLE and not loses:
             yield destination

@@ -103,6 +103,9 @@ def _allowed(network: Network) -> JsonObject:
     elif network.ipam.plugin in ("static", "whereabouts"):
         allowed["addresses"] = {} if network.ipam.addresses or network.ipam.ranges else {"required": True}
         allowed |= {"rules": {}} if network.source_routing and network.source_routing.table else {}
+    if network.ipam.plugin and not network.ipam.is_external and network.uses_main_table and "rules" not in allowed:
+        # For a pod with another link in this subnet.
+        allowed |= {"rules.source": {}, "rules.destination": {}, "rules.table": {"values": [addressing.MAIN_TABLE]}}
     return allowed | {name: {} for name in sysctls.allowed(network)}
 
 

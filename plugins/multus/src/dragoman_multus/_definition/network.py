@@ -192,6 +192,11 @@ class Network:
         return bool(self.source_routing and not self.source_routing.table)
 
     @property
+    def uses_main_table(self) -> bool:
+        """Whether CNI leaves the link's routes in the pod's main table."""
+        return not self.has_own_table and "vrf" not in self.parameters
+
+    @property
     def confines_routes(self) -> bool:
         """Whether the link gets the parameter ``confineRoutes``."""
         return self.has_own_table and self.routing is Routing.MULTUS

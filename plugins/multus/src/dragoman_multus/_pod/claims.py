@@ -15,7 +15,7 @@ from dragoman_multus._definition.network import Address, Network, NetworkName
 from dragoman_multus._definition.sysctls import Sysctl
 from dragoman_multus._definition.validation import parameter_faults
 from dragoman_multus._json.go_json import Fields, Findings, Unsupported
-from dragoman_multus._pod import bond_members, ipam_claims, link_sysctls, routes
+from dragoman_multus._pod import bond_members, ipam_claims, link_sysctls, routes, shared_subnets
 from dragoman_multus._pod.annotation import MAX_ATTACHMENTS, Attachment
 
 
@@ -59,7 +59,7 @@ def claim_spec(
         links.append(routes.PodLink(entry.path(""), attachment, network, parameters))
         merged = links[-1].merged
         if not findings.errors:
-            _check_parameters(entry, parameters, merged)
+            _check_parameters(entry, merged)
         is_kept |= cluster_routes.PARAMETER in merged
         if cluster_routes.takes_default(network, merged):
             path = entry.path("default-route" if attachment.default_route else "")
@@ -69,8 +69,8 @@ def claim_spec(
     # The routes that one link keeps on eth0 are more specific than the default routes of all.
     findings.notes += () if is_kept else moved
     findings.notes += routes.changed_flows(links)
-    routes.rank_leases(links)
-    routes.rank_equal_routes(links)
+    if not findings.errors:
+        _combine_routes(links, findings)
     requests += _tag_requests([networks[each.network] for each in attachments if each.network in networks], findings)
     devices = {"requests": requests, "config": configs}
     if len(configs) == len(attachments):
@@ -78,11 +78,19 @@ def claim_spec(
     return Claim(spec={"devices": devices}, notes=findings.check())
 
 
-def _check_parameters(entry: Fields, of_claim: JsonObject, merged: JsonObject) -> None:
+def _combine_routes(links: Sequence[routes.PodLink], findings: Findings) -> None:
+    findings.notes += shared_subnets.changed_flows(links)
+    routes.rank_leases(links)
+    shared_subnets.share_routers(links)
+    routes.rank_equal_routes(links)
+    for link in links:
+        if message := api_limits.too_large(link.parameters):
+            findings.errors.append(Unsupported(link.path, message))
+
+
+def _check_parameters(entry: Fields, merged: JsonObject) -> None:
     for fault in parameter_faults(merged, complete=True):
         entry.error("", f"gives an invalid parameter {fault}", Unsupported)
-    if message := api_limits.too_large(of_claim):
-        entry.error("", message, Unsupported)
 
 
 def _tag_requests(attached: Sequence[Network], findings: Findings) -> list[JsonObject]:

@@ -42,12 +42,13 @@ class PodLink:
 def for_default_route(parameters: JsonObject, attachment: Attachment, network: Network) -> JsonObject:
     """Once an entry has ``default-route``, only it has default routes: through its gateways, or else its own."""
     gateways, routes = attachment.default_route, parameters["routes"]
-    has_link = network.parameters.get("driver") != "vfio-pci"
-    removes = gateways is not None and has_link and network.routing is Routing.MULTUS
+    removes = gateways is not None and _has_link(network) and network.routing is Routing.MULTUS
     found: JsonObject = {"removeDefaultRoute": True} if removes else {}
     # Source routing alone would keep the default route out of the main table.
     if (network.has_own_table and (gateways or removes)) or (network.keeps_cluster_routes and removes):
         found[cluster_routes.PARAMETER] = True
+    if gateways == () and network.confines_routes:
+        return found | {"routes": [_through_best_router(route, routes) for route in routes]}
     if gateways == () or (network.has_own_table and not gateways):
         return found
     kept = [route for route in routes if not _is_default(route)]
@@ -57,6 +58,15 @@ def for_default_route(parameters: JsonObject, attachment: Attachment, network: N
         # Multus leaves the table of sbr alone. With a metric, a default route goes only there.
         kept += [{"metric": addressing.METRICS[6] + 1} | route for route in routes if _is_default(route)]
     return found | {"routes": kept}
+
+
+def _through_best_router(route: JsonObject, routes: Sequence[JsonObject]) -> JsonObject:
+    """Only the default route without a metric enters the main table, but in IPv6 one with a metric can outrank it."""
+    if route["destination"] != str(addressing.DEFAULT[6]) or route.keys() & {"metric", "table"}:
+        return route
+    rivals = (other for other in routes if other["destination"] == route["destination"] and "table" not in other)
+    best = min(rivals, key=lambda other: other.get("metric") or addressing.METRICS[6])
+    return {key: value for key, value in best.items() if key != "metric"}
 
 
 def for_lease(network: Network) -> JsonObject:
@@ -83,7 +93,7 @@ def rank_equal_routes(links: Sequence[PodLink]) -> None:
     if any(link.network.routing is Routing.LEGACY for link in links):
         return
     with_sbr = [link for link in links if link.network.has_own_table]
-    plain = [link for link in links if not link.network.has_own_table and "vrf" not in link.network.parameters]
+    plain = [link for link in links if link.network.uses_main_table]
     for version, preferred in ((4, plain[::-1]), (6, plain)):
         taken: set[tuple[str, int]] = set()
         for link in (*preferred, *with_sbr):
@@ -105,38 +115,24 @@ def _ranked(route: JsonObject, version: int, taken: set[tuple[str, int]]) -> Jso
 
 
 def changed_flows(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
-    """Yield a note for each kind of flow that changes because of the annotation. Call this before the ranking."""
-    yield from _despite_default_route(links)
-    yield from itertools.islice(_in_shared_subnets(links), 1)
-
-
-def _in_shared_subnets(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
-    in_main = [link for link in links if "vrf" not in link.network.parameters]
-    described = [(link, link.subnets, link.merged.get("routes", [])) for link in in_main]
-    for (first, subnets, routes), (second, other_subnets, other_routes) in itertools.combinations(described, 2):
-        if subnets.isdisjoint(other_subnets) or (first.network.has_own_table and second.network.has_own_table):
-            continue
-        if other_routes and routes and (routes != other_routes or any(map(_is_default, routes))):
-            earlier, later = first.attachment.interface, second.attachment.interface
-            yield FlowChanged(
-                second.path,
-                f"{later} shares a subnet with {earlier}, so unlike under Multus, packets from its address prefer its "
-                f"own routers, and of two equal default routes that of {earlier} wins",
-            )
-
-
-def _despite_default_route(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
+    """Yield a note for each kind of flow that takes another way than ``default-route`` asks for."""
     for link in links:
         if link.attachment.default_route is None or link.network.routing is Routing.LEGACY:
             continue
         path, lost = f"{link.path}.default-route", f"if {link.attachment.interface} is lost, traffic"
-        if link.network.routing is Routing.UNTIL_UPGRADED:
+        if not _has_link(link.network):
+            yield FlowChanged(path, "a vfio device is no link, so eth0 keeps its default route and the pod's traffic")
+        elif link.network.routing is Routing.UNTIL_UPGRADED:
             yield FlowChanged(path, f"{UNTIL_UPGRADED}, eth0 keeps its default route: {lost} returns to it")
         elif any(cluster_routes.PARAMETER in other.merged for other in links):
             yield FlowChanged(path, "eth0 still carries the cluster's traffic, and IPv4 packets from its own address")
         for other in links:
             if other.attachment.default_route is None and other.network.ipam.plugin == "dhcp":
                 yield FlowChanged(path, f"{lost} takes the default route of the lease on {other.attachment.interface}")
+
+
+def _has_link(network: Network) -> bool:
+    return network.parameters.get("driver") != "vfio-pci"
 
 
 def _is_default(route: JsonObject) -> bool:

@@ -1,0 +1,146 @@
+"""Gives two links in one subnet the choice of routers that they have under CNI.
+
+There, the main table routes all packets, and of two default routes the later wins. Here, such a link has a table of its
+own routes, and the earlier default route wins. That differs only if the links have different routes. Then:
+
+- a rule sends the packets of one link's addresses to the main table, for each route of the other that wins there;
+- their replies still arrive on the link that has the address, so its reverse-path filter must be loose;
+- the later default route also gets its two halves.
+
+The main table forgets a lost link by itself, so none of this needs the agent then.
+"""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterator, Sequence
+from ipaddress import ip_interface, ip_network
+from typing import NamedTuple
+
+from dragoman_hookspecs import JsonObject
+from dragoman_multus._definition import addressing, cluster_routes, sysctls
+from dragoman_multus._definition.network import FlowChanged, Routing
+from dragoman_multus._json.go_json import Subnet
+from dragoman_multus._pod.routes import PodLink
+
+_LOOSE = "2"
+_HALVES = tuple(map(str, addressing.DEFAULT[4].subnets()))
+
+
+class _Hop(NamedTuple):
+    destination: Subnet
+    gateway: str | None
+    metric: int
+
+
+def changed_flows(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
+    """Yield a note where a rule would need what is known only on the node: a lease's routes, or a pooled address."""
+    translated = [link for link in links if link.network.uses_main_table and link.network.routing is not Routing.LEGACY]
+    for link, other in itertools.permutations(translated, 2):
+        ipam, name, other_name = link.network.ipam, link.attachment.interface, other.attachment.interface
+        if ipam.plugin == "dhcp" and _is_on_same_wire(link, other) and other.subnets:
+            effect = "packets from each link's address may prefer its own routers to those of the other"
+            yield FlowChanged(other.path, f"if {other_name} is in the subnet of the lease on {name}, {effect}")
+        elif ipam.ranges and link.network.source_routing and link.subnets & other.subnets:
+            yield FlowChanged(
+                other.path, f"the sbr table of {name} also routes the packets from {other_name}'s address"
+            )
+
+
+def _is_on_same_wire(one: PodLink, other: PodLink) -> bool:
+    wires = {(link.parent, link.resource_name, link.vlans) for link in (one.network.link, other.network.link)}
+    return len(wires) == 1
+
+
+def share_routers(links: Sequence[PodLink]) -> None:
+    """Change the links' parameters. Call this before the ranking of equal routes."""
+    if any(link.network.routing is Routing.LEGACY for link in links):
+        return
+    in_main = [link for link in links if link.network.uses_main_table]
+    by_subnet: dict[Subnet, list[PodLink]] = {}
+    for link in in_main:
+        for subnet in link.subnets:
+            by_subnet.setdefault(subnet, []).append(link)
+    shared = {subnet: peers for subnet, peers in by_subnet.items() if len(peers) > 1}
+    if shared:
+        _prefer_last_default(in_main)
+    for subnet in sorted(shared, key=str):
+        best = _best_hops(shared[subnet], subnet.version)
+        for link in shared[subnet]:
+            _follow_main_table(link, subnet, best, is_first=link is shared[subnet][0])
+
+
+def _main_routes(link: PodLink) -> list[JsonObject]:
+    routes = link.merged.get("routes", ())
+    return [route for route in routes if route.get("table", addressing.MAIN_TABLE) == addressing.MAIN_TABLE]
+
+
+def _prefer_last_default(links: Sequence[PodLink]) -> None:
+    """A metric cannot rank them: only 0 comes before ``eth0``, and the other link must take over after a loss."""
+    rivals = [link for link in links if cluster_routes.may_have_ipv4_default(link.network, link.merged)]
+    if not rivals or not (default := _first_default(last := rivals[-1])):
+        return
+    of_peers = (_first_default(link) for link in rivals if link.subnets & last.subnets)
+    if any(route and route.get("gateway") != default.get("gateway") for route in of_peers):
+        taken = {route["destination"] for link in links for route in _main_routes(link)}
+        halves = [default | {"destination": half} for half in _HALVES if half not in taken]
+        last.parameters["routes"] = [*last.merged["routes"], *halves]
+
+
+def _first_default(link: PodLink) -> JsonObject | None:
+    defaults = (route for route in _main_routes(link) if route["destination"] == str(addressing.DEFAULT[4]))
+    return next((route for route in defaults if not route.get("metric")), None)
+
+
+def _hops(link: PodLink, version: int) -> list[_Hop]:
+    usual = addressing.METRICS[version]
+    routes = ((ip_network(route["destination"]), route) for route in _main_routes(link))
+    return [
+        _Hop(to, route.get("gateway"), route.get("metric") or usual) for to, route in routes if to.version == version
+    ]
+
+
+def _best_hops(links: Sequence[PodLink], version: int) -> list[_Hop]:
+    """Return the main table's choice for each destination, unless that is the default route of ``eth0``."""
+    hops = [hop for link in (reversed(links) if version == 4 else links) for hop in _hops(link, version)]
+    best: dict[Subnet, _Hop] = {}
+    for hop in sorted(hops, key=lambda hop: hop.metric):
+        if hop.destination.prefixlen or hop.metric <= addressing.METRICS[version]:
+            best.setdefault(hop.destination, hop)
+    return list(best.values())
+
+
+def _follow_main_table(link: PodLink, subnet: Subnet, best: Sequence[_Hop], *, is_first: bool) -> None:
+    own, merged = _hops(link, subnet.version), link.merged
+    foreign = [hop for hop in best if not any(_is_as_good(rival, hop) for rival in own)]
+    has_guessed_default = cluster_routes.PARAMETER in merged
+    rules = []
+    for hop in foreign:
+        if has_guessed_default or any(_diverts(rival, hop) for rival in own):
+            to = {"destination": str(hop.destination)} if hop.destination.prefixlen else {}
+            rules += [{"source": source, **to, "table": addressing.MAIN_TABLE} for source in _sources(link, subnet)]
+    if rules:
+        link.parameters["rules"] = [*merged.get("rules", ()), *rules]
+    # Under CNI, a strict filter lets only the first link answer ARP, so only that link's routes work for all.
+    needs_loose_filter = rules or (foreign and not is_first)
+    if needs_loose_filter and subnet.version == 4 and not sysctls.is_fixed(link.network, "ipv4", "rp_filter"):
+        link.parameters.setdefault(sysctls.PARAMETERS["ipv4"], {}).setdefault("rp_filter", _LOOSE)
+
+
+def _is_as_good(own: _Hop, best: _Hop) -> bool:
+    is_balanced = best.destination.version == 6 and own.metric == best.metric
+    return (own.gateway == best.gateway or is_balanced) and own.destination == best.destination
+
+
+def _diverts(own: _Hop, best: _Hop) -> bool:
+    is_wider = own.destination.prefixlen <= best.destination.prefixlen
+    return own.gateway != best.gateway and is_wider and best.destination.network_address in own.destination
+
+
+def _sources(link: PodLink, subnet: Subnet) -> Iterator[str]:
+    if link.network.ipam.ranges:  # the address is not known yet
+        yield str(subnet)
+        return
+    for address in map(ip_interface, link.merged["addresses"]):
+        if address.network == subnet:
+            yield str(ip_network(address.ip))
