@@ -20,14 +20,14 @@ def served(kind, vlan):
     return evaluate(body, SETTINGS, objects.DRIVER)
 
 
-def start(lab, name, vlan, host, **more):
+def start(lab, name, vlan, host, /, **more):
     config = objects.config({"podIfName": "net1", "addresses": [f"192.0.2.{host}/24"], **more})
     claim = objects.devices([objects.request("net", f"multus.default.v{vlan}")], [config])
     lab.apply(objects.template(name, claim), objects.pod(name, templates={"nic": name}))
 
 
-@pytest.mark.parametrize("kind", ["bridge", "macvlan", "ipvlan"])
-async def test_a_pod_on_the_shared_device_reaches_an_older_pod_of_its_vlan_and_no_other_vlan(lab, kind):
+@pytest.fixture(autouse=True)
+async def trunk(lab):
     await lab.sh(
         """
         ip link add trunk0 up type veth peer name switch
@@ -35,6 +35,17 @@ async def test_a_pod_on_the_shared_device_reaches_an_older_pod_of_its_vlan_and_n
         ip link add trunk0.100 link trunk0 up type vlan id 100
         """
     )
+    yield
+    await lab.node.drain()
+    for plural in ("configfragments", "deviceclasses"):
+        for body in lab.api.list(plural):
+            if body["metadata"]["name"].startswith("multus."):
+                lab.api.delete(plural, body["metadata"]["name"])
+    await lab.sh("ip link delete trunk0")
+
+
+@pytest.mark.parametrize("kind", ["bridge", "macvlan", "ipvlan"])
+async def test_a_pod_on_the_shared_device_reaches_an_older_pod_of_its_vlan_and_no_other_vlan(lab, kind):
     red, blue = served(kind, 100), served(kind, 101)
     lab.apply(*red.unshared.objects)
     start(lab, "old", 100, 1)
@@ -55,8 +66,3 @@ async def test_a_pod_on_the_shared_device_reaches_an_older_pod_of_its_vlan_and_n
 
     await lab.node.drain()
     assert {name for name in lab.host_links() if name.startswith("trunk0.")} == {"trunk0.100"}
-    for body in (*red.objects, *blue.objects):
-        lab.api.delete(
-            "deviceclasses" if body["kind"] == "DeviceClass" else "configfragments", body["metadata"]["name"]
-        )
-    await lab.sh("ip link delete trunk0")
