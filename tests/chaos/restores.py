@@ -12,14 +12,15 @@ import logging
 import time
 from typing import TYPE_CHECKING
 
-from tests.chaos import traffic
-from tests.chaos.checker import NAMESPACE, TIMEOUT, Checker
+from tests.chaos import stateful, traffic
+from tests.chaos.checker import NAMESPACE, STATEFUL, TIMEOUT, Checker
 from tests.cluster import etcd, helm
 from tests.cluster.waiting import until
 
 if TYPE_CHECKING:
     from tests.chaos.injector import Injector
     from tests.chaos.workload import Workload
+    from tests.cluster.api import Api
     from tests.cluster.cluster import Cluster
 
 log = logging.getLogger("chaos")
@@ -41,6 +42,8 @@ class Restores:
         """Take a snapshot, and then open a port which the restore has to close again."""
         self._wait_for_agents()
         with contextlib.closing(self._cluster.connect().within(NAMESPACE)) as api:
+            # Nobody would remember a reservation that the backup lacks, if its pod is just being replaced.
+            until(lambda: _reservations(api) == stateful.REPLICAS, "the StatefulSet has its addresses", TIMEOUT)
             self._scheduled = {pod["metadata"]["name"] for pod in api.list("Pod") if pod["spec"].get("nodeName")}
             etcd.back_up(self._cluster.control_plane)
             api.create(traffic.temporary_policy())
@@ -49,6 +52,7 @@ class Restores:
         """Follow the steps of the production page."""
         self._wait_for_agents()
         self._checker.check_temporary_port(is_open=True)
+        self._advance_watches()
         bump_revision = next(self._bumps)
         log.info("restoring etcd %s --bump-revision", "with" if bump_revision else "without")
         with self._workload.going_back(self._scheduled):
@@ -59,6 +63,12 @@ class Restores:
             self._injector.restart_kubelets()
         self._checker.check_temporary_port(is_open=False)
         self._checker.check_blocks()
+
+    def _advance_watches(self) -> None:
+        """A restored server refuses to resume from a revision that it has passed, and that alone makes agents list."""
+        with contextlib.closing(self._cluster.connect().within(NAMESPACE)) as api:
+            policy = traffic.temporary_policy()
+            api.patch(policy["kind"], policy["metadata"]["name"], {"metadata": {"labels": {"restore": "next"}}})
 
     def _wait_for_agents(self) -> None:
         """Also for the end of a rollout, because the token of a pod that the backup lacks becomes invalid."""
@@ -72,3 +82,7 @@ class Restores:
 
             until(are_ready, "each node has one agent, which is ready", TIMEOUT)
         self._checker.check_connected()
+
+
+def _reservations(api: Api) -> int:
+    return sum(body["metadata"]["name"].startswith(f"{STATEFUL}.") for body in api.list("AddressReservation"))

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 log = logging.getLogger("chaos")
 
-_NAME, _REPLICAS = "db", 2
+_NAME, REPLICAS = "db", 2
 _PACE = 12.0
 """Seconds from one deleted pod to the next."""
 
@@ -96,7 +96,7 @@ def _manifests() -> list[Object]:
     labels = {"app": _NAME}
     pod = objects.pod(_NAME, objects.of_template(_NAME, STABLE_LINK), containers=[container])
     spec = {
-        "replicas": _REPLICAS,
+        "replicas": REPLICAS,
         "podManagementPolicy": "Parallel",
         "selector": {"matchLabels": labels},
         "template": {"metadata": {"labels": labels}, "spec": pod["spec"]},
