@@ -6,7 +6,7 @@ import ipaddress
 import json
 import re
 import uuid
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from tests.cluster import files
 from tests.cluster.api import Api, Object
@@ -42,10 +42,10 @@ def node_name(number: int) -> str:
     return f"copy-{number}"
 
 
-def of_node(api: Api, count: int) -> Iterator[Object]:
-    """Read the only node's objects now, and return those of ``count`` nodes like it."""
+def of_node(api: Api, numbers: Iterable[int]) -> Iterator[Object]:
+    """Read the only node's objects now, and return those of a node like it for each number."""
     (node,), (report,), slices = (read(api, api.path(kind)) for kind in ("Node", "NodeReport", "ResourceSlice"))
     report["status"]["validSeconds"] = _DAY  # no agent renews the copies
     original = Original([node, report, *slices], {"name": files.NODE, "address": files.ADDRESS})
-    nodes = ({"name": node_name(number), "address": str(_NODE_NETWORK[number + 1])} for number in range(count))
+    nodes = ({"name": node_name(number), "address": str(_NODE_NETWORK[number + 1])} for number in numbers)
     return (body for words in nodes for body in original.copy(words))

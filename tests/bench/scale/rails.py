@@ -5,6 +5,7 @@ The real agent finds the cards in a fake sysfs, so pods are scheduled but never 
 
 from __future__ import annotations
 
+import itertools
 from pathlib import Path
 
 import yaml
@@ -20,21 +21,25 @@ from tests.cluster.waiting import until
 _RESOURCES = {f"rail{number}": f"example.com/rail{number}" for number in range(8)}
 _VFS = 8
 _MEASURED_PODS = 6
-"""The scheduler takes turns through 2,000 nodes, a third for each pod. So it comes to every node twice."""
+_FEW_NODES = 90
+"""The scheduler stops looking once enough nodes fit, which is at least 100. With fewer, each pod meets all of them."""
 
 
 def measure(site: Site, record: Record, *, nodes: int) -> None:
     _set_up_real_node(site)
     record("size", {"nodes": nodes, "devices on a node": len(site.devices())})
-    pods = probes.create_gated(site, [_pod(f"worker-{number}") for number in range(2 * _MEASURED_PODS)])
-    whole_nodes = copies.of_node(site.api, nodes - 1)
+    pods = probes.create_gated(site, [_pod(f"worker-{number}") for number in range(_MEASURED_PODS)])
+    on_whole = probes.create_gated(site, _on_copies("whole", range(1, _FEW_NODES + 1)))
+    with_short = probes.create_gated(site, _on_copies("short", range(_FEW_NODES)))
+    whole_nodes = copies.of_node(site.api, range(1, nodes - 1))
     _pull_last_cable(site)
-    site.grow(whole_nodes)
+    # The real node cannot be the short one, because its kubelet deletes the slices of an agent that has stopped.
+    site.grow(itertools.chain(copies.of_node(site.api, [0]), whole_nodes))
 
     record("plain pod", probes.plain_scheduling(site))
-    record("eight rails", probes.scheduling(site, pods[:_MEASURED_PODS]))
-    site.cordon(False)
-    record("eight rails, one short node", probes.scheduling(site, pods[_MEASURED_PODS:]))
+    record("eight rails", probes.scheduling(site, pods))
+    record("eight rails, few nodes", probes.scheduling(site, on_whole))
+    record("eight rails, few nodes and a short one", probes.scheduling(site, with_short))
     site.stop(SCHEDULER)
     site.start(CONTROLLER_MANAGER)
     record("controller start", probes.start(site, "controller"))
@@ -95,3 +100,13 @@ def _pod(name: str) -> Object:
     pod = multus.annotated(name, ",".join(_RESOURCES))
     pod["spec"]["containers"][0]["resources"]["limits"] = dict.fromkeys(_RESOURCES.values(), 1)
     return pod
+
+
+def _on_copies(prefix: str, numbers: range) -> list[Object]:
+    """Return pods that fit only on these nodes."""
+    nodes = {"key": "kubernetes.io/hostname", "operator": "In", "values": list(map(copies.node_name, numbers))}
+    required = {"nodeSelectorTerms": [{"matchExpressions": [nodes]}]}
+    pods = [_pod(f"{prefix}-{number}") for number in range(_MEASURED_PODS)]
+    for pod in pods:
+        pod["spec"]["affinity"] = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}
+    return pods

@@ -45,13 +45,12 @@ TARGETS = [
         ("vlans", "annotated pod"),
         ("vlans-8", "annotated pod"),
     ),
-    # The mean, because the scheduler looks at the short node for only some of the pods.
     Target(
         "scheduler CPU for eight rails with one short node, against none",
         2,
-        MEAN,
-        ("rails", "eight rails, one short node"),
-        ("rails", "eight rails"),
+        MEDIAN,
+        ("rails", "eight rails, few nodes and a short one"),
+        ("rails", "eight rails, few nodes"),
     ),
     _growth("bytes to an idle node while others start pods", "idle agent", RECEIVED),
     _growth("CPU of explain for a running pod", "explain", CPU),

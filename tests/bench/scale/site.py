@@ -90,13 +90,10 @@ class Site:
 
     def grow(self, objects: Iterable[Object]) -> None:
         """Add the objects while only etcd runs, and start the API server again. The real node takes no more pods."""
-        self.cordon(True)
+        self.api.patch("Node", self.node.name, {"spec": {"unschedulable": True}})
         self.stop("agent", "controller", SCHEDULER, CONTROLLER_MANAGER, API_SERVER)
         store.write(self.node.spaces, objects)
         self.start(API_SERVER)
-
-    def cordon(self, unschedulable: bool) -> None:
-        self.api.patch("Node", self.node.name, {"spec": {"unschedulable": unschedulable}})
 
     def start(self, *programs: str) -> None:
         for program in programs:
