@@ -59,6 +59,7 @@ def fleet(cluster):
         api.create(multus.definition("routed", ROUTED))
         with Checker(cluster) as fleet.checker, Workload(cluster, shapes=shapes(), pace=4.0) as fleet.load:
             fleet.load.wait_started(TIMEOUT)
+            fleet.failures(handover=False)  # those of 0.1.3 while all pods start at once are not the upgrade's
             yield fleet
     finally:
         cluster.kubectl(
