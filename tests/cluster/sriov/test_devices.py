@@ -131,7 +131,7 @@ def test_only_containers_with_a_claim_can_open_the_rdma_device(site):
 @pytest.mark.extended
 def test_a_pod_with_a_user_namespace_sends_through_a_vf(site):
     site.configure(**SRIOV_POOL)
-    claim = template("mapped", "sriov-pool", addresses=["192.0.2.2/24"], vlan=1001)
+    claim = template("mapped", "sriov-pool", podIfName="net1", addresses=["192.0.2.2/24"], vlan=1001)
     site.apply(objects.device_class("sriov-pool"), claim, tools_pod("app", "mapped", hostUsers=False))
     add_peer(site, 1001, "192.0.2.1")
     site.running("app")
