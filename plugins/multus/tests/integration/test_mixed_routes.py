@@ -20,7 +20,7 @@ async def test_new_parameters_come_with_the_upgrade_and_go_with_a_rollback_or_th
             await world.until(lambda: generated() == set() and "before all agents" in world.status())
             await world.until(lambda: "eth0 keeps its default route" in world.events("web"))
             world.report("node")
-            await world.until(lambda: generated() == NEW and "unlike under sbr" in world.status())
+            await world.until(lambda: generated() == NEW and "unlike under Multus" in world.status())
 
         world.define(SBR, **{"multus.dragoman.dev/legacy-routes": "true"})
         await world.until(lambda: generated() == set())

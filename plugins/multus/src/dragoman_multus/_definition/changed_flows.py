@@ -20,9 +20,8 @@ def of_definition(network: Network) -> Iterator[FlowChanged]:
     elif network.has_own_table:
         yield FlowChanged(
             "",
-            f"unlike under sbr, a socket without a source address reaches {_destinations(network)} over this link, "
-            "except for the cluster's networks and UDP from a port outside the ephemeral range; "
-            "this matters only if the pod calls a host there that this link cannot reach",
+            f"unlike under Multus, a client that binds no source address reaches {_destinations(network)} over this "
+            "link, except for the cluster's networks; this matters only for a host there that the link cannot reach",
         )
     elif network.has_leased_default and network.routing is Routing.UNTIL_UPGRADED:
         yield FlowChanged("", f"{UNTIL_UPGRADED}, the DHCP server's router does not become the default route")

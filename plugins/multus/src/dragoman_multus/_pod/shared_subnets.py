@@ -39,8 +39,11 @@ def changed_flows(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
     for link, other in itertools.permutations(translated, 2):
         ipam, name, other_name = link.network.ipam, link.attachment.interface, other.attachment.interface
         if ipam.plugin == "dhcp" and _is_on_same_wire(link, other) and other.subnets:
-            effect = "packets from each link's address may prefer its own routers to those of the other"
-            yield FlowChanged(other.path, f"if {other_name} is in the subnet of the lease on {name}, {effect}")
+            advice = "give both networks the same routes"
+            effect = "a socket bound to one link's address may not use the other's routes, as it does under Multus"
+            yield FlowChanged(
+                other.path, f"if {other_name} is in the subnet of the lease on {name}, {effect}; {advice}"
+            )
         elif ipam.ranges and link.network.source_routing and link.subnets & other.subnets:
             yield FlowChanged(
                 other.path, f"the sbr table of {name} also routes the packets from {other_name}'s address"
