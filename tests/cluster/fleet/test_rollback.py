@@ -62,9 +62,8 @@ def fleet(cluster):
             fleet.failures(handover=False)  # those of 0.1.3 while all pods start at once are not the upgrade's
             yield fleet
     finally:
-        cluster.kubectl(
-            "delete", "pods,resourceclaims,resourceclaimtemplates,events", "--all", f"--namespace={NAMESPACE}"
-        )
+        cluster.kubectl("delete", "pods,resourceclaims,resourceclaimtemplates", "--all", f"--namespace={NAMESPACE}")
+        api.request("DELETE", api.path("Event"))  # kubectl needs minutes for so many
         multus.uninstall(cluster)
 
 
