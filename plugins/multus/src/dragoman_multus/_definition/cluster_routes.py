@@ -24,7 +24,7 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
     parameters = addressing.parameters(network)
     keeps = (default if annotated is None else annotated) and "vrf" not in network.parameters
     network = replace(network, keeps_cluster_routes=keeps)
-    is_routed = network.ipam.plugin and network.parameters.get("driver") != "vfio-pci"
+    is_routed = network.ipam.plugin and not network.is_vfio
     # A route such as 10.0.0.0/8 may take Services too, and a subnet may contain nodes. Only the author can know that.
     # The routes in a pool of nv-ipam are unknown here.
     may_take = annotated or network.ipam.pools

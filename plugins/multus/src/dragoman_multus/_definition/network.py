@@ -192,6 +192,11 @@ class Network:
         return bool(self.source_routing and not self.source_routing.table)
 
     @property
+    def is_vfio(self) -> bool:
+        """Whether the pod gets a device node in place of a link."""
+        return self.parameters.get("driver") == "vfio-pci"
+
+    @property
     def uses_main_table(self) -> bool:
         """Whether CNI leaves the link's routes in the pod's main table."""
         return not self.has_own_table and "vrf" not in self.parameters

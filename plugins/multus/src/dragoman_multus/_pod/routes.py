@@ -42,7 +42,7 @@ class PodLink:
 def for_default_route(parameters: JsonObject, attachment: Attachment, network: Network) -> JsonObject:
     """Once an entry has ``default-route``, only it has default routes: through its gateways, or else its own."""
     gateways, routes = attachment.default_route, parameters["routes"]
-    removes = gateways is not None and _has_link(network) and network.routing is Routing.MULTUS
+    removes = gateways is not None and not network.is_vfio and network.routing is Routing.MULTUS
     found: JsonObject = {"removeDefaultRoute": True} if removes else {}
     # Source routing alone would keep the default route out of the main table.
     if (network.has_own_table and (gateways or removes)) or (network.keeps_cluster_routes and removes):
@@ -120,8 +120,10 @@ def changed_flows(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
         if link.attachment.default_route is None or link.network.routing is Routing.LEGACY:
             continue
         path, lost = f"{link.path}.default-route", f"if {link.attachment.interface} is lost, traffic"
-        if not _has_link(link.network):
-            yield FlowChanged(path, "a vfio device is no link, so eth0 keeps its default route and the pod's traffic")
+        if link.network.is_vfio:
+            yield FlowChanged(
+                path, "a vfio device is not a link, so eth0 keeps its default route and the pod's traffic"
+            )
         elif link.network.routing is Routing.UNTIL_UPGRADED:
             yield FlowChanged(path, f"{UNTIL_UPGRADED}, eth0 keeps its default route: {lost} returns to it")
         elif any(cluster_routes.PARAMETER in other.merged for other in links):
@@ -129,10 +131,6 @@ def changed_flows(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
         for other in links:
             if other.attachment.default_route is None and other.network.ipam.plugin == "dhcp":
                 yield FlowChanged(path, f"{lost} takes the default route of the lease on {other.attachment.interface}")
-
-
-def _has_link(network: Network) -> bool:
-    return network.parameters.get("driver") != "vfio-pci"
 
 
 def _is_default(route: JsonObject) -> bool:

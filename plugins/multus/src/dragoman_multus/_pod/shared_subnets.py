@@ -40,7 +40,7 @@ def changed_flows(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
         ipam, name, other_name = link.network.ipam, link.attachment.interface, other.attachment.interface
         if ipam.plugin == "dhcp" and _is_on_same_wire(link, other) and other.subnets:
             advice = "give both networks the same routes"
-            effect = "a socket bound to one link's address may not use the other's routes, as it does under Multus"
+            effect = "a socket bound to one link's address can miss the other's routes, unlike under Multus"
             yield FlowChanged(
                 other.path, f"if {other_name} is in the subnet of the lease on {name}, {effect}; {advice}"
             )
