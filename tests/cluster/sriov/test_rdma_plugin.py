@@ -13,9 +13,10 @@ pytestmark = pytest.mark.extended
 
 IN_AGENT = """
 from pathlib import Path
-from dragoman_rdma import _sysfs, _traffic_class
+from dragoman_kit.hardware._traffic_classes import TrafficClasses
+from dragoman_rdma import _sysfs
 
-classes = _traffic_class.TrafficClasses(Path("/host/sys"))
+classes = TrafficClasses(Path("/host/sys"))
 print(classes.is_read_only("rxe0", "tos"))
 for value in (106, 0):
     classes.write("rxe0", "tos", value)
