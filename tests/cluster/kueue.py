@@ -20,7 +20,7 @@ from tests.cluster.tools import again, run
 API_VERSION = "kueue.x-k8s.io/v1beta2"
 QUEUE_LABEL = "kueue.x-k8s.io/queue-name"
 
-_VERSION = "0.17.8"
+_VERSION = "0.18.2"
 _MODULE = f"""module dragoman.invalid/kueue
 go 1.26.0
 require (
@@ -28,6 +28,7 @@ require (
     sigs.k8s.io/controller-runtime v0.25.0
     k8s.io/apiextensions-apiserver v0.37.2
     k8s.io/component-helpers v0.37.2
+    k8s.io/dynamic-resource-allocation v0.37.2
     k8s.io/metrics v0.37.2
 )
 exclude github.com/google/gnostic-models v0.7.1
@@ -83,7 +84,7 @@ class Kueue:
         node.kubectl("wait", "--for=condition=Established", "--timeout=120s", f"--filename={built() / 'crds'}")
         node.api.create(_webhooks(certificate))
 
-    def restart(self, *, checks_claims: bool, mappings: Sequence[Object] = ()) -> None:
+    def restart(self, mappings: Sequence[Object] = ()) -> None:
         """Start it with a new configuration, which is also stored in the ConfigMap of an ordinary installation."""
         config = {
             "apiVersion": f"config.{API_VERSION}",
@@ -94,7 +95,7 @@ class Kueue:
             "leaderElection": {"leaderElect": False},
             "internalCertManagement": {"enable": False},
             "integrations": {"frameworks": ["batch/job", "pod"]},
-            "featureGates": {"DynamicResourceAllocation": checks_claims, "VisibilityOnDemand": False},
+            "featureGates": {"VisibilityOnDemand": False},
             "resources": {"deviceClassMappings": list(mappings)},
         }
         (self._root / "config").write_text(json.dumps(config))

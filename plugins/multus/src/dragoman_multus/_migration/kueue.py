@@ -39,7 +39,8 @@ _MAPPED: Final = "Its configuration has the mappings. Restart Kueue if you have 
 _LIMITS: Final = (
     "Each new definition needs a mapping and a restart too. Kueue always refuses resourceClaimName, allocationMode: "
     "All and firstAvailable, which a bond of VFs has. Use Kueue 0.18.2 or later: where an earlier one checks claims, "
-    "it refuses those of all moved pods for their parameters."
+    "it refuses those of all moved pods for their parameters. Without Kueue's fix 15888 of September 2026, the first "
+    "pods with a new annotation can wait in a full queue until they are recreated."
 )
 _VF_COUNT: Final = (
     f"In a namespace with a LocalQueue, one node with too few free VFs can block an annotated pod with {vf_count.MANY} "
