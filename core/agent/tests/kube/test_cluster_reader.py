@@ -1,6 +1,9 @@
 """The commands' reader, over the real client and against the sandbox's API server."""
 
 import asyncio
+import contextlib
+import os
+import time
 
 import pytest
 
@@ -96,6 +99,16 @@ async def test_every_page_is_decoded_with_the_selector(server, reader):
     create(server, NODES, "other")
     assert await call(reader.decoded, NODES, lambda each: each["metadata"]["name"], labels={"zone": "a"}) == names
     assert server.requests.count(("list", "/api/v1/nodes")) > 1
+
+
+async def test_a_slow_list_shows_its_progress_on_a_terminal(server, reader):
+    for number in range(300):
+        create(server, NODES, f"node-{number:03}")
+    ours, theirs = os.openpty()
+    with os.fdopen(ours) as screen, os.fdopen(theirs, "w") as terminal, contextlib.redirect_stderr(terminal):
+        await call(reader.decoded, NODES, lambda _: time.sleep(0.002))
+        terminal.write("done\n")
+        assert b"reading nodes: 250 of 300" in screen.buffer.readline()
 
 
 async def test_a_compressed_list_reads_like_a_plain_one(server, reader):
