@@ -38,12 +38,17 @@ def create_gated(site: Site, pods: Sequence[Object]) -> list[str]:
     return names
 
 
-def plain_scheduling(site: Site) -> Figures:
-    """Start the scheduler, and measure pods without claims once it has read the cluster."""
+def start_scheduler(site: Site, first_pod: str) -> None:
+    """Return once it has read the cluster, which the binding of a new pod with that name shows."""
     site.start(SCHEDULER)
-    first, *others = create_gated(site, [objects.pod(f"plain-{number}") for number in range(11)])
-    _schedule(site, first, TIMEOUT)
-    return scheduling(site, others)
+    create_gated(site, [objects.pod(first_pod)])
+    _schedule(site, first_pod, TIMEOUT)
+
+
+def plain_scheduling(site: Site) -> Figures:
+    """Start the scheduler, and measure pods without claims."""
+    start_scheduler(site, "plain")
+    return scheduling(site, create_gated(site, [objects.pod(f"plain-{number}") for number in range(10)]))
 
 
 def scheduling(site: Site, pods: Sequence[str]) -> Figures:

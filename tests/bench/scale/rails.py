@@ -29,6 +29,7 @@ def measure(site: Site, record: Record, *, nodes: int) -> None:
     _set_up_real_node(site)
     record("size", {"nodes": nodes, "devices on a node": len(site.devices())})
     pods = probes.create_gated(site, [_pod(f"worker-{number}") for number in range(_MEASURED_PODS)])
+    with_sample = probes.create_gated(site, [_pod(f"sampled-{number}") for number in range(_MEASURED_PODS)])
     on_whole = probes.create_gated(site, _on_copies("whole", range(1, _FEW_NODES + 1)))
     with_short = probes.create_gated(site, _on_copies("short", range(_FEW_NODES)))
     whole_nodes = copies.of_node(site.api, range(1, nodes - 1))
@@ -40,11 +41,27 @@ def measure(site: Site, record: Record, *, nodes: int) -> None:
     record("eight rails", probes.scheduling(site, pods))
     record("eight rails, few nodes", probes.scheduling(site, on_whole))
     record("eight rails, few nodes and a short one", probes.scheduling(site, with_short))
+    _restart_scheduler(site, percentage_of_nodes=5)
+    record("eight rails, 5 % of the nodes scored", probes.scheduling(site, with_sample))
     site.stop(SCHEDULER)
     site.start(CONTROLLER_MANAGER)
     record("controller start", probes.start(site, "controller"))
     record("agent start", probes.start(site, "agent"))
     record("status", probes.command(site, "status", "--cluster"))
+
+
+def _restart_scheduler(site: Site, *, percentage_of_nodes: int) -> None:
+    config = {
+        "apiVersion": "kubescheduler.config.k8s.io/v1",
+        "kind": "KubeSchedulerConfiguration",
+        "clientConnection": {"kubeconfig": str(site.node.disk / "scheduler.kubeconfig")},
+        "percentageOfNodesToScore": percentage_of_nodes,
+    }
+    path, scheduler = site.node.disk / "scheduler.yaml", site.node.parts[SCHEDULER]
+    path.write_text(yaml.safe_dump(config))
+    site.stop(SCHEDULER)
+    scheduler.command = [*scheduler.command, f"--config={path}"]
+    probes.start_scheduler(site, "after-restart")
 
 
 def _set_up_real_node(site: Site) -> None:
