@@ -89,7 +89,7 @@ def test_only_missing_mappings_and_quotas_are_asked_for():
     queues = cluster_queue("ready", LINKS), cluster_queue("bare", "cpu")
     notes, mappings = convert(BLUE, config_map(MAPPED), *queues)
     assert (mappings, "ClusterQueue bare needs" in notes, "ClusterQueue ready" in notes) == ({}, True, False)
-    assert "quota" not in convert(BLUE, config_map(MAPPED, quotaCheckStrategy="IgnoreUndeclared"), *queues)[0]
+    assert "a quota" not in convert(BLUE, config_map(MAPPED, quotaCheckStrategy="IgnoreUndeclared"), *queues)[0]
 
 
 def test_a_malformed_configuration_is_not_to_be_replaced():
@@ -149,3 +149,18 @@ def test_topology_aware_scheduling_is_named_for_a_flavor_or_a_job_that_uses_it()
     assert warning in convert(FAST, flavor)[0]
     job["spec"]["template"]["metadata"]["annotations"]["kueue.x-k8s.io/podset-required-topology"] = "rack"
     assert warning in convert(FAST, job)[0]
+
+
+def test_the_advice_to_count_vfs_names_the_quota_that_must_come_first():
+    notes, _ = convert(FAST, queued(pod("fast")))
+    (advice,) = [line for line in notes.splitlines() if "countVfs=always" in line]
+    assert advice.index("quota") < advice.index("restart") < advice.index("countVfs=always")
+
+
+def test_a_report_that_cuts_its_notes_still_names_kueue():
+    rails = [definition({"type": "sriov"}, name=f"rail{n}", resource=f"example.com/rail{n}") for n in range(8)]
+    result = CliRunner().invoke(
+        command(None), ["convert", "--report", "-f-"], json.dumps([*rails, queued(pod("rail0"))])
+    )
+    assert "more notes" in result.stdout
+    assert "Kueue must know" in result.stdout

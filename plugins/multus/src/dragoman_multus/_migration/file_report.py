@@ -26,6 +26,7 @@ from dragoman_multus._pod.mentions import RENDER_FIRST
 
 _MAX_ROWS, _MAX_NOTES = 12, 4
 _PLACEHOLDER: Final = "NAMESPACE"
+_KUEUE: Final = "Kueue must know the classes of these networks before you move. Without --report, the command says how."
 _ANSWERS: Final = {True: "yes", False: "no", None: "unknown"}
 
 
@@ -35,8 +36,10 @@ def report_on(files: Sequence[Path], options: Options, form: str | None, namespa
     options = replace(options, namespace=namespace or UNSET, count_vfs=True)
     with manifests.within_limits("the input"):
         found = Assessment(given, options)
-        programs = list(_program_notes(given, found, options.namespace))
-    verdicts, values, caveats = found.verdicts, _chart_values(found.verdicts), list(_caveats(found, given))
+        programs = list(_program_notes(given, options.namespace))
+        prerequisites = [_KUEUE] if kueue.of_files(found.results, options.namespace) else []
+    verdicts, values = found.verdicts, _chart_values(found.verdicts)
+    caveats = [*prerequisites, *_caveats(found, given)]  # unlike the notes, these are never cut
     if not verdicts and not given.objects:
         raise manifests.none_of(files, ("NetworkAttachmentDefinition", "annotated workload"), ())
     if form:
@@ -49,11 +52,9 @@ def report_on(files: Sequence[Path], options: Options, form: str | None, namespa
     return Output(text=text, messages=(), complete=all(verdict.can_move for verdict in verdicts))
 
 
-def _program_notes(given: repository.Repository, found: Assessment, namespace: str) -> Iterator[str]:
+def _program_notes(given: repository.Repository, namespace: str) -> Iterator[str]:
     for manifest, note in (*policy_notes.of_files(given.objects, namespace), *daemon_notes.of_files(given.objects)):
         yield f"{manifests.title(manifest.body)}: {note}"
-    if kueue.of_files(found.results, namespace):
-        yield "Kueue must know the classes of these networks; without --report, the command says how"
 
 
 def _chart_values(verdicts: Sequence[Verdict]) -> JsonObject:

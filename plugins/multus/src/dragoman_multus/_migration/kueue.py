@@ -18,7 +18,7 @@ from dragoman_multus._definition.network import Network
 from dragoman_multus._json.walk import nested_objects
 from dragoman_multus._migration.cluster_objects import Absent, Survey
 from dragoman_multus._migration.convert import Result
-from dragoman_multus._migration.kueue_mappings import MAX_CLASSES, MAX_LENGTH, MAX_MAPPINGS, Mappings
+from dragoman_multus._migration.kueue_mappings import MAX_CLASSES, MAX_LENGTH, MAX_MAPPINGS, VF_COUNT_RESOURCE, Mappings
 from dragoman_multus._migration.programs import running
 from dragoman_multus._migration.row import Row
 from dragoman_multus._pod import vf_count
@@ -39,12 +39,16 @@ _MAPPED: Final = "Its configuration has the mappings. Restart Kueue if you have 
 _LIMITS: Final = (
     "Each new definition needs a mapping and a restart too. Kueue always refuses resourceClaimName, allocationMode: "
     "All and firstAvailable, which a bond of VFs has. Use Kueue 0.18.2 or later: where an earlier one checks claims, "
-    "it refuses those of all moved pods for their parameters. Without Kueue's fix 15888 of September 2026, the first "
-    "pods with a new annotation can wait in a full queue until they are recreated."
+    "it refuses those of all moved pods for their parameters."
+)
+_NO_RETRY: Final = (
+    "0.18.2 lacks Kueue's fix 15888 of September 2026. Without it, an annotated pod that had to wait can stay queued "
+    "although quota is free, until you recreate it or restart Kueue."
 )
 _VF_COUNT: Final = (
     f"In a namespace with a LocalQueue, one node with too few free VFs can block an annotated pod with {vf_count.MANY} "
-    f"or more. To prevent that, set the chart value multus.countVfs=always once Kueue maps the class {vf_count.NAME}."
+    f"or more. To prevent that, map the class {vf_count.NAME} to {VF_COUNT_RESOURCE}, give each ClusterQueue a "
+    "quota for that, and restart Kueue. Then set the chart value multus.countVfs=always."
 )
 _TOPOLOGY: Final = (
     "Topology-aware scheduling never admits a Job whose template has a limit for {} once the device plugin is gone, "
@@ -167,6 +171,7 @@ def _notes(
         yield _MAPPED
     yield from _refusals(mappings, queued)
     yield _LIMITS
+    yield _NO_RETRY
 
 
 def _quota_notes(mappings: Mappings, kueue: _Installation) -> Iterator[str]:

@@ -14,6 +14,7 @@ from dragoman_multus._definition.network import Network
 from dragoman_multus._pod import vf_count
 
 MAX_MAPPINGS, MAX_CLASSES, MAX_LENGTH = 16, 8, 63
+VF_COUNT_RESOURCE: Final = "dragoman.dev/vf-count"
 
 _LINKS: Final = "dragoman.dev/links"
 _RESOURCE: Final = re.compile(r"[a-z0-9][a-z0-9.-]{0,180}/[A-Za-z0-9][A-Za-z0-9_.-]{0,59}(?<![_.-])")
@@ -46,7 +47,7 @@ class Mappings:
 
     def add_vf_count(self) -> None:
         """Map the counting device to a name of its own, so that it uses up no quota for VFs or links."""
-        self._add(vf_count.NAME, "dragoman.dev/vf-count")
+        self._add(vf_count.NAME, VF_COUNT_RESOURCE)
 
     def _add(self, device_class: str, resource: str) -> None:
         if entry := next((each for each in self.entries if device_class in each["deviceClassNames"]), None):
