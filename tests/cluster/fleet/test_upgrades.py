@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import re
 import time
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -114,25 +115,34 @@ class Fleet:
     def failures(self, *, handover):
         """Return the failed attempts to start a pod since the last call, and what the checker has found.
 
-        While no agent is active, a container is held back on purpose, and the kubelet creates it a little later. The
-        released agent also does that whenever the API server takes over a second. A call to an agent that has just
+        While no agent is active, a container is held back on purpose, and the kubelet creates it a little later. An
+        active agent also does that whenever the API server is slow. A call to an agent that has just
         crashed is repeated too.
         """
         new = {each for each in self.load.failures() if not each.endswith("has not started")} - self._seen
         self._seen |= new
         if handover:
+            # A namespace can outlive its pod, so the next pod can miss the link before the checker sees it destroyed.
+            for link in re.findall(r"device nic-(\w+) of pool ([\w-]+), allocated to claim", str(new)):
+                until(lambda link=link: link in self.destroyed_links(), f"the missing link {link} is destroyed")
             # The kernel deletes a veth with a pod that ends while no agent is active (docs/guarantees.md).
             self._excused |= {each for each in self.checker.violations if each.rule == "borrowed link destroyed"}
             self.cluster.on_each_node(Node.restore_lenders)
+        # With an error after it, the report has failed. Without, it is only slow.
+        new = {failure for failure in new if not failure.endswith("waits for its networks to be reported")}
         held_back = ["waits for the API server to list"]
         if handover:
             held_back += ["have handed over", "active agent cannot be asked", "unresolvable CDI devices"]
             held_back += ["NodePrepareResources: rpc error: code = Unavailable"]
         # Until the node withdraws a link that is lost in this way, the scheduler can give it to the next pod.
-        for lost in (each for each in (*self._excused, *self.checker.known) if each.rule == "borrowed link destroyed"):
-            link, _, node, *_ = lost.message.split()
-            held_back.append(f"device nic-{link} of pool {node}, allocated to claim")
+        held_back += [f"device nic-{link} of pool {node}, allocated to claim" for link, node in self.destroyed_links()]
         return [*(each for each in new if not any(text in each for text in held_back)), *self.violations()]
+
+    def destroyed_links(self):
+        """Return the names and nodes of the borrowed links that went with a pod's namespace."""
+        findings = (*self.checker.violations, *self.checker.known)
+        messages = (finding.message.split() for finding in findings if finding.rule == "borrowed link destroyed")
+        return {(link, node) for link, _, node, *_ in messages}
 
     def violations(self):
         return [each for each in self.checker.violations if each not in self._excused]
