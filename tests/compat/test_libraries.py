@@ -38,7 +38,8 @@ def test_a_recording_that_lacks_a_distribution_is_refused():
 
 
 @pytest.mark.parametrize(
-    "file", ["api.txt", "14ee1fc/api.txt", "cd141498/api.txt", "f5d1af59/api.txt", "0a05fd91/api.txt"]
+    "file",
+    ["api.txt", "14ee1fc/api.txt", "cd141498/api.txt", "f5d1af59/api.txt", "0a05fd91/api.txt", "1fecc2ae/api.txt"],
 )
 def test_every_released_name_exists_and_takes_the_released_arguments(file):
     broken = []
@@ -73,7 +74,7 @@ def test_the_allocators_inner_names_work_as_in_the_releases_that_did_not_mark_th
     assert accepts(parameters(resolve(f"dragoman_allocator.{path}")), old)
 
 
-@pytest.mark.parametrize("release", ["14ee1fc", "cd141498", "f5d1af59", "0a05fd91"])
+@pytest.mark.parametrize("release", ["14ee1fc", "cd141498", "f5d1af59", "0a05fd91", "1fecc2ae"])
 def test_every_released_setting_parameter_field_metric_chart_value_command_and_flag_exists(release):
     assert set((RELEASED / release / "names.txt").read_text().splitlines()) - listing() == set()
 

@@ -9,7 +9,7 @@ import uuid
 
 import pytest
 
-from tests.compat.releases import LAST, V0_1_2, V0_1_3
+from tests.compat.releases import LAST, V0_1_2, V0_1_3, V0_1_4
 from tests.e2e.trial import eventually, holds
 from tests.policy import packets
 from tests.policy.connections import Connection, Sockets, exchange, traffic
@@ -26,7 +26,7 @@ each_release = pytest.mark.parametrize(
     "release",
     [
         pytest.param(commit, id=commit[:7], marks=() if commit == LAST else pytest.mark.extended)
-        for commit in (V0_1_2, V0_1_3)
+        for commit in (V0_1_2, V0_1_3, V0_1_4)
     ],
 )
 
@@ -243,7 +243,7 @@ async def test_an_upgrade_on_a_kernel_without_fib_keeps_or_starts_enforcement(re
         await site.trial.start()
         await site.start(pod("db", DB))
         site.put(only_from("db"))
-        if release == V0_1_3:
+        if release != V0_1_2:
             await eventually(has_failed, "the release cannot load its rules")
         else:
             await site.expect(forbidden=flows(OUTSIDE, DB, 80))
