@@ -77,7 +77,7 @@ spec:
       - operator: Exists
       containers:
         - name: agent
-          image: "dragoman:0.1.4"
+          image: "dragoman:0.1.5"
           imagePullPolicy: IfNotPresent
           args: [agent]
           env:
@@ -216,7 +216,7 @@ spec:
       priorityClassName: system-cluster-critical
       containers:
         - name: controller
-          image: "dragoman:0.1.4"
+          image: "dragoman:0.1.5"
           imagePullPolicy: IfNotPresent
           args: [controller, "--listen=:8080"]
           env:
