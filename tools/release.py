@@ -18,8 +18,8 @@ import distributions
 import lock
 from distributions import WORKSPACE
 
-from tests.cluster import agent_image, helm
-from tests.cluster.tools import Failed
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.tools import Failed
 
 VERSION = distributions.version()
 DIST = WORKSPACE / "dist"

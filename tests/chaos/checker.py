@@ -17,11 +17,11 @@ from tests.chaos import kernel, rules, traffic
 from tests.chaos.history import UNRECORDED, Lenders, StableLinks
 from tests.chaos.loop import Loop
 from tests.chaos.rules import Finding
-from tests.cluster import flows
+from tests.cluster.harness.scenarios import flows
 
 if TYPE_CHECKING:
-    from tests.cluster.api import Api
-    from tests.cluster.cluster import Cluster
+    from tests.cluster.harness.api import Api
+    from tests.cluster.harness.nodes.cluster import Cluster
 
 NAMESPACE = "chaos"
 """Of the workload."""

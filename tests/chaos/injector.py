@@ -21,13 +21,14 @@ from tests.chaos.installation import SINGLE_CDI_SPEC
 from tests.chaos.loop import Loop
 from tests.chaos.schedule import Fault
 from tests.chaos.supervisor import NETWORK, POWER, Supervisor
-from tests.cluster import agent_image, helm, parts
-from tests.cluster.api import Api, ApiError
-from tests.cluster.cluster import Cluster
-from tests.cluster.cluster_network import PROXY
-from tests.cluster.container_runtime import RUNTIME
-from tests.cluster.node import Node
-from tests.cluster.waiting import until
+from tests.cluster.harness.api import Api, ApiError
+from tests.cluster.harness.nodes import parts
+from tests.cluster.harness.nodes.cluster import Cluster
+from tests.cluster.harness.nodes.cluster_network import PROXY
+from tests.cluster.harness.nodes.container_runtime import RUNTIME
+from tests.cluster.harness.nodes.node import Node
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.waiting import until
 
 log = logging.getLogger("chaos")
 

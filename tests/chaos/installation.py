@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from tests.chaos.checker import NAMESPACE
-from tests.cluster.node import LENDERS, UPLINKS
+from tests.cluster.harness.nodes.node import LENDERS, UPLINKS
 
 if TYPE_CHECKING:
-    from tests.cluster.cluster import Cluster
+    from tests.cluster.harness.nodes.cluster import Cluster
 
 
 SINGLE_CDI_SPEC = "settings.singleCdiSpec"

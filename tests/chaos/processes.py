@@ -8,7 +8,7 @@ import signal
 from collections.abc import Sequence
 
 from tests.chaos import kernel
-from tests.cluster.node import Node
+from tests.cluster.harness.nodes.node import Node
 
 
 def open_handles(stack: contextlib.ExitStack, nodes: Sequence[Node], role: str) -> list[int]:

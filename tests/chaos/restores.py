@@ -14,14 +14,15 @@ from typing import TYPE_CHECKING
 
 from tests.chaos import stateful, traffic
 from tests.chaos.checker import NAMESPACE, STATEFUL, TIMEOUT, Checker
-from tests.cluster import etcd, helm
-from tests.cluster.waiting import until
+from tests.cluster.harness.nodes import etcd
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.waiting import until
 
 if TYPE_CHECKING:
     from tests.chaos.injector import Injector
     from tests.chaos.workload import Workload
-    from tests.cluster.api import Api
-    from tests.cluster.cluster import Cluster
+    from tests.cluster.harness.api import Api
+    from tests.cluster.harness.nodes.cluster import Cluster
 
 log = logging.getLogger("chaos")
 

@@ -20,10 +20,10 @@ from tests.chaos.rules import Finding
 from tests.chaos.schedule import BACKUP, RESTORE, ROUND, Fault
 from tests.chaos.stateful import Stateful
 from tests.chaos.workload import ON_NETWORKS, Workload
-from tests.cluster import agent_image, helm
-from tests.cluster.cluster import Cluster, fresh_cluster
-from tests.cluster.tools import Failed
-from tests.cluster.waiting import NotReached, until
+from tests.cluster.harness.nodes.cluster import Cluster, fresh_cluster
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.tools import Failed
+from tests.cluster.harness.waiting import NotReached, until
 
 NODES = 3
 _KUBELET = {"crashLoopBackOff": {"maxContainerRestartPeriod": "2s"}, "syncFrequency": "10s"}

@@ -12,12 +12,12 @@ from tests.chaos.checker import STATEFUL, TIMEOUT
 from tests.chaos.loop import Loop
 from tests.chaos.rules import STABLE_LINK
 from tests.chaos.workload import STABLE, address_pool
-from tests.cluster import objects
-from tests.cluster.api import ApiError, Object
-from tests.cluster.waiting import NotReached, until
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError, Object
+from tests.cluster.harness.waiting import NotReached, until
 
 if TYPE_CHECKING:
-    from tests.cluster.cluster import Cluster
+    from tests.cluster.harness.nodes.cluster import Cluster
 
 log = logging.getLogger("chaos")
 

@@ -13,8 +13,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from tests.chaos.kernel import CDI, STATE
-from tests.cluster.container_runtime import RUNTIME
-from tests.cluster.node import LENDERS, Node
+from tests.cluster.harness.nodes.container_runtime import RUNTIME
+from tests.cluster.harness.nodes.node import LENDERS, Node
 
 POWER, NETWORK = "power", "network"
 _SIZES = {STATE: 16 << 20, CDI: 1 << 20}

@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from tests.chaos import kernel
 from tests.chaos.rules import MULTUS, OLD_RELEASE, Finding
-from tests.cluster import flows
+from tests.cluster.harness.scenarios import flows
 
 if TYPE_CHECKING:
-    from tests.cluster.api import Object
-    from tests.cluster.cluster import Cluster
-    from tests.cluster.node import Node
+    from tests.cluster.harness.api import Object
+    from tests.cluster.harness.nodes.cluster import Cluster
+    from tests.cluster.harness.nodes.node import Node
 
 SELECTED = {"chaos.dragoman.dev/selected": "true"}
 """The labels of the pods that the policy isolates."""

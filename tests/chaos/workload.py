@@ -18,12 +18,13 @@ from typing import TYPE_CHECKING
 from tests.chaos import kernel, rules, traffic
 from tests.chaos.checker import NAMESPACE, TIMEOUT
 from tests.chaos.loop import Loop
-from tests.cluster import multus, objects
-from tests.cluster.api import ApiError, Object
-from tests.cluster.waiting import NotReached, until
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError, Object
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.waiting import NotReached, until
 
 if TYPE_CHECKING:
-    from tests.cluster.cluster import Cluster
+    from tests.cluster.harness.nodes.cluster import Cluster
 
 log = logging.getLogger("chaos")
 

@@ -13,15 +13,17 @@ import yaml
 from loguru import logger
 
 from dragoman.kubelet.environment import prepare_environment
-from tests.cluster import agent as agents
-from tests.cluster import agent_image, build, files, helm, image, objects, prometheus, runtime, tutorial
-from tests.cluster.agent import Agent
-from tests.cluster.cluster import Cluster
-from tests.cluster.machine import destroy, spaces_of
+from tests.cluster.harness import objects
+from tests.cluster.harness.driver import agent as agents
+from tests.cluster.harness.driver.agent import Agent
+from tests.cluster.harness.machines.machine import destroy, spaces_of
+from tests.cluster.harness.nodes import files, tutorial
+from tests.cluster.harness.nodes.cluster import Cluster
+from tests.cluster.harness.programs import agent_image, build, helm, image, prometheus, runtime
+from tests.cluster.harness.tools import Failed, environment
 from tests.cluster.sriov.cluster import SriovCluster
 from tests.cluster.sriov.guest import DISK_IMAGE
 from tests.cluster.sriov.site import SRIOV_POOL, Site
-from tests.cluster.tools import Failed, environment
 
 DISK = Path("/tmp/dragoman-cluster")
 _FORWARDED: Mapping[str, str] = {
@@ -77,18 +79,18 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
             _down()
         case "record":
             _quietly()
-            from tests.cluster import record  # noqa: PLC0415  # see _quietly
+            from tests.cluster.harness.wire import record  # noqa: PLC0415  # see _quietly
 
             record.record()
         case "bench":
             _quietly()
-            from tests.cluster import bench, dranet_bench, multus_bench, slow_api_bench  # noqa: PLC0415  # see _quietly
+            from tests.bench.cluster import dranet, multus, pods, slow_api  # noqa: PLC0415  # see _quietly
 
             if given.multus:
-                return multus_bench.bench(given.multus)
+                return multus.bench(given.multus)
             if given.slow_api:
-                return slow_api_bench.bench()
-            return dranet_bench.bench(given.dranet) if given.dranet else bench.bench()
+                return slow_api.bench()
+            return dranet.bench(given.dranet) if given.dranet else pods.bench()
         case _:
             return _forward(given.word, rest)
     return 0

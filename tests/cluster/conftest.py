@@ -2,26 +2,26 @@
 
 from __future__ import annotations
 
-import contextlib
 import itertools
 import os
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Generator, Iterator
 from pathlib import Path
 
 import pytest
 
-from tests.cluster import agent as agents
-from tests.cluster import build, objects, other_runtimes, runtime
-from tests.cluster.agent import Agent
-from tests.cluster.case import Case
-from tests.cluster.cluster import pod_logs
-from tests.cluster.container_runtime import CONTAINERD, RUNTIME
-from tests.cluster.node import Node, fresh
+from tests.cluster.harness import objects
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import agent as agents
+from tests.cluster.harness.driver.agent import Agent
+from tests.cluster.harness.nodes.cluster import pod_logs
+from tests.cluster.harness.nodes.container_runtime import CONTAINERD, RUNTIME
+from tests.cluster.harness.nodes.node import Node
+from tests.cluster.harness.programs import build, other_runtimes, runtime
+from tests.cluster.harness.session import NODES, running_node
 
 HERE = Path(__file__).parent
 _LOGS = {"agent": 60, "controller": 30, "kueue": 15, "kubelet": 30, RUNTIME: 15}
 """Logs that a failure shows, and how many lines."""
-_NODES = pytest.StashKey[Sequence[Node]]()
 _GROUPS = {"daemonset": "chart", "fleet": "fleet", "sriov": "fleet", "migration": "migration"}
 """xdist groups of the folders that have a cluster of their own. The two that need most CPU take turns."""
 _NUMBERS = itertools.count(1)
@@ -60,34 +60,13 @@ def pytest_collection_finish(session: pytest.Session) -> None:
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     """Add the end of the nodes' logs to a failure."""
     report = yield
-    for node in item.session.stash.get(_NODES, ()) if report.failed else ():
+    for node in item.session.stash.get(NODES, ()) if report.failed else ():
         for name, lines in _LOGS.items():
             if name in node.parts:
                 report.sections.append((f"log of {name} on {node.name}", "\n".join(node.parts[name].tail(lines))))
         if "agent" not in node.parts:
             report.sections.append((f"logs of the chart's pods on {node.name}", "\n".join(pod_logs(node, 30))))
     return report
-
-
-def require_root() -> None:
-    if os.geteuid() != 0:
-        (pytest.fail if os.environ.get("CI") else pytest.skip)("a node needs root")
-
-
-@contextlib.contextmanager
-def showing_logs(session: pytest.Session, nodes: Sequence[Node]) -> Iterator[None]:
-    """Show these nodes' logs when a test fails."""
-    previous, session.stash[_NODES] = session.stash.get(_NODES, ()), nodes
-    yield
-    session.stash[_NODES] = previous
-
-
-@contextlib.contextmanager
-def running_node(session: pytest.Session, images: Sequence[Path] = ()) -> Iterator[Node]:
-    """Start a cluster of one whose logs are shown when a test fails."""
-    require_root()
-    with fresh(images=images) as node, showing_logs(session, [node]):
-        yield node
 
 
 @pytest.fixture(scope="session")

@@ -6,12 +6,13 @@ from collections.abc import Callable
 
 import pytest
 
-from tests.cluster import agent as agents
-from tests.cluster import build, files
-from tests.cluster.api import Api, ApiError, Object
-from tests.cluster.case import Case
-from tests.cluster.helm import DEPLOY
-from tests.cluster.objects import claim, of_claim, pod, request
+from tests.cluster.harness.api import Api, ApiError, Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import agent as agents
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.objects import claim, of_claim, pod, request
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.programs.helm import DEPLOY
 from tests.cluster.shared.wire import slice_of
 
 NODE_NAME = "authentication.kubernetes.io/node-name"

@@ -11,10 +11,12 @@ from dragoman.cli.main import main
 from dragoman_addresses import ipset
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, POOLS
-from tests.addresses.objects import address_pool, node_object
-from tests.cluster import controller, files, objects
-from tests.cluster.agent import DRIVER
-from tests.cluster.tools import Failed
+from tests.cluster.harness import objects
+from tests.cluster.harness.driver import controller
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.tools import Failed
+from tests.objects.addresses import address_pool, node_object
 
 CRDS = [f"--filename={path}" for path in (Path(__file__).parents[2] / "deploy" / "crds").glob("address*.yaml")]
 GATEWAY, WIRE = "192.0.2.1", "uplink1-wire"

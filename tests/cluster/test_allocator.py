@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.cluster import build, worlds
-from tests.cluster.case import Case
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.scenarios import worlds
 
 SCENES, CLAIMS = 8, 25
 

@@ -10,11 +10,12 @@ from collections.abc import Iterable, Iterator
 
 import pytest
 
-from tests.cluster import borrowed, witness
-from tests.cluster.agent import DRIVER
-from tests.cluster.api import Object
-from tests.cluster.case import Case
-from tests.cluster.node import LENDERS
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import borrowed
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.scenarios import witness
 from tests.cluster.shared.real import real
 from tests.cluster.shared.wire import MERGE, SLICES, slice_of
 

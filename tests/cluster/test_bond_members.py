@@ -8,8 +8,9 @@ from dragoman_multus._definition.generated import device_class
 from dragoman_multus._definition.translate import translate
 from dragoman_multus._pod.annotation import parse_annotation
 from dragoman_multus._pod.claims import claim_spec
-from tests.cluster import build, objects
-from tests.cluster.agent import DRIVER
+from tests.cluster.harness import objects
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.programs import build
 
 BOND = {"type": "bond", "mode": "active-backup", "failOverMac": 1, "miimon": "100", "linksInContainer": True}
 BOND |= {"links": [{"name": "net1"}, {"name": "net2"}]}

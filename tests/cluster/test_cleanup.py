@@ -6,10 +6,12 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.cluster import files, objects, witness
-from tests.cluster.api import Object
-from tests.cluster.case import Case
-from tests.cluster.node import LENDERS
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.scenarios import witness
 
 MANY = {"lab": 78, "uplink": 8, "shared": 14}
 """Pods of each class that one node is drained of: 100, of the 110 that a kubelet takes by default."""

@@ -5,8 +5,9 @@ import pytest
 from dragoman_addresses import cni_provider
 from dragoman_addresses.settings import CniNetwork, CniSettings
 from dragoman_testkit.contract import AddressProviderContract
-from tests.cluster import objects, runtime
-from tests.cluster.part import Part
+from tests.cluster.harness import objects
+from tests.cluster.harness.machines.part import Part
+from tests.cluster.harness.programs import runtime
 
 WIRE = "uplink1-wire"
 

@@ -8,11 +8,13 @@ from collections import Counter
 
 import pytest
 
-from tests.cluster import configs, files, objects
-from tests.cluster.configs import cluster_config, manifest
-from tests.cluster.controller import Controller
-from tests.cluster.parts import authority
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.driver import configs
+from tests.cluster.harness.driver.configs import cluster_config, manifest
+from tests.cluster.harness.driver.controller import Controller
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.parts import authority
+from tests.cluster.harness.waiting import until
 
 CONFLICT = "dragoman.dev/ConflictingClusterConfiguration"
 

@@ -8,15 +8,18 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.cluster import build, files, objects, pools
-from tests.cluster import controller as controllers
-from tests.cluster.agent import DRIVER as DRAGOMAN
-from tests.cluster.api import ApiError, Object
-from tests.cluster.case import Case
-from tests.cluster.controller import Controller
-from tests.cluster.node import Node
-from tests.cluster.pools import Pools, Requests
-from tests.cluster.worlds import manifest
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError, Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import controller as controllers
+from tests.cluster.harness.driver.agent import DRIVER as DRAGOMAN
+from tests.cluster.harness.driver.controller import Controller
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.node import Node
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.scenarios import pools
+from tests.cluster.harness.scenarios.pools import Pools, Requests
+from tests.cluster.harness.scenarios.worlds import manifest
 
 WORLDS = (25, 65, 76)
 DRIVER = "grown.example.com"

@@ -8,10 +8,12 @@ import pytest
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._pod.admission import template_name
-from tests.cluster import helm, multus, objects
-from tests.cluster.agent import DRIVER
-from tests.cluster.api import ApiError
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.waiting import until
 
 NAMESPACE, RELEASE = "controller-policy", "limited"
 LABEL, STATUS = "multus.dragoman.dev/driver", "multus.dragoman.dev/status"

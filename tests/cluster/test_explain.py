@@ -9,9 +9,11 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from tests.cluster import build, objects, stuck
-from tests.cluster.api import Object
-from tests.cluster.case import Case
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.scenarios import stuck
 
 
 @pytest.mark.parametrize("kind", stuck.STUCK)

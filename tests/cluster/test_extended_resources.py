@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.cluster import build
-from tests.cluster.objects import container, device_class, pod
+from tests.cluster.harness.objects import container, device_class, pod
+from tests.cluster.harness.programs import build
 
 pytestmark = pytest.mark.skipif(build.minor() < 36, reason="DRAExtendedResource is off by default before 1.36")
 

@@ -9,8 +9,9 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.clients import KubeClients
 from dragoman.model.slices.slice import Placed, split
 from dragoman_hookspecs import ApiRefused, CounterConsumption, CounterSet, Device, Taint
-from tests.cluster import build, files, parts
-from tests.cluster.waiting import until
+from tests.cluster.harness.nodes import files, parts
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.waiting import until
 
 AUTHENTICATION = "authentication.k8s.io/v1"
 

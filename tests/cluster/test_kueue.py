@@ -7,14 +7,16 @@ import sys
 import pytest
 import yaml
 
-from tests.cluster import agent_image, helm, multus, objects
-from tests.cluster.case import Case
-from tests.cluster.cluster import fresh_cluster
-from tests.cluster.conftest import require_root, showing_logs
-from tests.cluster.kueue import API_VERSION, QUEUE_LABEL, Kueue, built
-from tests.cluster.multus import annotated, definition
-from tests.cluster.node import LENDERS
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.nodes.cluster import fresh_cluster
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.projects.kueue import API_VERSION, QUEUE_LABEL, Kueue, built
+from tests.cluster.harness.projects.multus import annotated, definition
+from tests.cluster.harness.session import require_root, showing_logs
+from tests.cluster.harness.waiting import until
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES, pytest.mark.timeout(3600)]
 

@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 
-from tests.cluster import objects
+from tests.cluster.harness import objects
 from tests.e2e import thirdparty
 
 SOURCE = """

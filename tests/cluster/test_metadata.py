@@ -9,11 +9,11 @@ import pytest
 
 from dragoman_metadata import NoMetadata, read_claim, read_template_claim
 from dragoman_metadata.model import BASE, NetworkData
-from tests.cluster import build, files
-from tests.cluster.agent import DRIVER, Agent
-from tests.cluster.api import Object
-from tests.cluster.case import Case
-from tests.cluster.objects import (
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver.agent import DRIVER, Agent
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.objects import (
     FOREVER,
     claim,
     config,
@@ -27,7 +27,8 @@ from tests.cluster.objects import (
     subrequest,
     template,
 )
-from tests.cluster.tools import Failed
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.tools import Failed
 
 NET1: Object = {"podIfName": "net1", "addresses": ["192.0.2.10/24"]}
 OTHER_DRIVER = "other.dragoman.dev"

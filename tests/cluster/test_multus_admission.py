@@ -8,11 +8,13 @@ import time
 import pytest
 
 from dragoman_multus._pod.admission import MAX_LENGTH, admit
-from tests.cluster import helm, multus, objects
-from tests.cluster.agent import request_token
-from tests.cluster.api import ApiError
-from tests.cluster.multus import NETWORKS, STATUS, annotated
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.driver.agent import request_token
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.projects.multus import NETWORKS, STATUS, annotated
+from tests.cluster.harness.waiting import until
 
 pytestmark = multus.NEEDS_MUTATING_POLICIES
 

@@ -5,9 +5,12 @@ import re
 
 import pytest
 
-from tests.cluster import files, flows, helm, neighbours, parts
-from tests.cluster.cluster import run_helm
-from tests.cluster.tools import Failed
+from tests.cluster.harness.nodes import files, parts
+from tests.cluster.harness.nodes.cluster import run_helm
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import neighbours
+from tests.cluster.harness.scenarios import flows
+from tests.cluster.harness.tools import Failed
 
 
 def test_a_webhook_is_named_and_only_denied_kinds_that_exist_make_the_report_incomplete(case):

@@ -5,11 +5,14 @@ import re
 
 import pytest
 
-from tests.addresses import velero
-from tests.addresses.objects import address_pool
-from tests.cluster import controller, helm, multus, objects
-from tests.cluster.case import Case
-from tests.cluster.tools import Failed
+from tests.cluster.harness import objects
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import controller
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.tools import Failed
+from tests.objects import velero
+from tests.objects.addresses import address_pool
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 

@@ -9,14 +9,16 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster import agent, build, files
 from tests.cluster.__main__ import DISK
-from tests.cluster.case import Case
-from tests.cluster.machine import fresh_disk
-from tests.cluster.node import UPLINKS
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import agent
+from tests.cluster.harness.machines.machine import fresh_disk
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.node import UPLINKS
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.tools import Failed, again, environment, run
+from tests.cluster.harness.waiting import until
 from tests.cluster.shared import runtimes
-from tests.cluster.tools import Failed, again, environment, run
-from tests.cluster.waiting import until
 
 ROOT = Path(__file__).parents[2]
 STARTED = """

@@ -4,7 +4,9 @@ import json
 
 import pytest
 
-from tests.cluster import build, files, objects
+from tests.cluster.harness import objects
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.programs import build
 
 pytestmark = pytest.mark.skipif(build.minor() < 37, reason="node-allocatable resources need Kubernetes 1.37")
 

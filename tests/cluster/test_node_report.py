@@ -4,9 +4,11 @@ import json
 
 import pytest
 
-from tests.cluster import files, helm, objects
-from tests.cluster.container_runtime import CONTAINERD
-from tests.cluster.parts import authority
+from tests.cluster.harness import objects
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.container_runtime import CONTAINERD
+from tests.cluster.harness.nodes.parts import authority
+from tests.cluster.harness.programs import helm
 
 CRD = f"--filename={helm.DEPLOY / 'crds' / 'nodereports.yaml'}"
 

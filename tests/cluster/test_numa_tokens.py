@@ -5,10 +5,10 @@ import signal
 
 import pytest
 
-from tests.cluster import agent as agents
-from tests.cluster import objects
-from tests.cluster.case import Case
-from tests.cluster.conftest import running_node
+from tests.cluster.harness import objects
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import agent as agents
+from tests.cluster.harness.session import running_node
 
 pytestmark = pytest.mark.extended
 

@@ -6,7 +6,7 @@ import pytest
 
 from tests.chaos import planted, schedule
 from tests.chaos.run import NODES, run
-from tests.cluster.conftest import require_root
+from tests.cluster.harness.session import require_root
 
 
 @pytest.mark.extended

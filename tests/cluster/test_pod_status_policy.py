@@ -2,10 +2,13 @@
 
 import pytest
 
-from tests.cluster import files, helm, multus, objects
-from tests.cluster.agent import request_token
-from tests.cluster.api import ApiError
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.driver.agent import request_token
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.waiting import until
 
 ANNOTATION = {"metadata": {"annotations": {multus.STATUS: "[]"}}}
 OTHER_CHANGES = [

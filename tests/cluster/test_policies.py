@@ -5,10 +5,12 @@ import contextlib
 import pytest
 
 from dragoman.model.spelling import near_miss
-from tests.cluster import controller, helm, objects
-from tests.cluster.agent import DRIVER, request_token
-from tests.cluster.api import ApiError
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.driver import controller
+from tests.cluster.harness.driver.agent import DRIVER, request_token
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.waiting import until
 
 GPU = "gpu.example.com"
 RBAC = "rbac.authorization.k8s.io"

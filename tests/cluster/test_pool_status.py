@@ -6,11 +6,12 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.cluster import build, pools
-from tests.cluster.api import Object
-from tests.cluster.case import Case
-from tests.cluster.pools import Pools, Requests
-from tests.cluster.worlds import manifest
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.scenarios import pools
+from tests.cluster.harness.scenarios.pools import Pools, Requests
+from tests.cluster.harness.scenarios.worlds import manifest
 
 pytestmark = pytest.mark.skipif(build.minor() < 36, reason="clusters answer requests from 1.36 on")
 

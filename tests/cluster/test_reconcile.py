@@ -4,7 +4,7 @@ import pytest
 
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
-from tests.cluster.objects import claim, config, container, of_claim, of_template, pod, request, template
+from tests.cluster.harness.objects import claim, config, container, of_claim, of_template, pod, request, template
 
 NET1 = [config({"podIfName": "net1", "addresses": ["192.0.2.10/24"]})]
 

@@ -7,10 +7,11 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.cluster import build, witness
-from tests.cluster.agent import DRIVER, request_token
-from tests.cluster.api import Object
-from tests.cluster.case import Case
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver.agent import DRIVER, request_token
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.scenarios import witness
 from tests.cluster.shared.real import real
 from tests.cluster.shared.wire import Answer
 

@@ -4,8 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.addresses.objects import address_pool
-from tests.cluster import files, objects
+from tests.cluster.harness import objects
+from tests.cluster.harness.nodes import files
+from tests.objects.addresses import address_pool
 
 CRDS = [f"--filename={path}" for path in (Path(__file__).parents[2] / "deploy" / "crds").glob("address*.yaml")]
 GATEWAY, REMOTE, WIRE = "198.18.0.1", "198.19.0.1", "uplink1-wire"

@@ -3,9 +3,9 @@
 import contextlib
 
 from dragoman_testkit._dhcp_server import Offer, Received, serving
-from tests.cluster import objects
-from tests.cluster.container_runtime import RUNTIME, SOCKET
-from tests.cluster.node import LENDERS
+from tests.cluster.harness import objects
+from tests.cluster.harness.nodes.container_runtime import RUNTIME, SOCKET
+from tests.cluster.harness.nodes.node import LENDERS
 
 
 def start(case, name, device_class, parameters, **spec):

@@ -8,11 +8,13 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.cluster import borrowed, image, objects
-from tests.cluster.agent import DRIVER
-from tests.cluster.api import Object
-from tests.cluster.case import Case
-from tests.cluster.node import LENDERS
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import borrowed
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.programs import image
 
 EXAMPLES = Path(__file__).parents[2] / "deploy" / "examples"
 

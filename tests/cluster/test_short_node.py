@@ -11,11 +11,14 @@ import pytest
 import yaml
 
 from dragoman_testkit.sysfs import FakeSysfs, write_files
-from tests.cluster import agent as agents
-from tests.cluster import controller, helm, multus, objects
-from tests.cluster.case import Case
-from tests.cluster.conftest import running_node
-from tests.cluster.node import LENDERS
+from tests.cluster.harness import objects
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import agent as agents
+from tests.cluster.harness.driver import controller
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.session import running_node
 from tests.cluster.test_training import NUMA, example, gpu_objects
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.cluster import configs
-from tests.cluster.api import ApiError
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.driver import configs
 
 POOL_CRD = Path(__file__).parents[2] / "deploy" / "crds" / "addresspools.yaml"
 RANGES = {"ranges": [{"cidr": "192.0.2.0/24"}]}

@@ -8,12 +8,14 @@ import grpc
 import pytest
 
 from dragoman.kubelet._proto import podresources_pb2
-from tests.cluster import borrowed, build, files
-from tests.cluster.agent import DRIVER
-from tests.cluster.api import Object
-from tests.cluster.case import Case
-from tests.cluster.node import LENDERS
-from tests.cluster.objects import claim, config, container, of_claim, of_template, pod, request, template
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver import borrowed
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.objects import claim, config, container, of_claim, of_template, pod, request, template
+from tests.cluster.harness.programs import build
 
 NET1: Object = {"podIfName": "net1", "addresses": ["192.0.2.10/24", "2001:db8::10/64"], "mac": "02:00:00:00:00:10"}
 TOLD = build.minor() >= 36

@@ -5,8 +5,9 @@ import contextlib
 import pytest
 import yaml
 
-from tests.cluster import helm, objects
-from tests.cluster.node import LENDERS
+from tests.cluster.harness import objects
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.programs import helm
 from tests.cluster.shared import kubelets
 from tests.cluster.shared.preparing import PREPARE, registered
 

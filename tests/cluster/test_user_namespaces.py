@@ -6,10 +6,13 @@ import signal
 import pytest
 
 from dragoman_metadata.model import BASE
-from tests.cluster import init, mapped_guard, objects, other_runtimes, witness
-from tests.cluster.conftest import require_root
-from tests.cluster.container_runtime import CONTAINERD, IS_CRIO, RUNTIME
-from tests.cluster.machine import fresh_disk
+from tests.cluster.harness import objects
+from tests.cluster.harness.machines import init
+from tests.cluster.harness.machines.machine import fresh_disk
+from tests.cluster.harness.nodes.container_runtime import CONTAINERD, IS_CRIO, RUNTIME
+from tests.cluster.harness.programs import other_runtimes
+from tests.cluster.harness.scenarios import mapped_guard, witness
+from tests.cluster.harness.session import require_root
 from tests.compat import releases
 
 pytestmark = pytest.mark.skipif(CONTAINERD == "1.7", reason="the kubelet needs containerd 2 for user namespaces")

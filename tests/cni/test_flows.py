@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from tests.cluster import runtime
+from tests.cluster.harness.programs import runtime
 from tests.cni.flows import comparison
 from tests.cni.flows.scenarios import Scenario, generate, link
 from tests.cni.flows.topology import LANS

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster import runtime
+from tests.cluster.harness.programs import runtime
 from tests.cni import bench, intended
 from tests.cni.networks import IN_THE_LAB, ON_ANY_KERNEL
 from tests.e2e.workplace import workplace

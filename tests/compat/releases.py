@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from hatchling.builders.wheel import WheelBuilder
 
-from tests.cluster import cache
+from tests.cluster.harness.programs import cache
 
 FIRST, SECOND = "4f65ea9a379985ce8bfae77da5ea26c1cfe21af1", "14ee1fc4c994bae3991938d48b713a6ad16801ea"
 V0_1_1, V0_1_2 = "cd14149860b19ba0fc075188f303b81882ed5c87", "f5d1af59bba879a36abe54d26b01f6e901acb47e"

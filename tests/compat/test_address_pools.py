@@ -16,8 +16,8 @@ from dragoman_addresses.spec import POOLS
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
 from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.pool.cluster import MemoryCluster
-from tests.addresses.objects import NODES, address_pool, node_object
 from tests.compat.releases import V0_1_3
+from tests.objects.addresses import NODES, address_pool, node_object
 
 ROOT = Path(__file__).parents[2]
 SOURCES = "plugins/addresses/src/dragoman_addresses"

@@ -19,8 +19,8 @@ from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
 from dragoman_kit.causes import NodeCauses
 from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.integration.conftest import api  # noqa: F401 - a fixture
-from tests.addresses.objects import NODES, node_object
 from tests.compat.stored import POLICIES, RELEASES, SINCE_0_1_1, SINCE_0_1_2, SINCE_0_1_3, opened, records
+from tests.objects.addresses import NODES, node_object
 
 CRDS = Path(__file__).parents[2] / "deploy/crds"
 

@@ -7,7 +7,7 @@ import json
 import sys
 import time
 
-from tests.cluster.tools import Failed
+from tests.cluster.harness.tools import Failed
 from tests.differential import bench, build, compare, worlds
 from tests.differential.releases import DEFAULT, RELEASES
 from tests.differential.trial import Finding, Outcome, Trial

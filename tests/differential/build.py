@@ -10,8 +10,8 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from tests.cluster import cache, toolchain
-from tests.cluster.tools import again, run
+from tests.cluster.harness.programs import cache, toolchain
+from tests.cluster.harness.tools import again, run
 from tests.differential.releases import DEFAULT, TOOLCHAINS
 
 _SOURCE = Path(__file__).parent / "upstream"

@@ -2,7 +2,7 @@
 
 import re
 
-from tests.cluster import tutorial
+from tests.cluster.harness.nodes import tutorial
 from tests.docs.tutorial import WORKSPACE
 
 

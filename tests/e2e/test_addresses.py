@@ -3,8 +3,8 @@
 import ipaddress
 import shutil
 
-from tests.addresses.objects import address_pool
 from tests.e2e.trial import eventually
+from tests.objects.addresses import address_pool
 
 POOLED = {"podIfName": "net1", "addressFrom": {"pool": "storage"}}
 

@@ -2,7 +2,7 @@
 
 import subprocess
 
-from tests.addresses.objects import address_pool
+from tests.objects.addresses import address_pool
 
 POOLED = {"podIfName": "net1", "addressFrom": {"pool": "lan"}}
 

@@ -7,9 +7,9 @@ import subprocess
 
 import pytest
 
-from tests.addresses.objects import address_pool
 from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
+from tests.objects.addresses import address_pool
 
 pytestmark = pytest.mark.nftables
 

@@ -3,9 +3,9 @@
 import subprocess
 
 from dragoman_kit import netns
-from tests.addresses.objects import address_pool
 from tests.e2e import objects
 from tests.e2e.trial import eventually
+from tests.objects.addresses import address_pool
 
 
 def ip(trial, arguments):

@@ -16,8 +16,8 @@ import sysconfig
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 
-from tests.cluster import cache, runtime
-from tests.cluster.tools import Failed, run
+from tests.cluster.harness.programs import cache, runtime
+from tests.cluster.harness.tools import Failed, run
 from tests.lab.vm import build, qemu
 
 _TIMEOUT = 7200

@@ -4,7 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster import mapped_guard, runtime
+from tests.cluster.harness.programs import runtime
+from tests.cluster.harness.scenarios import mapped_guard
 from tests.lab.features import needs, since
 from tests.lab.hardware import sh
 

@@ -8,7 +8,7 @@ from click.testing import CliRunner
 
 from dragoman_addresses._command import command
 from dragoman_hookspecs import ApiRefused, DragomanError
-from tests.addresses.objects import address_pool, claim
+from tests.objects.addresses import address_pool, claim
 
 NODE = {"kind": "Node", "metadata": {"name": "a"}, "status": {"addresses": [{"address": "10.0.0.1"}, {"address": "a"}]}}
 CLAIMS = [

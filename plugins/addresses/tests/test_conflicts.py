@@ -8,7 +8,7 @@ from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import read_pool
-from tests.addresses.objects import address_pool, claim
+from tests.objects.addresses import address_pool, claim
 
 IP = "192.0.2.5"
 

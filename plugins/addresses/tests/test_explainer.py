@@ -2,7 +2,7 @@
 
 from dragoman_addresses._explainer import explain_duplicates, explain_holders, explain_pool_names
 from dragoman_hookspecs import ExplainSubject
-from tests.addresses.objects import claim
+from tests.objects.addresses import claim
 
 OWN = claim("web", "192.0.2.10/24")
 

@@ -8,8 +8,8 @@ import re
 import uuid
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from tests.cluster import files
-from tests.cluster.api import Api, Object
+from tests.cluster.harness.api import Api, Object
+from tests.cluster.harness.nodes import files
 
 _NODE_NETWORK = ipaddress.ip_network("10.78.0.0/16")
 _DAY = 24 * 3600

@@ -7,8 +7,8 @@ import socket
 import threading
 from urllib.parse import urlsplit
 
-from tests.cluster import files
-from tests.cluster.spaces import Spaces
+from tests.cluster.harness.machines.spaces import Spaces
+from tests.cluster.harness.nodes import files
 
 
 class Meter:

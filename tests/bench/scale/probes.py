@@ -12,9 +12,9 @@ from collections.abc import Callable, Sequence
 from tests.bench.process import memory, peak_memory, precise_cpu_seconds
 from tests.bench.scale.results import CPU, MEAN, MEDIAN, PEAK, RECEIVED, Figures
 from tests.bench.scale.site import SCHEDULER, TIMEOUT, Site
-from tests.cluster import objects
-from tests.cluster.api import Object
-from tests.cluster.waiting import NotReached, until
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.waiting import NotReached, until
 
 _NEVER = 90
 """Seconds after which a pod counts as never scheduled."""

@@ -14,9 +14,9 @@ from dragoman_testkit.sysfs import FakeSysfs, write_files
 from tests.bench.scale import copies, probes
 from tests.bench.scale.results import Record
 from tests.bench.scale.site import CONTROLLER_MANAGER, SCHEDULER, Site
-from tests.cluster import multus
-from tests.cluster.api import Object
-from tests.cluster.waiting import until
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.waiting import until
 
 _RESOURCES = {f"rail{number}": f"example.com/rail{number}" for number in range(8)}
 _VFS = 8

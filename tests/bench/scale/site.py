@@ -19,12 +19,15 @@ import yaml
 
 from tests.bench.scale import store
 from tests.bench.scale.meter import Meter
-from tests.cluster import agent, controller, files, helm, multus, parts
-from tests.cluster.api import Object
-from tests.cluster.machine import fresh_disk
-from tests.cluster.node import Node
-from tests.cluster.part import Part
-from tests.cluster.tools import run
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.driver import agent, controller
+from tests.cluster.harness.machines.machine import fresh_disk
+from tests.cluster.harness.machines.part import Part
+from tests.cluster.harness.nodes import files, parts
+from tests.cluster.harness.nodes.node import Node
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.tools import run
 from tests.compat import releases
 
 TIMEOUT = 600

@@ -9,8 +9,8 @@ import itertools
 import json
 from collections.abc import Iterable
 
-from tests.cluster.api import Object
-from tests.cluster.spaces import Spaces
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.machines.spaces import Spaces
 
 ETCD_OPTIONS = ["--max-request-bytes=10000000", "--quota-backend-bytes=8000000000"]
 _BATCH = 50

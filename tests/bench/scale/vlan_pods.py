@@ -11,9 +11,10 @@ from dragoman_addresses import ipset
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, SEGMENT_LABEL, holder_label, segment_label
 from tests.bench.scale import copies
 from tests.bench.scale.site import Site
-from tests.cluster import files, multus
-from tests.cluster.agent import DRIVER
-from tests.cluster.api import Object
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.projects import multus
 
 TRUNK, ORIGINAL = "bond0", "original-pod"
 WHEREABOUTS = "whereabouts.cni.cncf.io"

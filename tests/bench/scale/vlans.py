@@ -11,9 +11,10 @@ from tests.bench.scale import copies, probes, store
 from tests.bench.scale.results import Record
 from tests.bench.scale.site import CONTROLLER_MANAGER, SCHEDULER, TIMEOUT, Site
 from tests.bench.scale.vlan_pods import IP_POOLS, ORIGINAL, TRUNK, WHEREABOUTS, Network, PodCopier, generated
-from tests.cluster import flows, multus
-from tests.cluster.real_multus import define_kind
-from tests.cluster.waiting import until
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.projects.real_multus import define_kind
+from tests.cluster.harness.scenarios import flows
+from tests.cluster.harness.waiting import until
 
 _PODS_PER_NODE = 20
 _MEASURED_PODS = 9

@@ -7,7 +7,7 @@ from core.agent.tests.cli.test_diff import KINDS
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from tests import forks
-from tests.cluster import helm
+from tests.cluster.harness.programs import helm
 
 pytestmark = pytest.mark.extended
 

@@ -7,13 +7,15 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from tests.cluster import files, helm, multus, parts
-from tests.cluster.agent import DRIVER
-from tests.cluster.cluster import run_helm
-from tests.cluster.conftest import require_root
-from tests.cluster.node import fresh
-from tests.cluster.part import Part
-from tests.cluster.waiting import until
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.machines.part import Part
+from tests.cluster.harness.nodes import files, parts
+from tests.cluster.harness.nodes.cluster import run_helm
+from tests.cluster.harness.nodes.node import fresh
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.session import require_root
+from tests.cluster.harness.waiting import until
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 LAN = {"type": "macvlan", "master": "uplink0", "ipam": {"type": "whereabouts", "range": "203.0.113.0/24"}}

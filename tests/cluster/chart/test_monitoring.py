@@ -6,8 +6,11 @@ import re
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from tests.addresses.objects import address_pool
-from tests.cluster import configs, controller, flows, helm, objects, prometheus
+from tests.cluster.harness import objects
+from tests.cluster.harness.driver import configs, controller
+from tests.cluster.harness.programs import helm, prometheus
+from tests.cluster.harness.scenarios import flows
+from tests.objects.addresses import address_pool
 
 MONITORED = {f"monitoring.{name}.enabled": True for name in ("serviceMonitor", "alerts", "dashboard")}
 ONE, ZERO, GONE = "1+0x200", "0+0x200", "1 1 1 stale"

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.cluster import helm
 from tests.cluster.chart.test_values import mistakes, pod_of, render
+from tests.cluster.harness.programs import helm
 
 AGENT, CONTROLLER = "DaemonSet/dragoman-agent", "Deployment/dragoman-controller"
 RULE = {"apiGroups": [""], "resources": ["configmaps"], "resourceNames": ["ports"], "verbs": ["get"]}

@@ -3,9 +3,9 @@
 import pytest
 import yaml
 
-from tests.cluster import helm
 from tests.cluster.chart.test_values import mistakes, pod_of, render
-from tests.cluster.flows import POLICY_CRD
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.scenarios.flows import POLICY_CRD
 
 CRD = f"CustomResourceDefinition/{POLICY_CRD}"
 MULTUS = {"multus.namespaces": ["a"]}

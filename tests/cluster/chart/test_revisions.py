@@ -5,12 +5,13 @@ from functools import partial
 
 import pytest
 
-from tests.cluster import helm, multus
-from tests.cluster.cluster import run_helm
-from tests.cluster.conftest import require_root
-from tests.cluster.flows import POLICY_CRD
-from tests.cluster.node import fresh
-from tests.cluster.tools import Failed, run
+from tests.cluster.harness.nodes.cluster import run_helm
+from tests.cluster.harness.nodes.node import fresh
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.scenarios.flows import POLICY_CRD
+from tests.cluster.harness.session import require_root
+from tests.cluster.harness.tools import Failed, run
 from tests.compat.releases import V0_1_2
 
 pytestmark = multus.NEEDS_MUTATING_POLICIES

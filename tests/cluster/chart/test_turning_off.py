@@ -4,9 +4,10 @@ import re
 
 import pytest
 
-from tests.cluster import helm, multus
-from tests.cluster.cluster import run_helm
-from tests.cluster.waiting import until
+from tests.cluster.harness.nodes.cluster import run_helm
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.waiting import until
 
 pytestmark = multus.NEEDS_MUTATING_POLICIES
 PAGE = (helm.DEPLOY.parent / "docs" / "multus.md").read_text()

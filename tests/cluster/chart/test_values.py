@@ -12,9 +12,9 @@ import pytest
 import yaml
 
 from dragoman.model.spelling import near_miss
-from tests.cluster import helm, prometheus
-from tests.cluster.cluster import run_helm
-from tests.cluster.tools import Failed, environment, run
+from tests.cluster.harness.nodes.cluster import run_helm
+from tests.cluster.harness.programs import helm, prometheus
+from tests.cluster.harness.tools import Failed, environment, run
 
 SCHEMA = json.loads((helm.CHART / "values.schema.json").read_text())
 DEFAULTS = yaml.safe_load((helm.CHART / "values.yaml").read_text())

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.cluster import agent_image
-from tests.cluster.conftest import running_node
 from tests.cluster.daemonset.release import PodAgent
+from tests.cluster.harness.programs import agent_image
+from tests.cluster.harness.session import running_node
 
 
 @pytest.fixture(scope="package")

@@ -9,12 +9,13 @@ import signal
 from collections.abc import Mapping
 from typing import Any
 
-from tests.cluster import files, helm
-from tests.cluster.agent import POOLS, Agent
-from tests.cluster.api import Object
-from tests.cluster.cluster import CHART_VALUES, pod_logs, run_helm
-from tests.cluster.node import Node
-from tests.cluster.waiting import PATIENCE, until
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.driver.agent import POOLS, Agent
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.cluster import CHART_VALUES, pod_logs, run_helm
+from tests.cluster.harness.nodes.node import Node
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.waiting import PATIENCE, until
 
 _LABEL = "dragoman.invalid/agent"
 """The DaemonSet selects nodes with this label. Removing it keeps a killed agent from being restarted."""

@@ -7,11 +7,12 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from tests.cluster import agent as agents
-from tests.cluster import helm, objects
-from tests.cluster.api import ApiError
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.driver import agent as agents
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.waiting import until
 from tests.cluster.shared.wire import slice_of
-from tests.cluster.waiting import until
 
 SIXTEEN = [f"192.0.2.{host}/24" for host in range(1, 17)]
 GOOD = {

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster import objects
+from tests.cluster.harness import objects
 
 PARAMETERS = {
     "podIfName": "net1",

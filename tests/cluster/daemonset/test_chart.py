@@ -6,8 +6,8 @@ import re
 import pytest
 import yaml
 
-from tests.cluster import helm, prometheus
-from tests.cluster.tools import Failed
+from tests.cluster.harness.programs import helm, prometheus
+from tests.cluster.harness.tools import Failed
 
 VALUE_SETS = {
     "default": {},

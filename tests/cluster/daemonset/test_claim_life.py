@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import json
 
-from tests.cluster import files
-from tests.cluster.agent import DRIVER
-from tests.cluster.api import Object
-from tests.cluster.case import Case
-from tests.cluster.node import LENDERS
-from tests.cluster.objects import (
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.objects import (
     FOREVER,
     NAMED_CAPACITY,
     claim,

@@ -11,12 +11,13 @@ from typing import Any
 import pytest
 
 from dragoman_hookspecs import DragomanError
-from tests.cluster import objects, witness
-from tests.cluster.agent import Agent
-from tests.cluster.case import Case
-from tests.cluster.container_runtime import RUNTIME
-from tests.cluster.relay import Relay
-from tests.cluster.witness import HEALED_WITHIN, restarts
+from tests.cluster.harness import objects
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver.agent import Agent
+from tests.cluster.harness.nodes.container_runtime import RUNTIME
+from tests.cluster.harness.scenarios import witness
+from tests.cluster.harness.scenarios.witness import HEALED_WITHIN, restarts
+from tests.cluster.harness.wire.relay import Relay
 from tests.e2e import thirdparty
 from tests.e2e.thirdparty import Script
 

@@ -2,8 +2,10 @@
 
 import pytest
 
-from tests.cluster import helm, multus, objects
-from tests.cluster.flows import POLICY_CRD
+from tests.cluster.harness import objects
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.scenarios.flows import POLICY_CRD
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 

@@ -2,9 +2,10 @@
 
 import pytest
 
-from tests.cluster import files, witness
-from tests.cluster.container_runtime import CONTAINERD, IS_CRIO, RUNTIME
 from tests.cluster.daemonset.release import is_ready
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.container_runtime import CONTAINERD, IS_CRIO, RUNTIME
+from tests.cluster.harness.scenarios import witness
 
 
 def reported(case, reason, text):

@@ -5,11 +5,13 @@ import sys
 
 import pytest
 
-from tests.cluster import agent_image, helm, objects, witness
-from tests.cluster.agent import DRIVER
 from tests.cluster.daemonset.release import is_ready
 from tests.cluster.daemonset.test_restarts import slices
-from tests.cluster.tools import Failed
+from tests.cluster.harness import objects
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.scenarios import witness
+from tests.cluster.harness.tools import Failed
 
 
 def runs_only(case, tag):

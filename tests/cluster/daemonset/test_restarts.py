@@ -8,12 +8,13 @@ from collections.abc import Iterator, Sequence
 
 import pytest
 
-from tests.cluster import objects, witness
-from tests.cluster.agent import DRIVER
-from tests.cluster.case import Case
-from tests.cluster.container_runtime import IS_CRIO, RUNTIME
-from tests.cluster.files import NODE
-from tests.cluster.witness import restarts
+from tests.cluster.harness import objects
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes.container_runtime import IS_CRIO, RUNTIME
+from tests.cluster.harness.nodes.files import NODE
+from tests.cluster.harness.scenarios import witness
+from tests.cluster.harness.scenarios.witness import restarts
 
 
 @pytest.fixture

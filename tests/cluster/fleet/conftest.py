@@ -4,10 +4,10 @@ import itertools
 
 import pytest
 
-from tests.cluster import agent_image
-from tests.cluster.case import Case
-from tests.cluster.cluster import fresh_cluster
-from tests.cluster.conftest import require_root, showing_logs
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.nodes.cluster import fresh_cluster
+from tests.cluster.harness.programs import agent_image
+from tests.cluster.harness.session import require_root, showing_logs
 
 _NUMBERS = itertools.count(1)
 

@@ -10,12 +10,14 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.addresses.objects import address_pool
-from tests.cluster import flows, multus, objects
-from tests.cluster.api import ApiError
-from tests.cluster.connectivity import run, start
 from tests.cluster.fleet import bridges
-from tests.cluster.switch import port
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.driver.connectivity import run, start
+from tests.cluster.harness.machines.switch import port
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.scenarios import flows
+from tests.objects.addresses import address_pool
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 

@@ -9,8 +9,11 @@ import pytest
 
 from tests.chaos import kernel, processes, rules
 from tests.chaos.loop import Loop
-from tests.cluster import etcd, flows, multus, objects, parts
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.nodes import etcd, parts
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.scenarios import flows
+from tests.cluster.harness.waiting import until
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended, pytest.mark.usefixtures("release")]
 

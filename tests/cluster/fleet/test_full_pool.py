@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster import multus
+from tests.cluster.harness.projects import multus
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 ONE = {"type": "macvlan", "master": "uplink0", "ipam": {"type": "whereabouts", "range": "198.18.0.1-198.18.0.1/24"}}

@@ -6,9 +6,10 @@ import sys
 
 import pytest
 
-from tests.cluster import agent_image, helm, multus
-from tests.cluster.case import Case
-from tests.cluster.tools import environment
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.tools import environment
 from tests.compat.releases import V0_1_2, create_environment
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]

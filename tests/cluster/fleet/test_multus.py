@@ -7,9 +7,12 @@ import sys
 import pytest
 import yaml
 
-from tests.cluster import connectivity, helm, image, multus, neighbours, objects
-from tests.cluster.multus import NETWORKS, STATUS, annotated, definition
-from tests.cluster.node import LENDERS
+from tests.cluster.harness import objects
+from tests.cluster.harness.driver import connectivity
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.programs import helm, image
+from tests.cluster.harness.projects import multus, neighbours
+from tests.cluster.harness.projects.multus import NETWORKS, STATUS, annotated, definition
 
 pytestmark = multus.NEEDS_MUTATING_POLICIES
 

@@ -6,8 +6,10 @@ import re
 import pytest
 import yaml
 
-from tests.cluster import helm, image, multus, objects
-from tests.cluster.multus import NETWORKS, STATUS, annotated, definition
+from tests.cluster.harness import objects
+from tests.cluster.harness.programs import helm, image
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.projects.multus import NETWORKS, STATUS, annotated, definition
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 

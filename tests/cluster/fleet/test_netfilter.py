@@ -6,11 +6,15 @@ from http.client import HTTPConnection
 
 import pytest
 
-from tests.cluster import build, files, flows, multus, objects
-from tests.cluster.cluster_network import DOMAIN
 from tests.cluster.fleet import bridges
-from tests.cluster.flows import CLOSED, FOR_CLASS, OPEN
-from tests.cluster.tools import Failed
+from tests.cluster.harness import objects
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.cluster_network import DOMAIN
+from tests.cluster.harness.programs import build
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.scenarios import flows
+from tests.cluster.harness.scenarios.flows import CLOSED, FOR_CLASS, OPEN
+from tests.cluster.harness.tools import Failed
 from tests.e2e.netfilter import source_seen
 
 SUBNET = "198.18.7.0/24"

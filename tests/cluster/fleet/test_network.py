@@ -4,10 +4,12 @@ import ipaddress
 
 import pytest
 
-from tests.addresses.objects import address_pool
-from tests.cluster import files, helm, objects
-from tests.cluster.agent import DRIVER
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.waiting import until
+from tests.objects.addresses import address_pool
 
 RANGE = "198.18.0.0/24"
 VALUES = {

@@ -6,7 +6,8 @@ import sys
 import pytest
 import yaml
 
-from tests.cluster import helm, multus
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 

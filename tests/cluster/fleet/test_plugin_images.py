@@ -10,12 +10,13 @@ import sys
 import pytest
 import yaml
 
-from tests.addresses.objects import address_pool
-from tests.cluster import agent_image, helm, image, objects
 from tests.cluster.daemonset.release import is_ready
 from tests.cluster.fleet.test_network import RANGE, VALUES, address, ping
-from tests.cluster.tools import Failed, run
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.programs import agent_image, helm, image
+from tests.cluster.harness.tools import Failed, run
+from tests.cluster.harness.waiting import until
+from tests.objects.addresses import address_pool
 
 pytestmark = pytest.mark.extended
 

@@ -6,11 +6,14 @@ import time
 import pytest
 
 from tests.chaos.loop import Loop
-from tests.cluster import agent_image, flows, helm, multus, objects
-from tests.cluster.api import ApiError
-from tests.cluster.case import Case
-from tests.cluster.flows import CLOSED, FOR_CLASS, FOR_DEFINITION, OPEN
-from tests.cluster.waiting import until
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.scenarios import flows
+from tests.cluster.harness.scenarios.flows import CLOSED, FOR_CLASS, FOR_DEFINITION, OPEN
+from tests.cluster.harness.waiting import until
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 

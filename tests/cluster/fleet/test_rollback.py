@@ -10,10 +10,11 @@ from dragoman_bridge._kernel import can_filter
 from tests.chaos import installation, rules
 from tests.chaos.checker import NAMESPACE, Checker
 from tests.chaos.workload import SHAPES, Need, Shape, Workload
-from tests.cluster import agent_image, helm, multus
 from tests.cluster.fleet.test_upgrades import TIMEOUT, Fleet
-from tests.cluster.node import UPLINKS
-from tests.cluster.waiting import until
+from tests.cluster.harness.nodes.node import UPLINKS
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.waiting import until
 from tests.compat.releases import V0_1_3
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]

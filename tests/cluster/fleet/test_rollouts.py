@@ -11,10 +11,10 @@ from datetime import datetime
 import pytest
 import yaml
 
-from tests.cluster import agent_image, helm
-from tests.cluster.agent_image import RELEASED, STANDARD
 from tests.cluster.daemonset.release import is_ready
-from tests.cluster.waiting import until
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.programs.agent_image import RELEASED, STANDARD
+from tests.cluster.harness.waiting import until
 
 pytestmark = pytest.mark.extended
 

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.cluster import multus, tutorial
+from tests.cluster.harness.nodes import tutorial
+from tests.cluster.harness.projects import multus
 from tests.docs.tutorial import follow, steps
 
 pytestmark = pytest.mark.extended

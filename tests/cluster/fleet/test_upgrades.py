@@ -12,11 +12,11 @@ import pytest
 from tests.chaos import installation
 from tests.chaos.checker import Checker
 from tests.chaos.workload import Workload
-from tests.cluster import agent_image, helm
-from tests.cluster.agent_image import RELEASED, STANDARD
 from tests.cluster.daemonset.release import is_ready
-from tests.cluster.node import Node
-from tests.cluster.waiting import until
+from tests.cluster.harness.nodes.node import Node
+from tests.cluster.harness.programs import agent_image, helm
+from tests.cluster.harness.programs.agent_image import RELEASED, STANDARD
+from tests.cluster.harness.waiting import until
 from tests.e2e import thirdparty
 
 pytestmark = pytest.mark.extended

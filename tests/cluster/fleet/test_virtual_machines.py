@@ -4,11 +4,13 @@ import json
 
 import pytest
 
-from tests.addresses.objects import address_pool
-from tests.cluster import helm, multus, neighbours, objects
-from tests.cluster.agent import DRIVER
-from tests.cluster.multus import NETWORKS, STATUS, annotated, definition
-from tests.cluster.real_multus import define_kind
+from tests.cluster.harness import objects
+from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus, neighbours
+from tests.cluster.harness.projects.multus import NETWORKS, STATUS, annotated, definition
+from tests.cluster.harness.projects.real_multus import define_kind
+from tests.objects.addresses import address_pool
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 

@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster import agent_image
-from tests.cluster.cluster import Cluster
-from tests.cluster.conftest import require_root, showing_logs
-from tests.cluster.machine import fresh_disk
-from tests.cluster.real_multus import RealMultus
+from tests.cluster.harness.machines.machine import fresh_disk
+from tests.cluster.harness.nodes.cluster import Cluster
+from tests.cluster.harness.programs import agent_image
+from tests.cluster.harness.projects.real_multus import RealMultus
+from tests.cluster.harness.session import require_root, showing_logs
 
 
 @pytest.fixture(scope="package")

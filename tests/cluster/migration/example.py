@@ -4,7 +4,9 @@ import json
 
 import yaml
 
-from tests.cluster import image, objects, tutorial
+from tests.cluster.harness import objects
+from tests.cluster.harness.nodes import tutorial
+from tests.cluster.harness.programs import image
 from tests.docs.tutorial import WORKSPACE
 
 DAEMONS = {"kube-multus-ds": ["multus-daemon"], "whereabouts": ["controlloop", "reconciler"]}

@@ -7,9 +7,9 @@ import signal
 import pytest
 import yaml
 
-from tests.cluster import multus
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.waiting import until
 from tests.cluster.migration.example import DAEMONS, shell, start_example
-from tests.cluster.waiting import until
 from tests.docs.tutorial import WORKSPACE, commands, follow
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]

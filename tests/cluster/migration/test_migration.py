@@ -4,8 +4,9 @@ import json
 
 import pytest
 
-from tests.cluster import multus, objects
-from tests.cluster.case import Case
+from tests.cluster.harness import objects
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.projects import multus
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 IP_POOL = "198.18.0.0-24"

@@ -6,15 +6,17 @@ import sys
 
 import pytest
 
-from tests.cluster import agent_image, image, multus, neighbours, objects
-from tests.cluster.api import ApiError
-from tests.cluster.case import Case
-from tests.cluster.cluster import fresh_cluster
-from tests.cluster.conftest import showing_logs
-from tests.cluster.multus import NETWORKS, STATUS, annotated, definition
-from tests.cluster.neighbours import KubeVirt, Longhorn, SriovOperator
-from tests.cluster.node import LENDERS
-from tests.cluster.real_multus import RealMultus, define_kind
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import ApiError
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.nodes.cluster import fresh_cluster
+from tests.cluster.harness.nodes.node import LENDERS
+from tests.cluster.harness.programs import agent_image, image
+from tests.cluster.harness.projects import multus, neighbours
+from tests.cluster.harness.projects.multus import NETWORKS, STATUS, annotated, definition
+from tests.cluster.harness.projects.neighbours import KubeVirt, Longhorn, SriovOperator
+from tests.cluster.harness.projects.real_multus import RealMultus, define_kind
+from tests.cluster.harness.session import showing_logs
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 

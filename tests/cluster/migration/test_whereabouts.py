@@ -2,8 +2,8 @@
 
 import json
 
-from tests.cluster import multus
-from tests.cluster.real_multus import define_kind
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.projects.real_multus import define_kind
 
 from .test_migration import namespace, pytestmark  # noqa: F401 - the marks
 

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 import pytest
 
 from dragoman_testkit.sandbox.runtime import NriOptions
-from tests.cluster import build
-from tests.cluster.node import Node
+from tests.cluster.harness.nodes.node import Node
+from tests.cluster.harness.programs import build
 from tests.cluster.shared import kubelets, runtimes
 from tests.cluster.shared.embedded import embedded
 from tests.cluster.shared.kubelets import Kubelet

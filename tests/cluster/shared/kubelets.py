@@ -17,8 +17,8 @@ import grpc
 from dragoman.aio.clock import SystemClock
 from dragoman.kubelet._proto import registration_pb2
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, Timings
-from tests.cluster import files
-from tests.cluster.node import Node
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.node import Node
 from tests.cluster.shared.pods import FakePods, Pods, RealPods
 from tests.cluster.shared.wire import slice_of
 

@@ -15,8 +15,9 @@ from typing import Any
 from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, FakeKubelet, PodSpec, PrepareFailed, UnprepareFailed
-from tests.cluster import files, objects
-from tests.cluster.node import Node
+from tests.cluster.harness import objects
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.node import Node
 from tests.cluster.shared.wire import unique
 
 NAMESPACE = "kubelets"

@@ -12,10 +12,10 @@ import grpc
 
 from dragoman.kubelet._proto import dra_v1_pb2, dra_v1beta1_pb2, health_v1_pb2, health_v1alpha1_pb2
 from dragoman.model.claims.claim import ClaimRef, PreparedDevice
+from tests.cluster.harness.waiting import until
 from tests.cluster.shared.kubelets import Driver, Handlers, Kubelet
 from tests.cluster.shared.pods import POOL, REQUEST
 from tests.cluster.shared.wire import unique
-from tests.cluster.waiting import until
 
 PREPARE, UNPREPARE = "NodePrepareResources", "NodeUnprepareResources"
 ALL = ("v1.DRAPlugin", "v1beta1.DRAPlugin", "v1.DRAResourceHealth", "v1alpha1.DRAResourceHealth")

@@ -8,8 +8,8 @@ import ssl
 from collections.abc import Iterator
 from urllib.parse import urlsplit
 
-from tests.cluster import files, parts
-from tests.cluster.node import Node
+from tests.cluster.harness.nodes import files, parts
+from tests.cluster.harness.nodes.node import Node
 from tests.cluster.shared.wire import Wire
 
 

@@ -23,9 +23,9 @@ from dragoman_testkit.sandbox.runtime import (
     SandboxError,
     unshare_network,
 )
-from tests.cluster.container_runtime import CONTAINERD, IS_CRIO, RUNTIME
-from tests.cluster.cri import Refused
-from tests.cluster.node import Node, fresh
+from tests.cluster.harness.nodes.container_runtime import CONTAINERD, IS_CRIO, RUNTIME
+from tests.cluster.harness.nodes.cri import Refused
+from tests.cluster.harness.nodes.node import Node, fresh
 from tests.cluster.shared.wire import unique
 
 T = TypeVar("T")

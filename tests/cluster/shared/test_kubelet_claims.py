@@ -7,11 +7,11 @@ from collections.abc import Iterator
 import pytest
 
 from dragoman.model.claims.claim import ClaimRef
+from tests.cluster.harness.waiting import until
 from tests.cluster.shared.kubelets import Kubelet
 from tests.cluster.shared.pods import Pods, Result
 from tests.cluster.shared.preparing import PREPARE, UNPREPARE, Preparing, device, registered
 from tests.cluster.shared.wire import unique
-from tests.cluster.waiting import until
 
 
 @pytest.fixture

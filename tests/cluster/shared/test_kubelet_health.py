@@ -7,11 +7,11 @@ from collections.abc import Iterator
 import pytest
 
 from dragoman_hookspecs import JsonObject
+from tests.cluster.harness.waiting import until
 from tests.cluster.shared.kubelets import Kubelet
 from tests.cluster.shared.pods import POOL, Result
 from tests.cluster.shared.preparing import Preparing, Report, device, registered
 from tests.cluster.shared.wire import unique
-from tests.cluster.waiting import until
 
 
 class Watched:

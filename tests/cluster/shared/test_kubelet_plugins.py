@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from tests.cluster.harness.waiting import until
 from tests.cluster.shared.kubelets import Driver, Kubelet
 from tests.cluster.shared.wire import unique
-from tests.cluster.waiting import until
 
 
 @pytest.fixture

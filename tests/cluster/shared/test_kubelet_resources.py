@@ -9,10 +9,10 @@ import grpc
 import pytest
 
 from dragoman.kubelet._proto import podresources_pb2 as messages
+from tests.cluster.harness.waiting import until
 from tests.cluster.shared.kubelets import Kubelet
 from tests.cluster.shared.pods import NAMESPACE, POOL, Result
 from tests.cluster.shared.preparing import Preparing, device, registered
-from tests.cluster.waiting import until
 
 
 @pytest.fixture

@@ -12,10 +12,10 @@ from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.ttrpc import CallError, Code
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.runtime import env_adjustment
-from tests.cluster.cri import Refused
+from tests.cluster.harness.nodes.cri import Refused
+from tests.cluster.harness.waiting import until
 from tests.cluster.shared.plugin import Plugin, netns
 from tests.cluster.shared.runtimes import NAMESPACE, Runtime, Sandbox
-from tests.cluster.waiting import until
 
 RUN, STOP, REMOVE = "RunPodSandbox", "StopPodSandbox", "RemovePodSandbox"
 CREATE = "CreateContainer"

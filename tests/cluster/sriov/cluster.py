@@ -9,11 +9,11 @@ from typing import Any
 
 from dragoman.config.model import Limits
 from dragoman_hookspecs import json_key
-from tests.cluster import files
-from tests.cluster.cluster import Cluster
+from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.cluster import Cluster
+from tests.cluster.harness.tools import Failed
 from tests.cluster.sriov import images as guest_images
 from tests.cluster.sriov.guest import SLOWDOWN, Guest
-from tests.cluster.tools import Failed
 
 
 class SriovCluster(Cluster):

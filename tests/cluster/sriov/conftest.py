@@ -4,9 +4,9 @@ import contextlib
 
 import pytest
 
-from tests.cluster import agent_image
-from tests.cluster.conftest import require_root, showing_logs
-from tests.cluster.machine import fresh_disk
+from tests.cluster.harness.machines.machine import fresh_disk
+from tests.cluster.harness.programs import agent_image
+from tests.cluster.harness.session import require_root, showing_logs
 from tests.cluster.sriov.cluster import SriovCluster
 from tests.cluster.sriov.site import Site
 

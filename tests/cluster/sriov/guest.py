@@ -11,13 +11,14 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from tests.cluster import files, parts, runtime
-from tests.cluster.container_runtime import IS_CRIO, Containerd
-from tests.cluster.machine import Machine
-from tests.cluster.node import Node, takes_pods
-from tests.cluster.part import Part
-from tests.cluster.switch import MANAGEMENT, UPLINKS, Switch, mac
-from tests.cluster.tools import Failed, run
+from tests.cluster.harness.machines.machine import Machine
+from tests.cluster.harness.machines.part import Part
+from tests.cluster.harness.machines.switch import MANAGEMENT, UPLINKS, Switch, mac
+from tests.cluster.harness.nodes import files, parts
+from tests.cluster.harness.nodes.container_runtime import IS_CRIO, Containerd
+from tests.cluster.harness.nodes.node import Node, takes_pods
+from tests.cluster.harness.programs import runtime
+from tests.cluster.harness.tools import Failed, run
 from tests.lab import hardware
 from tests.lab.vm import qemu
 

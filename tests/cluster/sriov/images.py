@@ -7,8 +7,8 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from tests.cluster import cache, image, runtime
-from tests.cluster.tools import run
+from tests.cluster.harness.programs import cache, image, runtime
+from tests.cluster.harness.tools import run
 from tests.lab.vm import build
 
 TOOLS = "dragoman.invalid/tools:1"

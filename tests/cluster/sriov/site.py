@@ -8,10 +8,11 @@ from typing import Any, TypeVar
 
 import yaml
 
-from tests.cluster import build, helm, objects
-from tests.cluster.api import Object
-from tests.cluster.case import Case
 from tests.cluster.daemonset.release import is_ready
+from tests.cluster.harness import objects
+from tests.cluster.harness.api import Object
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.programs import build, helm
 from tests.cluster.sriov.cluster import SriovCluster
 from tests.cluster.sriov.guest import TIMEOUT
 from tests.cluster.sriov.images import TOOLS

@@ -8,7 +8,8 @@ import sys
 import pytest
 import yaml
 
-from tests.cluster import helm, multus
+from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
 from tests.cluster.sriov.conftest import booted_site
 from tests.cluster.sriov.guest import TIMEOUT
 from tests.cluster.sriov.site import tools_pod

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.cluster import objects
+from tests.cluster.harness import objects
 from tests.cluster.sriov.site import SRIOV_POOL, example, tools_pod
 
 USER = 1000

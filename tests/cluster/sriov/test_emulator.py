@@ -4,7 +4,7 @@ import sys
 
 import pytest
 
-from tests.cluster.conftest import require_root
+from tests.cluster.harness.session import require_root
 from tests.cluster.sriov.guest import NUMA, TIMEOUT
 from tests.lab.vm import qemu, remap
 

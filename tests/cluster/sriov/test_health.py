@@ -3,7 +3,8 @@
 import pytest
 import yaml
 
-from tests.cluster import build, objects
+from tests.cluster.harness import objects
+from tests.cluster.harness.programs import build
 from tests.cluster.sriov.site import tools_pod
 
 pytestmark = [pytest.mark.extended, pytest.mark.skipif(build.minor() < 36, reason="pods show no health messages")]

@@ -6,7 +6,7 @@ import sys
 import pytest
 import yaml
 
-from tests.cluster import multus
+from tests.cluster.harness.projects import multus
 from tests.cluster.sriov.site import RESOURCE, tools_pod
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]

@@ -4,7 +4,8 @@ import re
 
 import pytest
 
-from tests.cluster import helm, objects
+from tests.cluster.harness import objects
+from tests.cluster.harness.programs import helm
 from tests.cluster.sriov.guest import TIMEOUT
 from tests.cluster.sriov.site import tools_pod
 from tests.cluster.sriov.test_devices import pool_of, template

@@ -13,13 +13,13 @@ from dragoman.kubelet.environment import prepare_environment
 from dragoman_multus._pod.admission import admit
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
-from tests.addresses.objects import address_pool
 from tests.compat.recorders import KINDS, OUTPUT, PLURALS, save_node
 from tests.e2e import objects, thirdparty
 from tests.e2e.trial import LIMITS, UPLINK, Trial
 from tests.e2e.upgrading import NewAgent
 from tests.e2e.workplace import private_host
 from tests.lab.vm import build
+from tests.objects.addresses import address_pool
 
 API = {"apiVersion": "dragoman.dev/v1alpha1"}
 BRIDGES = [{"name": "local0", "create": True}, {"name": "uplinked"}, {"name": "bare"}]

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.cluster import debian
-from tests.cluster.tools import again, run
+from tests.cluster.harness.programs import debian
+from tests.cluster.harness.tools import again, run
 
 
 class Apt:

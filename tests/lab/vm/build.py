@@ -11,8 +11,8 @@ import tempfile
 from functools import partial
 from pathlib import Path
 
-from tests.cluster import cache
-from tests.cluster.tools import Failed, run
+from tests.cluster.harness.programs import cache
+from tests.cluster.harness.tools import Failed, run
 from tests.lab.vm.apt import Apt, repository
 
 _REVISION = "1"

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.cluster.tools import Failed
+from tests.cluster.harness.tools import Failed
 from tests.lab import hardware
 from tests.lab.vm import build, initramfs
 

@@ -13,7 +13,7 @@ from dragoman.cli.check import files
 from dragoman.cli.main import main
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import AddressProvider, DeviceManager, Fault
-from tests.addresses.objects import address_pool
+from tests.objects.addresses import address_pool
 
 DRIVER = "net.dragoman.dev"
 LINK = DeviceManager(type="link", settings_key="link", create=object)

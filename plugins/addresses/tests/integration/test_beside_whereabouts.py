@@ -4,7 +4,7 @@ import pytest
 
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import DeviceError
-from tests.addresses.objects import address_pool
+from tests.objects.addresses import address_pool
 
 from .whereabouts import GROUP, RESERVATIONS, Whereabouts
 from .world import PODS, Filtered, until

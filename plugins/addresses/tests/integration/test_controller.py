@@ -14,7 +14,7 @@ from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import Context, RunController
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from tests.addresses.objects import address_pool, claim, node_object
+from tests.objects.addresses import address_pool, claim, node_object
 
 
 @pytest.mark.parametrize("status", [422, 500])

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses.spec import POOLS
-from tests.addresses.objects import address_pool
+from tests.objects.addresses import address_pool
 
 from .whereabouts import Whereabouts
 from .world import OWNER, until

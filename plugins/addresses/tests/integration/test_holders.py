@@ -8,7 +8,7 @@ from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, 
 from dragoman_addresses.pool.blocks import HOLDER_LABEL
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, DeviceError
-from tests.addresses.objects import NODES
+from tests.objects.addresses import NODES
 
 from .world import PODS, Filtered, identity, until
 

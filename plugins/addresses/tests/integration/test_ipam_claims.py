@@ -8,7 +8,7 @@ from dragoman_addresses.pool._ipam_claims import ipam_claim_path
 from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, Reservation
 from dragoman_addresses.spec import POOLS
 from dragoman_hookspecs import ApiRefused, CheckStandby, DeviceError, DragomanError, IpamClaim
-from tests.addresses.objects import NODES, address_pool
+from tests.objects.addresses import NODES, address_pool
 
 from .whereabouts import Whereabouts
 from .world import PODS, Filtered, until

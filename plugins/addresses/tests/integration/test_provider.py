@@ -8,8 +8,8 @@ from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import RecoverAddresses
 from dragoman_testkit.bench import context
 from dragoman_testkit.contract.addresses import RunningProvider
-from tests.addresses.objects import NODES, address_pool, node_object
-from tests.cluster.waiting import until
+from tests.cluster.harness.waiting import until
+from tests.objects.addresses import NODES, address_pool, node_object
 
 
 @pytest.fixture

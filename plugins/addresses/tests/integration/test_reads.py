@@ -12,7 +12,7 @@ from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import POOLS, read_pool
 from dragoman_hookspecs import ApiRefused, DeviceError
-from tests.addresses.objects import address_pool, claim
+from tests.objects.addresses import address_pool, claim
 
 from .whereabouts import IP_POOLS, Whereabouts
 from .world import CLAIMS, DRIVER, Filtered, until

@@ -13,7 +13,7 @@ from dragoman_hookspecs import (
     DeviceError,
     DragomanError,
 )
-from tests.addresses.objects import NODES
+from tests.objects.addresses import NODES
 
 from .world import CLAIMS, DRIVER, OWNER, PODS, SETS, identity, until
 

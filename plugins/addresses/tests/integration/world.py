@@ -21,8 +21,8 @@ from dragoman_hookspecs import (
     RunController,
 )
 from dragoman_testkit.contract.addresses import RunningProvider
-from tests.addresses.objects import NODES, address_pool, node_object
-from tests.cluster import waiting
+from tests.cluster.harness import waiting
+from tests.objects.addresses import NODES, address_pool, node_object
 
 DRIVER = "net.dragoman.dev"
 PODS = "/api/v1/namespaces/shop/pods"

@@ -9,7 +9,7 @@ from urllib.parse import parse_qs, urlsplit
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import ApiRefused
-from tests.addresses.objects import NODES, node_object
+from tests.objects.addresses import NODES, node_object
 
 
 class MemoryCluster:

@@ -13,7 +13,7 @@ from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import DeviceError, DragomanError
-from tests.addresses.objects import NODES, address_pool, node_object
+from tests.objects.addresses import NODES, address_pool, node_object
 
 from .cluster import Observed
 

@@ -9,7 +9,7 @@ from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.blocks import NodeBlocks, State, network_of
 from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import ApiRefused, DeviceError
-from tests.addresses.objects import NODES, node_object
+from tests.objects.addresses import NODES, node_object
 
 from .cluster import Observed, node_blocks
 

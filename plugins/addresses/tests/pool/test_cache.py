@@ -9,7 +9,7 @@ from dragoman_addresses.pool.blocks import NodeBlocks, State
 from dragoman_addresses.pool.cache import PoolCache
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, DeviceError
-from tests.addresses.objects import address_pool
+from tests.objects.addresses import address_pool
 
 from .cluster import node_blocks
 

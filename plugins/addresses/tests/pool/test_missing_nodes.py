@@ -14,7 +14,7 @@ from dragoman_addresses.controller.claims import CLAIMS
 from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import ApiRefused, DragomanError
 from dragoman_testkit.bench import context
-from tests.addresses.objects import NODES, address_pool, node_object
+from tests.objects.addresses import NODES, address_pool, node_object
 
 from .cluster import MemoryCluster, Observed
 from .test_allocator import join, restart, trim

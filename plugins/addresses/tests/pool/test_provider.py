@@ -12,8 +12,8 @@ from dragoman_addresses.settings import PoolSettings
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, ApplySettings, DeviceError, DragomanError, RecoverAddresses, Route
 from dragoman_testkit.contract import AddressProviderContract
-from tests.addresses.objects import NODES, address_pool, node_object
-from tests.cluster.waiting import until
+from tests.cluster.harness.waiting import until
+from tests.objects.addresses import NODES, address_pool, node_object
 
 from .cluster import node_blocks
 

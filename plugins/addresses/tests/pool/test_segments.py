@@ -15,7 +15,7 @@ from dragoman_addresses.controller.status import Occupancy
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import POOLS
-from tests.addresses.objects import NODES, address_pool, claim, node_object
+from tests.objects.addresses import NODES, address_pool, claim, node_object
 
 
 class Controller:

@@ -11,7 +11,7 @@ from dragoman_addresses.pool._reservations import RESERVATIONS
 from dragoman_addresses.spec import POOLS
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses, Route
 from dragoman_testkit.contract.addresses import RunningProvider
-from tests.addresses.objects import address_pool
+from tests.objects.addresses import address_pool
 
 SUBNET, ALL = "192.0.2.0/29", {1, 2, 3, 4, 5, 6}
 

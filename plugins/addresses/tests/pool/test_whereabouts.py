@@ -12,7 +12,7 @@ from dragoman_addresses.pool._whereabouts import Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.spec import read_pool
 from dragoman_hookspecs import ApiRefused, DeviceError
-from tests.addresses.objects import address_pool
+from tests.objects.addresses import address_pool
 
 from .cluster import node_blocks
 

@@ -1,1 +1,0 @@
-"""Objects for the tests of address pools, and their benchmark."""

@@ -1,0 +1,1 @@
+"""Dragoman on a node, without the chart: its processes, commands and configuration."""

@@ -1,0 +1,1 @@
+"""Machines made of namespaces, their processes, and the switch between them."""

@@ -1,0 +1,45 @@
+"""A shell in which the commands of docs/tutorial.md work on these nodes."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import sys
+from pathlib import Path
+
+import yaml
+
+from tests.cluster.harness.nodes.cluster import CHART_VALUES
+from tests.cluster.harness.programs import agent_image, build, helm
+
+_FILES = Path("docs/examples/tutorial")
+_IMAGE = f"{agent_image.REPOSITORY}:{agent_image.STANDARD}"
+"""There is no registry, and this image has Python too."""
+_LINK = "uplink0"
+INSTRUCTIONS = f"""The nodes share a network on their link {_LINK}. There is no registry, but they have {_IMAGE}.
+The copies of the tutorial's files use that link and that image.
+Next: python -m tests.cluster shell, and there step 5 of docs/tutorial.md with --values local.yaml"""
+
+
+def write(disk: Path) -> None:
+    """Write the chart, its values as ``local.yaml``, and the tutorial's files with these nodes' link and image."""
+    folder = disk / "tutorial"
+    shutil.copytree(helm.DEPLOY, folder / "deploy")
+    (folder / _FILES).mkdir(parents=True)
+    for file in (agent_image.WORKSPACE / _FILES).iterdir():
+        text = file.read_text().replace("eth1", _LINK).replace("python:3.13-slim", _IMAGE)
+        (folder / _FILES / file.name).write_text(text)
+    values: dict[str, dict[str, str]] = {}
+    for key, value in CHART_VALUES.items():
+        section, name = key.split(".")
+        values.setdefault(section, {})[name] = value
+    (folder / "local.yaml").write_text(yaml.safe_dump(values))
+
+
+def shell(disk: Path) -> list[str]:
+    """Return the command for a shell among the files that ``write`` wrote, with kubectl, helm and dragoman."""
+    path = f"{Path(sys.executable).parent}:{build.programs()}:{helm.program().parent}:{os.environ['PATH']}"
+    variables = [f"PATH={path}", f"KUBECONFIG={disk / 'admin.kubeconfig'}", "PS1=(cluster) $ "]
+    # Commands would otherwise mention the sandboxes that run on this machine.
+    variables.append(f"XDG_STATE_HOME={disk / 'tutorial'}")
+    return ["env", f"--chdir={disk / 'tutorial'}", *variables, "bash", "--norc"]

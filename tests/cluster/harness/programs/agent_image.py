@@ -1,0 +1,197 @@
+"""Builds ``deploy/Dockerfile`` with buildah, on a Debian base from mmdebstrap: no daemon and no image registry."""
+
+from __future__ import annotations
+
+import functools
+import platform
+import re
+import shutil
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+from tests.cluster.harness.programs import cache, runtime
+from tests.cluster.harness.tools import again, run
+
+REPOSITORY = "dragoman.invalid/dragoman"
+STANDARD, EXTENDED = "standard", "extended"
+"""Tags: the image as shipped, and that image with the example plugin added as docs/install.md describes."""
+_RELEASE_COMMIT = "cd14149860b19ba0fc075188f303b81882ed5c87"
+RELEASED = _RELEASE_COMMIT[:7]
+"""Tag: release 0.1.1, built from git history. The tests that use it need a release without network policy."""
+
+WORKSPACE = Path(__file__).parents[4]
+_KEEP_SECONDS = 1800
+_EXAMPLE = WORKSPACE / "docs" / "examples" / "dragoman-example"
+_LOCKS = ("requirements.lock", "requirements-build.lock")
+_SUITE, _PYTHON = "bookworm", "3.11"
+_PACKAGES = "python3,python3-pip,libstdc++6,nftables"
+_BASE_TAG = f"{_SUITE}-{cache.digest(_PACKAGES)}"
+_GLIBC_MINOR = 36
+"""Of that suite, which is the oldest base."""
+
+ARCHITECTURES = {"amd64": "x86_64", "arm64": "aarch64"}
+"""The names that images and Debian use, with those of the kernel and of wheels."""
+NATIVE = {machine: name for name, machine in ARCHITECTURES.items()}.get(platform.machine(), platform.machine())
+
+
+@functools.cache
+def archives() -> Path:
+    """Return the folder with ``<tag>.tar`` for both tags, rebuilt when a source file has changed."""
+    digest = cache.digest(_documented_dockerfile(), *(path.read_bytes() for path in _sources()))
+    folder = cache.kept(f"image-{digest}", _build)
+    folder.touch()
+    return folder
+
+
+def build(name: str, archive: Path, *options: str, base: str | None = None, architecture: str = NATIVE) -> str:
+    """Build the checkout's image into an archive, and return its id. ``base`` is pulled and replaces Debian's."""
+    # A pulled base goes by its id, because its name stands for one architecture at a time.
+    image = again(lambda: _buildah("pull", f"--arch={architecture}", base)).strip() if base else _debian(architecture)
+    wheels = _locked_wheels(WORKSPACE, architecture)
+    return _build_workspace(WORKSPACE, name, archive, wheels, image, f"--arch={architecture}", *options)
+
+
+def build_plugin(project: Path, name: str, archive: Path) -> None:
+    """Build a plugin's own Dockerfile, with the standard image and a local busybox in place of pulled images."""
+    bases = [f"--build-arg=DRAGOMAN={(archives() / 'id').read_text()}", f"--build-arg=BASE={_busybox()}"]
+    _build_image(project, name, archive, _locked_wheels(), "--layers=false", *bases)
+
+
+def run_in(image: str, architecture: str, *command: str) -> str:
+    """Run a command in a new container of a built image, and return its output. Raises ``Failed``."""
+    container = _buildah("from", "--pull-never", f"--arch={architecture}", image).strip()
+    try:
+        return _buildah("run", "--isolation=chroot", container, "--", *command)
+    finally:
+        _buildah("rm", container)
+
+
+def released_archive(commit: str = _RELEASE_COMMIT) -> Path:
+    """Return the archive of a release's image, by default 0.1.1's. Its tag is the commit's first seven digits."""
+    return _release(commit) / f"{commit[:7]}.tar"
+
+
+def released_chart(commit: str = _RELEASE_COMMIT) -> Path:
+    """Return the folder of a release's chart, by default 0.1.1's."""
+    return _release(commit) / "deploy" / "chart"
+
+
+def _release(commit: str) -> Path:
+    tag = commit[:7]
+
+    def fill(folder: Path, _: Path) -> None:
+        with tempfile.TemporaryDirectory() as scratch:
+            source = Path(scratch)
+            # Fails in a shallow clone, which lacks the commit.
+            run(["git", "-C", WORKSPACE, "archive", f"--output={source / '.tar'}", commit])
+            run(["tar", "--extract", f"--file={source / '.tar'}", f"--directory={source}"])
+            name, archive = f"{REPOSITORY}:{tag}", folder / f"{tag}.tar"
+            _build_workspace(source, name, archive, _locked_wheels(source), _debian(NATIVE))
+            shutil.copytree(source / "deploy", folder / "deploy")
+
+    return cache.kept(f"released-image-{tag}-{_BASE_TAG}", fill)
+
+
+def _documented_dockerfile() -> str:
+    (text,) = re.findall(r"```dockerfile\n(.*?)```", (WORKSPACE / "docs" / "install.md").read_text(), re.DOTALL)
+    return str(text)
+
+
+def _sources() -> list[Path]:
+    folders = [_EXAMPLE, WORKSPACE / "hookspecs", *WORKSPACE.glob("core/*"), *WORKSPACE.glob("plugins/*")]
+    folders.remove(WORKSPACE / "core" / "testkit")
+    names = ("*.toml", "Dockerfile", "src/**/*", "released/**/*")
+    found = [path for folder in folders for name in names for path in folder.glob(name)]
+    found += [Path(__file__), WORKSPACE / "deploy" / "Dockerfile", WORKSPACE / "tools" / "distributions.py"]
+    found += [WORKSPACE / name for name in ("pyproject.toml", *_LOCKS)]
+    return sorted(path for path in found if path.is_file() and path.suffix != ".pyc")
+
+
+def _build(folder: Path, _: Path) -> None:
+    standard = build(f"{REPOSITORY}:{STANDARD}", folder / f"{STANDARD}.tar")
+    (folder / "id").write_text(standard)
+    (folder / "Dockerfile").write_text(_documented_dockerfile())
+    options = [f"--from={standard}", f"--file={folder / 'Dockerfile'}"]
+    _build_image(_EXAMPLE, f"{REPOSITORY}:{EXTENDED}", folder / f"{EXTENDED}.tar", _locked_wheels(), *options)
+    # Each edit of a source file leads to new archives of several hundred megabytes. Another checkout may be using a
+    # recent one.
+    for path in cache.home().glob("image-*"):
+        if path.is_dir() and time.time() - path.stat().st_mtime > _KEEP_SECONDS:
+            shutil.rmtree(path, ignore_errors=True)
+
+
+def _build_workspace(source: Path, name: str, archive: Path, wheels: Path, base: str, *options: str) -> str:
+    own = [f"--build-arg=BASE={base}", f"--file={source / 'deploy' / 'Dockerfile'}"]
+    return _build_image(source, name, archive, wheels, *own, *options)
+
+
+def _build_image(context: Path, name: str, archive: Path, wheels: Path, *options: str) -> str:
+    """Write the archive. Returns the image's id: another checkout may move the tag meanwhile."""
+    with tempfile.TemporaryDirectory() as scratch:
+        id_file, pip_config = Path(scratch, "id"), Path(scratch, "pip.conf")
+        pip_config.write_text("[global]\nno-index = true\nfind-links = /locked\n")
+        command = ["bud", "--isolation=chroot", "--layers", "--pull-never", f"--tag={name}", f"--iidfile={id_file}"]
+        command += [f"--volume={wheels}:/locked:ro", f"--volume={pip_config}:/etc/pip.conf:ro"]
+        _buildah(*command, *options, context)
+        image = id_file.read_text().removeprefix("sha256:")
+    _buildah("push", "--disable-compression", image, f"docker-archive:{archive}:{name}")
+    return image
+
+
+def _debian(architecture: str) -> str:
+    """Return the name of a minimal Debian image, which the first call creates."""
+    tag = _BASE_TAG + _suffix(architecture)
+    name = f"localhost/dragoman-base:{tag}"
+    cache.kept(f"base-{tag}", lambda folder, _: _bootstrap(folder / "root.tar", name, architecture))
+    return name
+
+
+@functools.cache
+def _busybox() -> str:
+    """Return the id of an image that has only busybox's cp."""
+    container = _buildah("from", "scratch").strip()
+    _buildah("add", container, (runtime.installed() / "bin" / "busybox").resolve(), "/bin/cp")
+    _buildah("config", "--env=PATH=/bin", container)
+    return _buildah("commit", "--quiet", "--rm", container).strip()
+
+
+def _bootstrap(root: Path, name: str, architecture: str) -> None:
+    options = ["--variant=essential", f"--include={_PACKAGES}", '--aptopt=Acquire::Check-Valid-Until "false"']
+    options += [f"--dpkgopt=path-exclude=/usr/share/{each}/*" for each in ("doc", "locale", "man")]
+    again(lambda: run(["mmdebstrap", f"--architectures={architecture}", *options, _SUITE, root]))
+    container = _buildah("from", "scratch").strip()
+    _buildah("add", container, root, "/")
+    _buildah("config", f"--arch={architecture}", "--env=PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", container)
+    _buildah("commit", "--rm", container, name)
+    root.unlink()
+
+
+def _locked_wheels(source: Path = WORKSPACE, architecture: str = NATIVE) -> Path:
+    """Download the dependencies outside the build, where pip has this machine's index and certificates."""
+    requirements = "".join((source / name).read_text() for name in _LOCKS)
+
+    def download(folder: Path, _: Path) -> None:
+        file = folder / "requirements.txt"
+        file.write_text(requirements)
+        options = ["--only-binary=:all:", f"--python-version={_PYTHON}", f"--dest={folder}", f"--requirement={file}"]
+        if architecture != NATIVE:
+            # pip does not take a tag to include those of older C libraries.
+            tags = ["manylinux2014", *(f"manylinux_2_{minor}" for minor in range(17, _GLIBC_MINOR + 1))]
+            options += [f"--platform={tag}_{ARCHITECTURES[architecture]}" for tag in tags]
+        again(lambda: run([sys.executable, "-m", "pip", "download", *options]))
+
+    return cache.kept(f"wheels-{cache.digest(requirements)}{_suffix(architecture)}", download)
+
+
+def _suffix(architecture: str) -> str:
+    return "" if architecture == NATIVE else f"-{architecture}"
+
+
+def _buildah(*arguments: str | Path) -> str:
+    store = cache.home() / "buildah"
+    store.mkdir(parents=True, exist_ok=True)
+    # overlayfs cannot be stacked on itself, as in a container. vfs works everywhere and copies every layer.
+    driver = "vfs" if run(["stat", "--file-system", "--format=%T", cache.home()]).strip() == "overlayfs" else "overlay"
+    return run(["buildah", f"--root={store}/root", f"--runroot={store}/run", f"--storage-driver={driver}", *arguments])

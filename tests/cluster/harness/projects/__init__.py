@@ -1,0 +1,1 @@
+"""Other projects that run beside Dragoman, real or imitated."""

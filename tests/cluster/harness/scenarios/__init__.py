@@ -1,0 +1,1 @@
+"""Workloads and situations that tests set up on a node."""

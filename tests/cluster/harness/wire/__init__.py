@@ -1,0 +1,1 @@
+"""Relays that record or interrupt the traffic on the agent's sockets."""

@@ -1,0 +1,1 @@
+"""Kubernetes objects that the tests of several packages share."""
