@@ -17,6 +17,9 @@ if ip := shutil.which("ip"):
 # Commands must not find the sandbox of another test, or the developer's.
 os.environ["XDG_STATE_HOME"] = os.devnull
 
+# These helpers assert for the tests that call them, so their failures should show the values too.
+pytest.register_assert_rewrite("tests.e2e.setups", "tests.e2e.trial", "tests.cluster.fleet.upgrading")
+
 
 def pytest_collection_finish() -> None:
     """The tests and their modules live as long as the session."""

@@ -1,30 +1,18 @@
 """The agent's API client against the real server: Node-bound tokens, impersonation, and the limits on slices."""
 
 import asyncio
-import json
 
 from dragoman.aio.clock import SystemClock
 from dragoman.kube.blocking_client import connected
-from dragoman.kube.client.access import Access
 from dragoman.kube.clients import KubeClients
 from dragoman.model.slices.slice import Placed, split
 from dragoman_hookspecs import ApiRefused, CounterConsumption, CounterSet, Device, Taint
-from tests.cluster.harness.nodes import files, parts
+from tests.cluster.harness.driver.kubeconfig import access
+from tests.cluster.harness.nodes import files
 from tests.cluster.harness.programs import build
 from tests.cluster.harness.waiting import until
 
 AUTHENTICATION = "authentication.k8s.io/v1"
-
-
-def access(node, folder, user):
-    cluster = {"server": files.SERVER, "certificate-authority": str(parts.authority(node.disk))}
-    config = {
-        "contexts": [{"name": "x", "context": {"cluster": "x", "user": "x"}}],
-        "clusters": [{"name": "x", "cluster": cluster}],
-        "users": [{"name": "x", "user": user}],
-    }
-    (folder / "kubeconfig").write_text(json.dumps(config))
-    return Access(kubeconfig=folder / "kubeconfig", context="x")
 
 
 def who_am_i(cluster):

@@ -18,8 +18,8 @@ from tests.cluster.harness.driver import controller
 from tests.cluster.harness.nodes.node import LENDERS
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.projects import multus
+from tests.cluster.harness.scenarios.training import NUMA, example, gpu_objects
 from tests.cluster.harness.session import running_node
-from tests.cluster.test_training import NUMA, example, gpu_objects
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 

@@ -3,26 +3,19 @@
 import contextlib
 
 import pytest
-import yaml
 
 from tests.cluster.harness import objects
 from tests.cluster.harness.nodes.node import LENDERS
-from tests.cluster.harness.programs import helm
+from tests.cluster.harness.scenarios.training import NUMA, ROOT, example, gpu_objects
 from tests.cluster.shared import kubelets
 from tests.cluster.shared.preparing import PREPARE, registered
 
 pytestmark = pytest.mark.extended
 
-ROOT, NUMA = "resource.kubernetes.io/pcieRoot", "resource.kubernetes.io/numaNode"
 NICS = {LENDERS[1]: ("pci0010:00", 1), LENDERS[0]: ("pci0000:00", 0)}
 """The PCIe root and NUMA node of rails 1 and 2. The scheduler would take them in the other order."""
 BEHIND_SWITCHES = [("pci0002:00", 0), ("pci0000:00", 0), ("pci0012:00", 1), ("pci0010:00", 1)]
 GB200 = [("pci0008:00", 0), ("pci0009:00", 0), ("pci0018:00", 1), ("pci0019:00", 1)]
-
-
-def example(kind, attribute=ROOT):
-    text = (helm.DEPLOY / "examples" / "training.yaml").read_text().replace(ROOT, attribute)
-    return next(each for each in yaml.safe_load_all(text) if each["kind"] == kind)
 
 
 def offer_rails(case):
@@ -34,20 +27,6 @@ def offer_rails(case):
     ]
     case.agent.settings |= {"deviceManagerConfigs": {"netdev": {"selectors": rails}}, "pools": pools}
     case.agent.restart()
-
-
-def gpu_objects(driver, node, gpus):
-    devices = [
-        {"name": f"gpu-{number}", "attributes": {ROOT: {"string": root}, NUMA: {"int": numa}}}
-        for number, (root, numa) in enumerate(gpus)
-    ]
-    pool = {"name": node, "generation": 1, "resourceSliceCount": 1}
-    specs = {
-        "DeviceClass": {"selectors": [{"cel": {"expression": f'device.driver == "{driver}"'}}]},
-        "ResourceSlice": {"driver": driver, "nodeName": node, "pool": pool, "devices": devices},
-    }
-    head = {"apiVersion": "resource.k8s.io/v1", "metadata": {"name": "gpu.example.com"}}
-    return [head | {"kind": kind, "spec": spec} for kind, spec in specs.items()]
 
 
 @contextlib.contextmanager

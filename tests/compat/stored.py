@@ -1,5 +1,6 @@
 """Opens copies of what the releases stored."""
 
+import json
 import shutil
 import sqlite3
 import tempfile
@@ -128,3 +129,12 @@ def _devices(ledger):
 def _kind(row):
     manager = descriptor(row)
     return Kind(type=manager.type, applies=manager.applies, own=manager.parameters)
+
+
+def edited_copy(release, plugin, pattern, folder, edit):
+    """Copy a plugin's folder, and let ``edit`` replace the paths and times of the recording machine in one file."""
+    [file] = shutil.copytree(release.path(f"state/plugins/{plugin}"), folder, dirs_exist_ok=True).glob(pattern)
+    stored = json.loads(file.read_text())
+    edit(stored)
+    file.write_text(json.dumps(stored))
+    return file, stored

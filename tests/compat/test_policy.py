@@ -5,7 +5,7 @@ import contextlib
 import pytest
 
 from tests.compat.releases import V0_1_1
-from tests.e2e.test_policy_outages import DB, NEEDS_API, OUTSIDE, prepare
+from tests.e2e.setups.policy_pods import DB, NEEDS_API, OUTSIDE, prepare
 from tests.e2e.trial import eventually, holds
 from tests.faults.signals import cluster_status
 from tests.policy import packets

@@ -12,7 +12,7 @@ from dragoman_testkit import netns
 from dragoman_testkit.bench import context
 from dragoman_testkit.contract import LinkBench
 from tests.compat.stored import SINCE_0_1_2, attachments
-from tests.compat.test_stored_state import ip
+from tests.iproute import ip
 
 pytestmark = [pytest.mark.kernel, pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)]
 

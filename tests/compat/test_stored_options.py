@@ -9,14 +9,13 @@ from pathlib import Path
 import pytest
 
 from dragoman_testkit.sysfs import write_files
-from plugins.rdma.tests import test_rdma
+from plugins.rdma.tests import simulated_node
 from tests.compat.recorders.options import OPTIONS, PODS, run_pods, wired_node
 from tests.compat.releases import V0_1_3, V0_1_4, each_release
-from tests.compat.stored import TRAFFIC_CLASSES, WITH_OPTIONS, restore
-from tests.compat.test_stored_state import edited_copy
-from tests.e2e import test_numa
-from tests.e2e.test_single_cdi_spec import metadata_file, spec_classes
-from tests.e2e.test_source_check import misjudged
+from tests.compat.stored import TRAFFIC_CLASSES, WITH_OPTIONS, edited_copy, restore
+from tests.e2e.setups import numa_tokens
+from tests.e2e.setups.cdi_files import metadata_file, spec_classes
+from tests.e2e.setups.source_check import misjudged
 from tests.e2e.trial import eventually
 from tests.policy import packets
 
@@ -33,7 +32,7 @@ async def check_and_delete_the_pods(trial):
     for name in PODS:
         assert spec_classes(trial, name) == ["guard"]
         assert b'"net1"' in trial.node.pods.container(name, "app").read(metadata_file())
-    await eventually(lambda: len(test_numa.sockets(trial)) == 1, "the pinned pod keeps its tokens")
+    await eventually(lambda: len(numa_tokens.sockets(trial)) == 1, "the pinned pod keeps its tokens")
 
     await trial.node.drain()
     assert cdi_ids(trial.node.cdi_dir) == set()
@@ -79,12 +78,12 @@ async def test_running_pods_are_taken_over(released_python):
 @pytest.mark.parametrize("stored", TRAFFIC_CLASSES, ids=str)
 @pytest.mark.parametrize("source", ["plan", "file"])
 def test_the_nodes_traffic_class_is_restored(stored, tmp_path, source):
-    node = test_rdma.Node(tmp_path)
+    node = simulated_node.Node(tmp_path)
     write_files(node.device / "tc/1", traffic_class="Global tclass=106")
     node.tos().write_text("96")
 
     if source == "plan":
-        link = node.attach(test_rdma.own(), traffic_class=106, tos=96)
+        link = node.attach(simulated_node.own(), traffic_class=106, tos=96)
         node.detach(replace(link, plan=json.loads(stored.path("plan.json").read_text())))
     else:
         boot_id = Path("/proc/sys/kernel/random/boot_id").read_text().strip()

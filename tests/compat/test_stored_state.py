@@ -1,7 +1,6 @@
 """Today's agent and plugins continue from the state folder of each release; ``recorders/`` says what is in it."""
 
 import json
-import shutil
 import socket
 import sqlite3
 import subprocess
@@ -33,22 +32,20 @@ from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, context
 from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sriov import SimulatedCard
-from tests.compat.stored import POLICIES, RELEASES, SINCE_0_1_1, SINCE_0_1_2, WITH_OPTIONS, descriptor, opened, records
+from tests.compat.stored import (
+    POLICIES,
+    RELEASES,
+    SINCE_0_1_1,
+    SINCE_0_1_2,
+    WITH_OPTIONS,
+    descriptor,
+    edited_copy,
+    opened,
+    records,
+)
+from tests.iproute import ip
 
 _ETH_P_IP = 0x0800
-
-
-def ip(*commands):
-    return subprocess.check_output(["ip", "-batch", "-"], input="\n".join(commands), text=True)
-
-
-def edited_copy(release, plugin, pattern, folder, edit):
-    """Copy a plugin's folder, and let ``edit`` replace the paths and times of the recording machine in one file."""
-    [file] = shutil.copytree(release.path(f"state/plugins/{plugin}"), folder, dirs_exist_ok=True).glob(pattern)
-    stored = json.loads(file.read_text())
-    edit(stored)
-    file.write_text(json.dumps(stored))
-    return file, stored
 
 
 @pytest.fixture

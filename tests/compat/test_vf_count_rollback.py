@@ -4,7 +4,7 @@ import pytest
 
 from dragoman_testkit.sandbox import kernel
 from tests.compat.releases import V0_1_3, each_release
-from tests.e2e.test_vf_count import NICS, SETTINGS, count, start_pod
+from tests.e2e.setups.vf_count import NICS, SETTINGS, count, start_pod
 from tests.e2e.workplace import workplace
 
 pytestmark = [pytest.mark.kernel, pytest.mark.soak, pytest.mark.extended, pytest.mark.asyncio(loop_scope="session")]

@@ -9,6 +9,7 @@ import pytest_asyncio
 from dragoman.kubelet.environment import prepare_environment
 from tests.e2e.trial import MakeTrial, Trial, borrowed
 from tests.e2e.workplace import workplace
+from tests.policy.sites import make_site
 
 prepare_environment()
 
@@ -45,3 +46,18 @@ async def trial(shared: Trial) -> AsyncIterator[Trial]:
     """The shared node for one test."""
     async with borrowed(shared) as trial:
         yield trial
+
+
+@pytest_asyncio.fixture(loop_scope="session", scope="module")
+async def shared_site():
+    """A node with an agent and a controller that enforce network policies."""
+    async with make_site() as site:
+        await site.start_controller()
+        await site.trial.start()
+        yield site
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def site(shared_site):
+    yield shared_site
+    await shared_site.clean()

@@ -5,7 +5,7 @@ import pytest
 from dragoman.control.messages import RemoteError
 from dragoman_testkit.sandbox.agent_process import AgentFailed
 from tests.e2e import objects
-from tests.e2e.test_routing import ip
+from tests.e2e.setups.pod_network import ip_in_job
 from tests.e2e.trial import eventually
 
 
@@ -51,8 +51,8 @@ async def test_parts_of_the_core_that_were_built_ins_cannot_be_blocked(make_tria
     parameters = {"podIfName": "net1", "addresses": ["192.0.2.5/24"], "routes": [default], "keepClusterRoutes": True}
     trial.start_pod("job", parameters, objects.request("net", "lan"))
     await trial.running("job")
-    assert " dev net1 " in ip(trial, "route get 203.0.113.1")
-    assert " dev eth0 " in ip(trial, "route get 10.200.0.10")
+    assert " dev net1 " in ip_in_job(trial, "route get 203.0.113.1")
+    assert " dev eth0 " in ip_in_job(trial, "route get 10.200.0.10")
     annotations = trial.api.get("pods", "job", "default")["metadata"]["annotations"]
     assert "red/lan" in annotations["k8s.v1.cni.cncf.io/network-status"]
 

@@ -6,7 +6,7 @@ from dragoman_multus._definition.translate import translate
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e.objects import DRIVER
-from tests.e2e.test_multus_networks import apply_converted, definition, pod
+from tests.e2e.setups.multus import apply_converted, definition, pod
 from tests.e2e.trial import UPLINK
 
 

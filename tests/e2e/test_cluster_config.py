@@ -1,36 +1,8 @@
 """The ClusterConfig controller in its host, against the embedded API server with injected failures."""
 
-import asyncio
-import contextlib
-
-from dragoman.controller.host import ControllerHost
-from dragoman.kube.client.access import Access
-from dragoman.plugins import contexts
-from dragoman.plugins.loading import load_descriptors
-from dragoman_cluster_config import plugin
-from dragoman_hookspecs import Context
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.e2e.setups.configs import controller, populate
 from tests.e2e.trial import holds
-
-
-@contextlib.asynccontextmanager
-async def controller(api, folder):
-    context = contexts(Context(node_name="", driver_name="d", state_dir=folder, cdi_dir=folder))
-    host = ControllerHost(load_descriptors([("x", plugin)], context=context), Access(server=api.url), listen=None)
-    stopped = asyncio.Event()
-    running = asyncio.create_task(host.run(stopped))
-    try:
-        yield
-    finally:
-        stopped.set()
-        await running
-
-
-def populate(api):
-    for name in "abc":
-        api.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}})
-    kind = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ClusterConfig"}
-    api.create({**kind, "metadata": {"name": "all"}, "spec": {"spec": {"pools": []}}})
 
 
 async def test_a_restarted_controller_writes_nothing_even_while_nodes_cannot_be_listed(tmp_path):

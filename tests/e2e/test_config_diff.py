@@ -6,8 +6,7 @@ import random
 import pytest
 
 from tests.e2e import objects
-from tests.e2e.test_cluster_config import controller
-from tests.e2e.test_fragments import ATTRIBUTES, fragment
+from tests.e2e.setups.configs import ATTRIBUTES, controller, fragment
 from tests.e2e.trial import UPLINK, eventually
 
 FRAGMENTS = "dragoman.dev/fragments"

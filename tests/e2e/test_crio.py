@@ -1,18 +1,13 @@
 """What CRI-O does differently: it removes a namespace before the stop event, and reports a path for the host's."""
 
 import contextlib
-import subprocess
 
 from dragoman_testkit import netns
 from dragoman_testkit._dhcp_server import Offer, Received, serving
 from dragoman_testkit.sandbox import kernel
 from tests.e2e import objects
 from tests.e2e.trial import eventually
-
-
-def ip(*commands):
-    done = subprocess.run(["ip", "-batch", "-"], input="\n".join(commands), text=True, check=True, capture_output=True)
-    return done.stdout
+from tests.iproute import ip
 
 
 async def test_a_host_network_pod_changes_nothing_on_the_node(trial):

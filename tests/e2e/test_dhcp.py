@@ -2,23 +2,13 @@
 
 import contextlib
 import json
-import subprocess
 import sys
 
 from dragoman_testkit import netns
 from dragoman_testkit._dhcp_server import serving
 from tests.e2e import objects
 from tests.e2e.trial import eventually
-
-
-def ip(*commands):
-    return subprocess.run(
-        ["ip", "-json", "-stats", "-stats", "-batch", "-"],
-        input="\n".join(commands),
-        text=True,
-        check=True,
-        stdout=subprocess.PIPE,
-    ).stdout
+from tests.iproute import ip
 
 
 @contextlib.contextmanager
@@ -27,7 +17,9 @@ def switch():
 
     def flaps():
         with namespace.entered():
-            return json.loads(ip("link show port0"))[0]["stats64"]["tx"]["carrier_changes"]
+            return json.loads(ip("link show port0", options=("-json", "-stats", "-stats")))[0]["stats64"]["tx"][
+                "carrier_changes"
+            ]
 
     with netns.pod() as namespace, contextlib.ExitStack() as stack:
         ip(*(f"link add data{n} type veth peer name port{n} netns {namespace.netns.path}" for n in range(2)))

@@ -5,7 +5,7 @@ import tarfile
 
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
-from tests.e2e.test_multus_networks import SELECTOR, apply_converted, definition, pod
+from tests.e2e.setups.multus import SELECTOR, apply_converted, definition, pod
 from tests.e2e.trial import UPLINK
 
 ADDRESS = "198.51.100.10"

@@ -4,16 +4,9 @@ import json
 import signal
 
 from tests.e2e import objects
-from tests.e2e.test_node_facts import change_node
+from tests.e2e.setups.configs import ATTRIBUTES, fragment
+from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK, eventually
-
-ATTRIBUTES = f'device.attributes["{objects.DRIVER}"]'
-
-
-def fragment(name, selector=None, parent=UPLINK, **more):
-    entry = {"name": name, "parentIfName": parent, "shared": True, "count": 4, **more}
-    spec = {"nodeSelector": selector or {}, "spec": {"deviceManagerConfigs": {"macvlan": {"ifaces": [entry]}}}}
-    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ConfigFragment", "metadata": {"name": name}, "spec": spec}
 
 
 async def test_fragments_come_and_go_beside_the_nodes_own_devices_and_its_pods(make_trial):

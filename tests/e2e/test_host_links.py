@@ -1,14 +1,9 @@
 """The host-link rule, default health and slice writes, with the whole agent and real links."""
 
-import subprocess
-
 from dragoman_kit.netlink import Netlink
 from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
-
-
-def ip(command):
-    subprocess.run(["ip", *command.split()], check=True)
+from tests.iproute import ip
 
 
 async def test_links_that_the_host_began_to_use_are_refused_at_prepare_and_withdrawn_by_the_next_scan(make_trial):

@@ -1,15 +1,14 @@
 """The link plugin of docs/writing-a-link-plugin.md, on the links of unchanged managers and in the commands."""
 
-import contextlib
 import json
 
 import pytest
 import pytest_asyncio
 import yaml
 
-from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
 from tests.e2e import objects, thirdparty
+from tests.e2e.setups.pod_network import inside
 from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace
 
@@ -54,12 +53,6 @@ async def node():
         trial.environ.update(thirdparty.path(site))
         await trial.start()
         yield trial
-
-
-@contextlib.contextmanager
-def inside(node, pod):
-    with netns.opened(str(node.node.pods.netns(pod))) as handle, Netlink.inside(handle) as netlink:
-        yield netlink
 
 
 async def test_the_tutorials_pod_gets_its_group_on_macvlan_and_a_change_is_repaired(node):

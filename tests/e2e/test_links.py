@@ -2,29 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
-
-from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
 from tests.e2e import objects
+from tests.e2e.setups.pod_network import inside, rename
 from tests.e2e.trial import Trial, eventually
-
-
-@contextmanager
-def inside(trial: Trial, pod: str) -> Iterator[Netlink]:
-    """Act as a workload that may change the network of its pod."""
-    with netns.opened(str(trial.node.pods.netns(pod))) as handle, Netlink.inside(handle) as netlink:
-        yield netlink
-
-
-def rename(trial: Trial, pod: str, old: str, new: str) -> None:
-    with inside(trial, pod) as netlink:
-        link = netlink.link(old)
-        assert link is not None
-        netlink.set_link(link.index, up=False)
-        netlink.set_link(link.index, ifname=new)
-        netlink.set_link(link.index, up=True)
 
 
 async def test_a_link_that_its_pod_deleted_or_renamed_can_be_freed(trial: Trial) -> None:

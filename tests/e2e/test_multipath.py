@@ -1,10 +1,6 @@
 """Two pods take the links of one multipath route, and the agent is killed between the steps."""
 
-import subprocess
-
-
-def ip(commands):
-    return subprocess.run(["ip", "-batch", "-"], input=commands, text=True, check=True, stdout=subprocess.PIPE).stdout
+from tests.iproute import ip
 
 
 async def test_the_route_is_whole_after_the_first_link_taken_returns_first(make_trial):

@@ -4,45 +4,15 @@ import json
 import re
 import subprocess
 
-from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._definition.network import DefaultRouteMoved
-from dragoman_multus._migration.convert import Options, convert
 from dragoman_testkit.sandbox import kernel
-from tests.e2e import objects
-from tests.e2e.test_node_facts import change_node
+from tests.e2e.setups.multus import RESOURCE, SELECTOR, apply_converted, definition, pod
+from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK, eventually
 
 DNS, INTERNET = "10.96.0.10", "198.51.100.7"
 DEFAULT, HALVES = {"dst": "0.0.0.0/0"}, [{"dst": "0.0.0.0/1"}, {"dst": "128.0.0.0/1"}]
-SELECTOR, RESOURCE = "k8s.v1.cni.cncf.io/nodeSelector", "k8s.v1.cni.cncf.io/resourceName"
 KEEP = {"multus.dragoman.dev/keep-cluster-routes": "true"}
-
-
-def definition(name, *plugins, annotations=None):
-    metadata = {"name": name, "namespace": "default", "annotations": annotations}
-    spec = {"config": json.dumps({"plugins": plugins})}
-    return {
-        "apiVersion": "k8s.cni.cncf.io/v1",
-        "kind": "NetworkAttachmentDefinition",
-        "metadata": metadata,
-        "spec": spec,
-    }
-
-
-def pod(name, **keys):
-    body = objects.pod(name)
-    body["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/networks": json.dumps([{"name": name, **keys}])}
-    return body
-
-
-def apply_converted(trial, *bodies):
-    """Return the notes of each pod."""
-    results = convert([Manifest("file", body) for body in bodies], Options(driver=objects.DRIVER))
-    assert [fault for result in results for fault in result.errors] == []
-    trial.apply(*(body for result in results for body in result.objects))
-    return {
-        each.manifest.body["metadata"]["name"]: each.notes for each in results if each.manifest.body["kind"] == "Pod"
-    }
 
 
 def link_to(trial, name, *query):

@@ -1,24 +1,17 @@
 """The annotation network-status with the whole agent: before the first container, and after every change."""
 
-import json
-
 from dragoman_testkit.sandbox import kernel
 from tests.e2e import objects, thirdparty
-from tests.e2e.test_links import inside
+from tests.e2e.setups.multus import reported
+from tests.e2e.setups.pod_network import inside
 from tests.e2e.trial import eventually
 
-KEY = "k8s.v1.cni.cncf.io/network-status"
 CARD = """
 from dataclasses import replace
 from core.agent.tests.crash.card import TARGETS, card
 del TARGETS["queue0"], TARGETS["rdma0"]
 plugin = replace(card, applies=frozenset({"podIfName", "reportAs"}))
 """
-
-
-def reported(trial, pod):
-    text = trial.api.get("pods", pod, "default")["metadata"].get("annotations", {}).get(KEY, "[]")
-    return [(each["name"], each["interface"], each.get("mac")) for each in json.loads(text)]
 
 
 def in_kernel(netns):

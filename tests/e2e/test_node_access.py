@@ -13,10 +13,10 @@ from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e import objects
 from tests.e2e.netfilter import nft, source_seen
-from tests.e2e.test_dhcp import ip
-from tests.e2e.test_multus_networks import apply_converted, definition, pod
+from tests.e2e.setups.multus import apply_converted, definition, pod
 from tests.e2e.trial import UPLINK, eventually
 from tests.e2e.workplace import workplace
+from tests.iproute import ip
 
 NODE = "192.0.2.100"
 ACCESS = {"linkPlugins": {"nodeAccess": {"enabled": True}}}

@@ -1,27 +1,18 @@
 """What the node depends on, attributes from its labels, and flapping, with the whole agent and real links."""
 
 import json
-import subprocess
 import sys
 
 from tests.e2e import objects
+from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK, eventually
-
-
-def ip(*commands):
-    subprocess.run(["ip", "-batch", "-"], input="\n".join(commands), text=True, check=True)
+from tests.iproute import ip
 
 
 def add_nics(count):
     for n in range(1, count + 1):
         ip(f"link add eth{n} type veth peer name wire{n}", f"link set eth{n} up", f"link set wire{n} up")
         ip(f"addr add 10.9.{n}.2/24 dev eth{n}")
-
-
-def change_node(trial, *, labels=None, addresses=()):
-    node = trial.api.get("nodes", trial.node.name)
-    node = trial.api.update(node | {"metadata": node["metadata"] | {"labels": labels or {}}})
-    trial.api.update_status(node | {"status": {"addresses": [{"type": "InternalIP", "address": a} for a in addresses]}})
 
 
 async def notes(trial):

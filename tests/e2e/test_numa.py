@@ -7,9 +7,8 @@ import grpc
 from dragoman_numa._proto import kubelet_pb2 as messages
 from dragoman_testkit.sysfs import write_files
 from tests.e2e import objects
+from tests.e2e.setups.numa_tokens import FAST, LIMIT, sockets
 from tests.e2e.trial import eventually
-
-FAST, LIMIT = "example.com/fast", "numa.dragoman.dev/example.com_fast"
 
 
 def pool(numa_node, **filter_):
@@ -17,10 +16,6 @@ def pool(numa_node, **filter_):
     values["resource.kubernetes.io/pciBusID"] = "0000:81:10.0"
     attributes = {key: {"value": value} for key, value in values.items()}
     return {"name": f"node-{numa_node}", "filter": filter_, "attributes": attributes}
-
-
-def sockets(trial):
-    return sorted((trial.node.folder / "kubelet" / "plugins_registry").glob("numa-*"))
 
 
 async def reports(trial, text):

@@ -5,39 +5,20 @@ import socket
 import struct
 
 import pytest
-import pytest_asyncio
 
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sandbox.cdi import Unresolvable
+from tests.e2e.setups.policy_pods import DB, OTHER, OUTSIDE, WEB, on_ports
 from tests.e2e.trial import eventually
 from tests.policy import packets
 from tests.policy.connections import connection, delivered
 from tests.policy.reference import Pod
-from tests.policy.sites import LAN, addresses, app, flows, make_site, pod, policy
+from tests.policy.sites import LAN, addresses, app, flows, pod, policy
 
 pytestmark = pytest.mark.nftables
 
-OUTSIDE, DB, WEB, OTHER = 1, 10, 20, 30
 DENY_ALL = policy("deny", {"podSelector": {}, "policyTypes": ["Ingress", "Egress"]})
 FROM_WEB = policy("db", app("db") | {"ingress": [{"from": [app("web")], "ports": [{"port": 5432}]}]})
-
-
-def on_ports(*ports, protocol="TCP"):
-    return policy("db", app("db") | {"ingress": [{"ports": [{"port": each, "protocol": protocol} for each in ports]}]})
-
-
-@pytest_asyncio.fixture(loop_scope="session", scope="module")
-async def shared_site():
-    async with make_site() as site:
-        await site.start_controller()
-        await site.trial.start()
-        yield site
-
-
-@pytest_asyncio.fixture(loop_scope="session")
-async def site(shared_site):
-    yield shared_site
-    await shared_site.clean()
 
 
 async def test_a_link_passes_nothing_before_its_rules_also_when_it_is_restored(site):

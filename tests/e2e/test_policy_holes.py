@@ -7,14 +7,13 @@ import struct
 
 import pytest
 
-from tests.e2e.test_policy import DB, OTHER, OUTSIDE, WEB, on_ports, shared_site, site  # noqa: F401 - fixtures
+from tests.e2e.setups.policy_pods import DB, OTHER, OUTSIDE, WEB, on_ports
 from tests.e2e.trial import eventually
 from tests.policy import blocks, packets
 from tests.policy.connections import connection, delivered
 from tests.policy.reference import Flow
 from tests.policy.sites import ADMIN, LAN, WAN, addresses, app, flows, pod, policy
 
-# ruff: noqa: F811 - the imported fixture
 pytestmark = pytest.mark.nftables
 
 NO_INGRESS = policy("deny", app("db") | {"policyTypes": ["Ingress"]})

@@ -11,29 +11,17 @@ import shutil
 
 import pytest
 
-from dragoman_testkit.sandbox.pods import Hold
+from tests.e2e.setups.policy_pods import DB, NEEDS_API, OTHER, OUTSIDE, STRANGER, WEB, prepare
 from tests.e2e.trial import eventually, holds
 from tests.policy import packets
 from tests.policy.sites import KINDS, POLICIES, addresses, app, flows, make_site, pod, policy
 
 UPDATES = int(os.environ.get("DRAGOMAN_POLICY_UPDATES", "25"))
-OUTSIDE, DB, WEB, OTHER, STRANGER = 1, 10, 20, 30, 130
 FROM_WEB = policy("db", app("db") | {"ingress": [{"from": [app("web")]}, {"ports": [{"port": 80}]}]})
-NEEDS_API = ["multus"]
-"""It holds a pod of a definition's network back until its status annotation is written."""
 
 
 def stored_list(site):
     return site.trial.node.state_dir / "plugins" / "policy" / "policies.json"
-
-
-async def prepare(site, held):
-    """Create a pod, and return the function that lets it go on to its sandbox. A prepare needs the API server."""
-    hold = site.trial.node.pods.components.before_sandbox = Hold()
-    hold.hold(held.name)
-    site.create(held)
-    await hold.arrived(held.name)
-    return lambda: hold.release(held.name)
 
 
 @contextlib.asynccontextmanager

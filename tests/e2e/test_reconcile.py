@@ -1,7 +1,7 @@
 """The agent repairs or reports what changes behind its back."""
 
 from tests.e2e import objects
-from tests.e2e.test_links import inside, rename
+from tests.e2e.setups.pod_network import inside, rename
 from tests.e2e.trial import eventually
 
 

@@ -1,16 +1,9 @@
 """Source routing for pooled addresses through the whole agent. The kit's tests send the packets."""
 
-import subprocess
-
-from dragoman_kit import netns
 from tests.e2e import objects
+from tests.e2e.setups.pod_network import ip_in_job
 from tests.e2e.trial import eventually
 from tests.objects.addresses import address_pool
-
-
-def ip(trial, arguments):
-    with trial.node.pods.netns("job").open() as handle, netns.entered(handle.fileno()):
-        return subprocess.run(["ip", *arguments.split()], capture_output=True, text=True, check=False).stdout
 
 
 def routed_by_source(trial):
@@ -19,7 +12,7 @@ def routed_by_source(trial):
         name
         for name, link in trial.pod_links("job").items()
         for address in link.addresses
-        if f"via 192.0.2.1 dev {name} " in ip(trial, f"route get 203.0.113.1 from {address.partition('/')[0]}")
+        if f"via 192.0.2.1 dev {name} " in ip_in_job(trial, f"route get 203.0.113.1 from {address.partition('/')[0]}")
     }
 
 
@@ -32,10 +25,10 @@ async def test_two_links_of_a_pool_are_numbered_and_routed_again_after_a_loss(ma
     trial.start_pod("job", parameters, objects.request(count=2))
     await trial.running("job")
     assert routed_by_source(trial) == {"rail0", "rail1"}
-    assert "rail" not in ip(trial, "route show default")
-    rules = len(ip(trial, "rule").splitlines())
+    assert "rail" not in ip_in_job(trial, "route show default")
+    rules = len(ip_in_job(trial, "rule").splitlines())
 
-    ip(trial, "link delete rail0")
+    ip_in_job(trial, "link delete rail0")
     await eventually(lambda: routed_by_source(trial) == {"rail0", "rail1"}, "the link is back")
-    await eventually(lambda: len(ip(trial, "rule").splitlines()) == rules, "only the new link has rules")
+    await eventually(lambda: len(ip_in_job(trial, "rule").splitlines()) == rules, "only the new link has rules")
     await trial.clean()

@@ -8,7 +8,7 @@ import sys
 from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.e2e import objects, thirdparty
-from tests.e2e.test_cluster_config import populate
+from tests.e2e.setups.configs import populate
 from tests.e2e.thirdparty import Script
 from tests.e2e.trial import eventually
 

@@ -1,12 +1,10 @@
 """With ``singleCdiSpec``, the spec of a link's guard has all that its containers get."""
 
-import json
 import shutil
 
-from dragoman_metadata.model import BASE, SUFFIX
-from dragoman_testkit.sandbox.node import DRIVER
 from dragoman_testkit.sandbox.pods import Hold
 from tests.e2e import objects, thirdparty
+from tests.e2e.setups.cdi_files import metadata_file, spec_classes
 from tests.e2e.trial import eventually
 
 WRITER_WITH_OWN_SPEC = """
@@ -31,15 +29,6 @@ class Namer:
 
 plugin = Writer(settings_key="namer", create=Namer)
 """
-
-
-def spec_classes(trial, pod):
-    paths = trial.node.cdi_dir.glob(f"*{trial.claim_of(pod)['metadata']['uid']}*.json")
-    return sorted(json.loads(path.read_text())["kind"].partition("/")[2] for path in paths)
-
-
-def metadata_file(request="net"):
-    return f"{BASE}/resourceclaimtemplates/nic/{request}/{DRIVER}{SUFFIX}"
 
 
 async def test_claims_keep_their_specs_when_the_setting_changes_and_the_ledger_is_lost(make_trial):

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.docs import tutorial
-from tests.e2e.test_sandbox_examples import terminal
+from tests.e2e.setups.terminal import terminal
 
 pytestmark = [pytest.mark.kernel, pytest.mark.nftables]
 

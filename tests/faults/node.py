@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import signal
-import subprocess
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
@@ -24,6 +23,7 @@ from tests.e2e.trial import LIMITS, UPLINK, Trial
 from tests.e2e.workplace import private_host
 from tests.faults.processes import Daemon
 from tests.faults.signals import CONTROLLER_PORT
+from tests.iproute import ip
 from tests.policy.sites import KINDS as POLICY_KINDS
 
 API_BACKEND = "198.51.100.10"
@@ -33,11 +33,6 @@ _DEFINITIONS = Resource(
     group="k8s.cni.cncf.io", plural="network-attachment-definitions", kind="NetworkAttachmentDefinition"
 )
 _TIMINGS = Timings(reconcile=0.2, dial=60, get_info=60, notify=60, wipe=600)
-
-
-def ip(*commands: str) -> None:
-    """Run ``ip`` commands in the calling thread's network namespace."""
-    subprocess.run(["ip", "-batch", "-"], input="\n".join(commands), text=True, check=True)
 
 
 def add_nics(*names: str) -> None:

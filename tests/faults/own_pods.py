@@ -12,9 +12,10 @@ from dragoman.aio.tasks import cancel_and_wait
 from dragoman.builtin.monitoring import probe
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit import netns
-from tests.faults.node import Node, ip
+from tests.faults.node import Node
 from tests.faults.processes import Daemon
 from tests.faults.signals import CONTROLLER_PORT, http_get
+from tests.iproute import ip
 
 _PERIOD = 1.0
 """Seconds in which the kubelet notices an exit."""

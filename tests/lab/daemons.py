@@ -5,6 +5,7 @@ They see the guest's own network namespace. What they configured stays until the
 
 from __future__ import annotations
 
+import contextlib
 import os
 import subprocess
 import time
@@ -13,6 +14,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from tests.lab.hardware import sh
+from tests.lab.network import wait_until
 
 _TIMEOUT = 120
 _NETWORK_MANAGER = """
@@ -94,3 +96,18 @@ def _daemon(name: str, command: tuple[str, ...], *, ready: str, state: str) -> I
         process.wait(_TIMEOUT)
         sh(f"rm -rf {state}")
         print(f"-- {name}", *log.read_text().splitlines()[-40:], sep="\n")  # noqa: T201  # captured by pytest
+
+
+@contextlib.contextmanager
+def dnsmasq(folder, link, addresses, *options):
+    """Serve leases of two minutes, to be renewed every three seconds. Yield a function that reads the log."""
+    log = folder / "dnsmasq.log"
+    command = ["dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0", "--leasefile-ro", "--dhcp-authoritative"]
+    command += [f"--interface={link}", f"--dhcp-range={addresses},2m", "--dhcp-option=option:T1,3", "--no-ping"]
+    with log.open("w") as output, subprocess.Popen([*command, *options], stderr=output) as server:
+        try:
+            wait_until(lambda: "IP range" in log.read_text())
+            yield log.read_text
+        finally:
+            server.kill()
+            print("-- dnsmasq", *log.read_text().splitlines()[-20:], sep="\n")  # noqa: T201  # captured by pytest

@@ -14,7 +14,7 @@ from dragoman_testkit.bench import Bench, allocate
 from dragoman_testkit.crashes import crash_after
 from tests.e2e import objects
 from tests.e2e.netfilter import nft
-from tests.e2e.test_bridge_netfilter import NODE_RULES, Site, check_gateway
+from tests.e2e.setups.bridged import NODE_RULES, Site, check_gateway
 from tests.lab.hardware import sh
 from tests.lab.network import link_names, network, pings, run
 from tests.lab.node import eventually

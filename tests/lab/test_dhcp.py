@@ -10,24 +10,10 @@ import pytest
 from dragoman_hookspecs import DeviceError, Route
 from dragoman_testkit import netns
 from tests.lab import daemons
+from tests.lab.daemons import dnsmasq
 from tests.lab.hardware import sh
 from tests.lab.network import network, pings, run, wait_until
 from tests.lab.node import eventually
-
-
-@contextlib.contextmanager
-def dnsmasq(folder, link, addresses, *options):
-    """Serve leases of two minutes, to be renewed every three seconds. Yield a function that reads the log."""
-    log = folder / "dnsmasq.log"
-    command = ["dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0", "--leasefile-ro", "--dhcp-authoritative"]
-    command += [f"--interface={link}", f"--dhcp-range={addresses},2m", "--dhcp-option=option:T1,3", "--no-ping"]
-    with log.open("w") as output, subprocess.Popen([*command, *options], stderr=output) as server:
-        try:
-            wait_until(lambda: "IP range" in log.read_text())
-            yield log.read_text
-        finally:
-            server.kill()
-            print("-- dnsmasq", *log.read_text().splitlines()[-20:], sep="\n")  # noqa: T201  # captured by pytest
 
 
 @contextlib.contextmanager

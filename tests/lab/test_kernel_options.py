@@ -20,8 +20,8 @@ from dragoman_policy._settings import PolicySettings
 from dragoman_policy._source_check import kernel as source_check
 from dragoman_testkit import netns
 from tests.e2e import objects
-from tests.e2e import test_bridge_netfilter as bridged
-from tests.e2e.netfilter import nft
+from tests.e2e.netfilter import SYSCTLS, nft, source_seen
+from tests.e2e.setups import bridged
 from tests.lab import hardware
 from tests.lab.bond import bonded
 from tests.lab.features import EGRESS_HOOK
@@ -139,7 +139,7 @@ async def test_a_refused_link_or_tc_request_names_its_option(module):
 
 
 async def test_a_bridge_is_exempt_from_the_masquerade_without_fib(tmp_path):
-    was_loaded = bridged.SYSCTLS.exists()
+    was_loaded = SYSCTLS.exists()
     hardware.sh("modprobe br_netfilter")
     async with without("nft_fib_inet"):
         with contextlib.ExitStack() as stack:
@@ -148,9 +148,7 @@ async def test_a_bridge_is_exempt_from_the_masquerade_without_fib(tmp_path):
             site = bridged.Site(stack, tmp_path)
             site.start_pods()
             assert bridged.sources_seen(site.client, site.server, bridged.SERVER) == bridged.CLIENT
-            from_node = bridged.source_seen(
-                site.node.netns, site.server.netns, bridged.SERVER[0], source=bridged.NODE[0]
-            )
+            from_node = source_seen(site.node.netns, site.server.netns, bridged.SERVER[0], source=bridged.NODE[0])
             assert from_node == bridged.GATEWAY[0]
 
 

@@ -14,8 +14,8 @@ from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate
 from tests.e2e import objects
 from tests.lab.hardware import NICS, ip, sh
+from tests.lab.nics import PF0, configured, selecting
 from tests.lab.node import eventually
-from tests.lab.test_netdev import PF0, configured, selecting
 
 VFIO = Parameters(own=NetdevParameters(driver="vfio-pci"))
 

@@ -10,9 +10,9 @@ from dragoman_hookspecs import DeviceError, Link, Parameters
 from dragoman_kit.pod import move_back, move_in, snapshot
 from dragoman_testkit import netns
 from tests.lab import daemons
+from tests.lab.daemons import dnsmasq
 from tests.lab.hardware import ip, sh
 from tests.lab.network import pings, run, wait_until
-from tests.lab.test_dhcp import dnsmasq
 
 pytestmark = pytest.mark.extended
 

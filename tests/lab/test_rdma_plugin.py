@@ -12,8 +12,8 @@ from tests.lab import rdma
 from tests.lab.features import RXE_IN_PODS, RXE_MOVES, needs
 from tests.lab.hardware import NICS, sh
 from tests.lab.node import eventually
+from tests.lab.rdma_pods import ADDRESSES, start_pods
 from tests.lab.sriov import vfs
-from tests.lab.test_rping import ADDRESSES, start_pods
 
 pytestmark = pytest.mark.extended
 

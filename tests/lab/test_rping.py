@@ -9,32 +9,14 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_testkit.sandbox.node import DRIVER
-from tests.e2e import objects
 from tests.lab import rdma
 from tests.lab.features import RXE_IN_PODS, needs
 from tests.lab.node import TIMEOUT, eventually
+from tests.lab.rdma_pods import ADDRESSES, start_pods
 
 pytestmark = needs(RXE_IN_PODS)
 
-ADDRESSES = {"server": "192.0.2.1", "client": "192.0.2.2"}
 ROUNDS = 3
-
-
-async def start_pods(lab, parents):
-    for pod, parent in parents.items():
-        selector = {"cel": {"expression": f'device.attributes["{DRIVER}"].parentIfName == "{parent}"'}}
-        request = objects.request(device_class_name="rdma", selectors=[selector])
-        parameters = {"podIfName": "net1", "addresses": [f"{ADDRESSES[pod]}/24"]}
-        lab.start_unprivileged_pod(pod, parameters, request, command="exec sleep infinity")
-    await lab.running(*parents)
-    for pod, parent in parents.items():
-        assert await lab.visible_nodes(pod) == {"/dev/infiniband/rdma_cm", verbs_node(f"rxe_{parent}")}
-
-
-def verbs_node(device):
-    folders = Path("/sys/class/infiniband_verbs").glob("uverbs*")
-    return next(f"/dev/infiniband/{each.name}" for each in folders if (each / "ibdev").read_text().strip() == device)
 
 
 def received(device):

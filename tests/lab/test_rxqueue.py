@@ -2,7 +2,6 @@
 
 import contextlib
 import json
-import os
 import socket
 from dataclasses import replace
 from pathlib import Path
@@ -21,40 +20,18 @@ from dragoman_testkit.contract import ManagerContract, ObservedDevice
 from tests.e2e import objects
 from tests.lab.features import QUEUE_LEASES, needs
 from tests.lab.hardware import add_netdevsim, ip, reset, sh
+from tests.lab.netkit_pods import SETTINGS, netkit, replace_interface, switch_to_netkit
 from tests.lab.node import eventually
 
 pytestmark = needs(QUEUE_LEASES)
 
 EXAMPLE = Path(__file__).parents[2] / "deploy/examples/rx-queue.yaml"
-SETTINGS = {
-    "deviceManagerConfigs": {"rxQueue": {"enabled": True, "ifaces": [{"ifName": "ens1f0", "count": 4}]}},
-    "pools": [{"name": "rx-queue-pool", "filter": {"deviceManagers": ["rxQueue"], "ifNames": ["ens1f0"]}}],
-}
-
-
-def netkit(rx_queues=3):
-    """Return the command for a pair whose peer end is eth0."""
-    return f"ip link add primary numrxqueues {rx_queues} type netkit mode l2 peer name eth0 numrxqueues {rx_queues}"
 
 
 def leases(name="ens1f0"):
     """Return the virtual queue id for each leased physical one."""
     found = queues.rx_queues(socket.if_nametoindex(name))
     return {number: queue.lease.queue for number, queue in found.items() if queue.lease}
-
-
-async def switch_to_netkit(lab, pod):
-    """The sandbox gives pods a veth. Replace it as a netkit CNI plugin would, once the agent has complained."""
-    await lab.until(lambda: any("can only be leased to netkit" in event for event in lab.events(pod)), "the reason")
-    await lab.until(lambda: lab.waits(pod), "the container is held back")
-    await replace_interface(lab, pod)
-    await lab.running(pod)
-
-
-async def replace_interface(lab, pod):
-    # Under the veth's name, the host end is deleted when the pod stops, as CNI DEL does.
-    host_end = socket.if_indextoname((await lab.ip("link show eth0", pod))[0]["link_index"])
-    await lab.sh(f"ip link del eth0; {netkit()}; ip link set primary netns {os.getpid()} name {host_end} up", pod)
 
 
 def metadata(lab, pod):

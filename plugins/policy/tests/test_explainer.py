@@ -1,27 +1,10 @@
 """What ``dragoman explain`` shows of a running pod's policies."""
 
-from dragoman_hookspecs import Cause, ExplainSubject
-from dragoman_policy._commands.explainer import explain_policies
-from plugins.policy.tests.cluster import DRIVER, claim, device_class, pod, policy
+from plugins.policy.tests.cluster import device_class, policy
+from plugins.policy.tests.explanations import explained
 
 REST = "all others are dropped"
-DB = pod("db", "db", ports=[{"name": "sql", "containerPort": 5432}])
 SQL = policy("sql", ingress=[{"from": [{"podSelector": {"matchLabels": {"app": "web"}}}], "ports": [{"port": "sql"}]}])
-
-
-class Objects:
-    def __init__(self, objects, unknown):
-        self.objects, self.unknown = objects, unknown
-
-    def list(self, kind, namespace=""):
-        return None if kind.kind == self.unknown else [each for each in self.objects if each["kind"] == kind.kind]
-
-
-def explained(*objects, unknown="", **options):
-    claims = [claim(DB, "192.0.2.1/24", **options)]
-    request = ExplainSubject(subject=DB, claims=claims, driver=DRIVER, objects=Objects(objects, unknown))
-    found = list(explain_policies(request))
-    return [[each.text for each in found if isinstance(each, Cause) is wanted] for wanted in (True, False)]
 
 
 def test_it_puts_the_rules_into_words():

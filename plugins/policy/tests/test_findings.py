@@ -9,9 +9,9 @@ from dragoman_policy._devices import read_devices
 from dragoman_policy._pods import read_pod
 from dragoman_policy._policy import read_policy
 from dragoman_policy._topology import Topology
+from plugins.policy.tests.check_command import run
 from plugins.policy.tests.cluster import DRIVER, claim, pod, policy
-from plugins.policy.tests.test_check import run
-from plugins.policy.tests.test_explainer import explained
+from plugins.policy.tests.explanations import explained
 
 SERVED = {"shop/lan", "class:multus.shop.lan", "default/storage", "class:fast"}
 

@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from core.agent.tests.cli.test_diff import KINDS
+from core.agent.tests.cli.config_objects import KINDS
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from tests import forks

@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from tests.cluster.chart.test_values import mistakes, render
+from tests.cluster.chart.rendering import mistakes, render
 
 pytestmark = pytest.mark.extended
 

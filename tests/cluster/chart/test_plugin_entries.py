@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster.chart.test_values import mistakes, pod_of, render
+from tests.cluster.chart.rendering import mistakes, pod_of, render
 from tests.cluster.harness.programs import helm
 
 AGENT, CONTROLLER = "DaemonSet/dragoman-agent", "Deployment/dragoman-controller"

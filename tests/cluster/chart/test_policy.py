@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from tests.cluster.chart.test_values import mistakes, pod_of, render
+from tests.cluster.chart.rendering import mistakes, pod_of, render
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.scenarios.flows import POLICY_CRD
 

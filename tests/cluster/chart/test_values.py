@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 from dragoman.model.spelling import near_miss
+from tests.cluster.chart.rendering import mistakes, pod_of, render
 from tests.cluster.harness.nodes.cluster import run_helm
 from tests.cluster.harness.programs import helm, prometheus
 from tests.cluster.harness.tools import Failed, environment, run
@@ -78,20 +79,6 @@ def leaves(schema, path=""):
     else:
         for key, each in below.items():
             yield from leaves(each, f"{path}.{key}".lstrip("."))
-
-
-def render(values, **options):
-    return helm.objects(helm.template(values, **options))
-
-
-def mistakes(values):
-    with pytest.raises(Failed) as refused:
-        helm.template(values)
-    return str(refused.value).partition("exit code")[2]
-
-
-def pod_of(objects, name):
-    return objects[name]["spec"]["template"]["spec"]
 
 
 @pytest.mark.parametrize(

@@ -10,9 +10,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from tests.cluster.harness.api import Object
-from tests.cluster.harness.driver.agent import POOLS, Agent
+from tests.cluster.harness.case import Case
+from tests.cluster.harness.driver.agent import DRIVER, POOLS, Agent
 from tests.cluster.harness.nodes import files
 from tests.cluster.harness.nodes.cluster import CHART_VALUES, pod_logs, run_helm
+from tests.cluster.harness.nodes.files import NODE
 from tests.cluster.harness.nodes.node import Node
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.waiting import PATIENCE, until
@@ -125,3 +127,9 @@ class AgentPod:
 
 def is_ready(pod: Object) -> bool:
     return any((each["type"], each["status"]) == ("Ready", "True") for each in pod["status"].get("conditions", ()))
+
+
+def slices(case: Case) -> dict[str, str]:
+    """Return the UIDs of the agent's slices with their resource versions."""
+    found = case.api.list("ResourceSlice", fieldSelector=f"spec.driver={DRIVER},spec.nodeName={NODE}")
+    return {each["metadata"]["uid"]: each["metadata"]["resourceVersion"] for each in found}

@@ -5,8 +5,7 @@ import sys
 
 import pytest
 
-from tests.cluster.daemonset.release import is_ready
-from tests.cluster.daemonset.test_restarts import slices
+from tests.cluster.daemonset.release import is_ready, slices
 from tests.cluster.harness import objects
 from tests.cluster.harness.driver.agent import DRIVER
 from tests.cluster.harness.programs import agent_image, helm

@@ -8,11 +8,10 @@ from collections.abc import Iterator, Sequence
 
 import pytest
 
+from tests.cluster.daemonset.release import slices
 from tests.cluster.harness import objects
 from tests.cluster.harness.case import Case
-from tests.cluster.harness.driver.agent import DRIVER
 from tests.cluster.harness.nodes.container_runtime import IS_CRIO, RUNTIME
-from tests.cluster.harness.nodes.files import NODE
 from tests.cluster.harness.scenarios import witness
 from tests.cluster.harness.scenarios.witness import restarts
 
@@ -25,12 +24,6 @@ def stand(case: Case) -> Iterator[Case]:
     case.running("before", "uplinked")
     yield case
     witness.end(case)
-
-
-def slices(case: Case) -> dict[str, str]:
-    """Return the UIDs of the agent's slices with their resource versions."""
-    found = case.api.list("ResourceSlice", fieldSelector=f"spec.driver={DRIVER},spec.nodeName={NODE}")
-    return {each["metadata"]["uid"]: each["metadata"]["resourceVersion"] for each in found}
 
 
 @pytest.mark.parametrize(

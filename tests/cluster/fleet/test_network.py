@@ -4,23 +4,13 @@ import ipaddress
 
 import pytest
 
+from tests.cluster.fleet.pooled_network import RANGE, VALUES, address, ping
 from tests.cluster.harness import objects
 from tests.cluster.harness.driver.agent import DRIVER
 from tests.cluster.harness.nodes import files
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.waiting import until
 from tests.objects.addresses import address_pool
-
-RANGE = "198.18.0.0/24"
-VALUES = {
-    "settings": {
-        "deviceManagerConfigs": {"macvlan": {"ifaces": [{"parentIfName": "uplink0", "count": 4}]}},
-        "pools": [{"name": "lan", "filter": {"parentIfNames": ["uplink0"]}}],
-    },
-    "deviceClasses": {"lan": {"pool": "lan", "parameters": {"podIfName": "net1", "addressFrom": {"pool": "lan"}}}},
-    "agent.minReadySeconds": 0,
-    "uninstall.enabled": False,
-}
 
 
 @pytest.fixture(scope="module")
@@ -45,14 +35,6 @@ def pods(_release, cluster, case):
         case.create(objects.pod(name, objects.of_template("lan"), nodeSelector={"kubernetes.io/hostname": name}))
     case.running(*names)
     return names
-
-
-def address(case, pod):
-    return ipaddress.ip_interface(case.exec(pod, "ip", "-o", "-4", "address", "show", "net1").split()[3]).ip
-
-
-def ping(case, pod, target):
-    case.exec(pod, "ping", "-c", "1", "-W", "30", "-I", "net1", str(target))
 
 
 def reaches_api_server(node):

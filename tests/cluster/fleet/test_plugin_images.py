@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from tests.cluster.daemonset.release import is_ready
-from tests.cluster.fleet.test_network import RANGE, VALUES, address, ping
+from tests.cluster.fleet.pooled_network import RANGE, VALUES, address, ping
 from tests.cluster.harness import objects
 from tests.cluster.harness.programs import agent_image, helm, image
 from tests.cluster.harness.tools import Failed, run

@@ -10,7 +10,7 @@ from dragoman_bridge._kernel import can_filter
 from tests.chaos import installation, rules
 from tests.chaos.checker import NAMESPACE, Checker
 from tests.chaos.workload import SHAPES, Need, Shape, Workload
-from tests.cluster.fleet.test_upgrades import TIMEOUT, Fleet
+from tests.cluster.fleet.upgrading import TIMEOUT, Fleet
 from tests.cluster.harness.nodes.node import UPLINKS
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.projects import multus

@@ -5,6 +5,7 @@ import json
 import yaml
 
 from tests.cluster.harness import objects
+from tests.cluster.harness.case import Case
 from tests.cluster.harness.nodes import tutorial
 from tests.cluster.harness.programs import image
 from tests.docs.tutorial import WORKSPACE
@@ -40,3 +41,9 @@ def _without_pods(name):
     pod = {"containers": [objects.container(name)], "nodeSelector": {"example.com/no-node": "true"}}
     spec = {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}}
     return {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": name}, "spec": spec}
+
+
+def namespace(cluster, name):
+    case = Case(cluster.control_plane, None, name)
+    case.open()
+    return case

@@ -7,15 +7,10 @@ import pytest
 from tests.cluster.harness import objects
 from tests.cluster.harness.case import Case
 from tests.cluster.harness.projects import multus
+from tests.cluster.migration.example import namespace
 
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 IP_POOL = "198.18.0.0-24"
-
-
-def namespace(cluster, name):
-    case = Case(cluster.control_plane, None, name)
-    case.open()
-    return case
 
 
 def start(case, *names):

@@ -2,10 +2,13 @@
 
 import json
 
+import pytest
+
 from tests.cluster.harness.projects import multus
 from tests.cluster.harness.projects.real_multus import define_kind
+from tests.cluster.migration.example import namespace
 
-from .test_migration import namespace, pytestmark  # noqa: F401 - the marks
+pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 
 GROUP = "whereabouts.cni.cncf.io"
 OBJECTS = f"/apis/{GROUP}/v1alpha1/namespaces/kube-system"

@@ -5,6 +5,7 @@ import json
 import pytest
 
 from tests.cluster.harness import objects
+from tests.cluster.sriov.objects import pool_of, template
 from tests.cluster.sriov.site import SRIOV_POOL, example, tools_pod
 
 USER = 1000
@@ -12,14 +13,6 @@ NOT_ROOT = {"runAsUser": USER, "runAsGroup": USER, "capabilities": {"drop": ["AL
 CAP_IPC_LOCK = 14
 TESTPMD = """exec dpdk-testpmd --lcores 0@0,1@0 --in-memory --no-telemetry -a "$PCIDEVICE_EXAMPLE_COM_DPDK" -- \
     --total-num-mbufs=2048 --no-mlockall --forward-mode=icmpecho --enable-hw-vlan-strip --stats-period=3600"""
-
-
-def template(name, pool, **parameters):
-    return objects.template(name, objects.request("net", pool), config=[objects.config(parameters)])
-
-
-def pool_of(manager):
-    return {"name": manager, "filter": {"deviceManagers": [manager]}}
 
 
 def add_peer(site, vlan, address):

@@ -7,8 +7,8 @@ import pytest
 from tests.cluster.harness import objects
 from tests.cluster.harness.programs import helm
 from tests.cluster.sriov.guest import TIMEOUT
+from tests.cluster.sriov.objects import pool_of, template
 from tests.cluster.sriov.site import tools_pod
-from tests.cluster.sriov.test_devices import pool_of, template
 
 pytestmark = pytest.mark.extended
 

@@ -10,10 +10,10 @@ from tests.e2e import objects
 from tests.lab.bond import bonded
 from tests.lab.conftest import lab, session_lab  # noqa: F401 - fixtures
 from tests.lab.hardware import NICS, add_netdevsim, reset
+from tests.lab.netkit_pods import switch_to_netkit
+from tests.lab.nics import PF2, configured
 from tests.lab.rdma import rdma_devices
 from tests.lab.sriov import vfs
-from tests.lab.test_netdev import PF2, configured
-from tests.lab.test_rxqueue import switch_to_netkit
 
 SECTIONS = {
     "sriov": {"ifaces": [{"ifName": "pf0"}], "offer": "listed"},

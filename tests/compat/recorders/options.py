@@ -9,10 +9,11 @@ import pytest
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_testkit import netns
 from dragoman_testkit.sysfs import write_files
-from plugins.rdma.tests import test_rdma
+from plugins.rdma.tests import simulated_node
 from tests.compat.recorders import OUTPUT, save_node
-from tests.e2e import objects, test_numa
-from tests.e2e.test_source_check import CLASSES, Wire, create
+from tests.e2e import objects
+from tests.e2e.setups import numa_tokens
+from tests.e2e.setups.source_check import CLASSES, Wire, create
 from tests.e2e.trial import UPLINK, eventually
 from tests.e2e.workplace import workplace
 
@@ -20,7 +21,7 @@ MANAGERS = {
     "macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": 16, "shared": True}]},
     "bridge": {"bridges": [{"name": "ports", "ifName": "br0"}]},
 }
-OPTIONS = {"singleCdiSpec": True, "pluginConfigs": {"numa": {"resources": [test_numa.FAST]}}}
+OPTIONS = {"singleCdiSpec": True, "pluginConfigs": {"numa": {"resources": [numa_tokens.FAST]}}}
 PODS = ("checked", "port")
 """Named after their classes. The first is checked inside the pod, and the second on the node."""
 
@@ -44,10 +45,10 @@ async def run_pods(trial):
         create(trial, name, name)
     pinned = objects.pod("pinned")
     pinned["spec"]["nodeName"] = trial.node.name
-    pinned["spec"]["containers"][0]["resources"] = {"limits": {test_numa.LIMIT: "1"}}
+    pinned["spec"]["containers"][0]["resources"] = {"limits": {numa_tokens.LIMIT: "1"}}
     trial.apply(pinned)
     await trial.running(*PODS)
-    await eventually(lambda: bool(test_numa.sockets(trial)), "the tokens are served")
+    await eventually(lambda: bool(numa_tokens.sockets(trial)), "the tokens are served")
     await trial.settled()
 
 
@@ -63,8 +64,8 @@ async def test_record():
 
 def test_record_a_traffic_class(tmp_path):
     """The node had the class 32 and the type of service 8. The pod has 106 and 96."""
-    node = test_rdma.Node(tmp_path)
+    node = simulated_node.Node(tmp_path)
     write_files(node.device / "tc/1", traffic_class="Global tclass=32")
-    link = node.attach(test_rdma.own(), traffic_class=106, tos=96)
+    link = node.attach(simulated_node.own(), traffic_class=106, tos=96)
     shutil.copytree(node.context.state_dir, OUTPUT / "rdma/state/plugins/rdma", ignore=shutil.ignore_patterns("sys"))
     (OUTPUT / "rdma/plan.json").write_text(json.dumps(link.plan) + "\n")

@@ -7,7 +7,7 @@ import pytest
 from tests.e2e import objects
 from tests.e2e.netfilter import SYSCTLS, filter_bridges, nft, source_seen
 from tests.faults.fault import fault
-from tests.faults.node import ip
+from tests.iproute import ip
 
 
 def add_bridge():

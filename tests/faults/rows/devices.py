@@ -8,7 +8,8 @@ from dragoman_testkit.sriov import BNXT, INFINIBAND_WITHOUT_IPOIB
 from tests.e2e import thirdparty
 from tests.faults import card
 from tests.faults.fault import fault
-from tests.faults.node import API_BACKEND, add_nics, ip
+from tests.faults.node import API_BACKEND, add_nics
+from tests.iproute import ip
 
 UNHEALTHY = ['health="Unhealthy"']
 

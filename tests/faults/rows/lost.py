@@ -11,8 +11,9 @@ from tests.e2e import objects, thirdparty
 from tests.e2e.trial import eventually
 from tests.faults import card
 from tests.faults.fault import fault
-from tests.faults.node import add_nics, ip
+from tests.faults.node import add_nics
 from tests.faults.stand_ins import ALREADY_REPAIRED
+from tests.iproute import ip
 from tests.lab.bond import bonded
 
 _LINK_PLUGIN = """

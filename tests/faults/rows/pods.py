@@ -11,8 +11,9 @@ from tests.e2e import objects
 from tests.e2e.trial import UPLINK
 from tests.faults import card
 from tests.faults.fault import fault
-from tests.faults.node import add_nics, ip
+from tests.faults.node import add_nics
 from tests.faults.stand_ins import NO_CLAIM_YET
+from tests.iproute import ip
 
 WAITING = ["dragoman_pods_waiting"]
 not_prepared = partial(fault, "PrepareFailed", also=WAITING)
@@ -250,11 +251,11 @@ async def acs_is_off(node):
 
 @not_attached("can only be leased to netkit", naming=["eth0"], lab=True)
 async def cni_plugin_uses_veth(lab):
-    from tests.lab import hardware, test_rxqueue  # noqa: PLC0415 - only for the guest
+    from tests.lab import hardware, netkit_pods  # noqa: PLC0415 - only for the guest
 
     hardware.add_netdevsim("ens1f0", 8)
-    await lab.offer("ens1f0", **test_rxqueue.SETTINGS)
+    await lab.offer("ens1f0", **netkit_pods.SETTINGS)
     lab.start_pod("app")
     yield
-    await test_rxqueue.replace_interface(lab, "app")
+    await netkit_pods.replace_interface(lab, "app")
     await lab.running("app")

@@ -5,7 +5,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from core.agent.tests.cli.test_check_layers import ACME
+from core.agent.tests.cli.acme import ACME
+from core.agent.tests.cli.config_objects import BACKUP, config, config_map, helm_release, network
 from dragoman.cli import chart, descriptors
 from dragoman.cli.check.files import check_paths
 from dragoman.model.installed import Installed
@@ -31,41 +32,12 @@ def check(tmp_path, monkeypatch, installed):
     return run
 
 
-def network(pool, parent, **entry):
-    return {
-        "deviceManagerConfigs": {"macvlan": {"ifaces": [{"parentIfName": parent, "count": 4, **entry}]}},
-        "pools": [{"name": pool, "filter": {"parentIfNames": [parent]}}],
-    }
-
-
-def config(name, settings, selector=None, kind="ClusterConfig"):
-    spec = {"nodeSelector": selector or {}, "spec": settings}
-    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": kind, "metadata": {"name": name}, "spec": spec}
-
-
-def rendered(kind, component, **fields):
-    labels = {"name": "dragoman", "instance": "net", "component": component}
-    labels = {f"app.kubernetes.io/{key}": value for key, value in labels.items()}
-    metadata = {"name": f"net-{component}", "namespace": "default", "labels": labels}
-    return {"apiVersion": "v1" if kind == "ConfigMap" else "apps/v1", "kind": kind, "metadata": metadata, **fields}
-
-
-def config_map(settings):
-    return rendered("ConfigMap", "settings", data={"settings.yaml": yaml.safe_dump(settings)})
-
-
-def helm_release(values, name="dragoman"):
-    spec = {"chart": {"spec": {"chart": name}}, "values": values}
-    return {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease", "metadata": {"name": "a"}, "spec": spec}
-
-
 def application(values):
     spec = {"source": {"chart": "dragoman", "helm": {"values": yaml.safe_dump(values)}}}
     return {"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": {"name": "a"}, "spec": spec}
 
 
 FIRST = {"settings.yaml": {}, "conf.d/10.yaml": network("storage", "eth1")}
-BACKUP = network("backup", "eth2")
 
 
 @pytest.mark.parametrize(("name", "content"), [("conf.d/20.yaml", BACKUP), ("all.yaml", config("all", BACKUP))])

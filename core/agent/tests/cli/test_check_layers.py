@@ -1,25 +1,17 @@
 """``config check`` judges the merged layers, and finds near misses."""
 
 import pkgutil
-from dataclasses import dataclass
 from importlib.metadata import entry_points
 
 import pytest
 import yaml
 
+from core.agent.tests.cli.acme import ACME
 from dragoman import builtin
 from dragoman.cli.check import files
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import DeviceManager
 
-
-@dataclass(frozen=True, kw_only=True)
-class Acme:
-    site: str
-    port: int = 0
-
-
-ACME = DeviceManager(type="acme-nic", settings_key="acme", settings=Acme, create=object)
 VXLAN = DeviceManager(type="vxlan", settings_key="vxlan", create=object)
 INSTALLED = Installed([ACME, VXLAN], {"acme": [ACME], "vxlan": [VXLAN], "wlan": []})
 

@@ -7,19 +7,13 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
-from core.agent.tests.cli.large_cluster import DEFINITIONS, DRIVER, cluster, put
-from core.agent.tests.cli.test_check_kept_files import BACKUP, config, config_map, helm_release, network, rendered
+from core.agent.tests.cli.config_objects import BACKUP, KINDS, config, config_map, helm_release, network, rendered
+from core.agent.tests.cli.large_cluster import DRIVER, cluster, put
 from dragoman.cli.main import main
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from dragoman_testkit.sandbox.apiserver.resources import Resource
 
 STORAGE = network("storage", "eth1")
 RACK = {"matchLabels": {"rack": "1"}}
-KINDS = [
-    DEFINITIONS,
-    Resource(group="", plural="configmaps", kind="ConfigMap"),
-    Resource(group="apps", version="v1", plural="daemonsets", kind="DaemonSet"),
-]
 
 
 def dra(kind, name, **fields):

@@ -4,31 +4,20 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._ipam_claims import ipam_claim_path
 from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, Reservation
 from dragoman_addresses.spec import POOLS
 from dragoman_hookspecs import ApiRefused, CheckStandby, DeviceError, DragomanError, IpamClaim
+from plugins.addresses.tests.integration.ipam_claims import NAME, PATH, create_claim, owner, set_phase, status
 from tests.objects.addresses import NODES, address_pool
 
 from .whereabouts import Whereabouts
 from .world import PODS, Filtered, until
 
-NAME = "web.lan"
-PATH = ipam_claim_path("shop", NAME)
 SUBNET, FIRST, SECOND = "203.0.113.0/28", "203.0.113.1", "203.0.113.2"
-
-
-def owner(kind, name="web", uid=None, api="kubevirt.io/v1"):
-    return {"apiVersion": api, "kind": kind, "name": name, "uid": uid or f"{kind}-{name}", "controller": True}
 
 
 VM, INSTANCE = owner("VirtualMachine"), owner("VirtualMachineInstance")
 RESTARTED = owner("VirtualMachineInstance", uid="restarted")
-
-
-def create_claim(world, *owners, network="lan", namespace="shop"):
-    body = {"metadata": {"name": NAME, "ownerReferences": list(owners)}, "spec": {"network": network, "interface": ""}}
-    world.api.create(ipam_claim_path(namespace, NAME).removesuffix(f"/{NAME}"), body)
 
 
 @pytest.fixture
@@ -42,10 +31,6 @@ def world(world):
 def request(world, pod, node, *, of=INSTANCE, pool="lan", network=None, **options):
     reference = IpamClaim(name=NAME, network=network)
     return world.schedule(pod, node, owner=of, pool=pool, ipam_claim=reference, **options)[0]
-
-
-def set_phase(world, pod, phase):
-    world.api.update(f"{PODS}/{pod}/status", world.api.get(f"{PODS}/{pod}") | {"status": {"phase": phase}})
 
 
 def run(world, agent, pod, node, **options):
@@ -69,10 +54,6 @@ def migrating(world):
     create_claim(world, VM)
     a, b = world.agent("a"), world.agent("b")
     return (a, run(world, a, "source", "a")), (b, run(world, b, "target", "b"))
-
-
-def status(world):
-    return world.api.get(PATH).get("status")
 
 
 def test_the_addresses_survive_migrations_and_a_restart_and_are_freed_with_the_claim(world):

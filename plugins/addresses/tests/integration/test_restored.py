@@ -8,9 +8,9 @@ from dragoman_addresses.pool._identity import stateful_set_member
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation, new_reservation
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import DeviceError, IpamClaim
+from plugins.addresses.tests.integration.ipam_claims import PATH, create_claim, owner, set_phase, status
 from tests.objects import velero
 
-from .test_ipam_claims import PATH, create_claim, owner, set_phase, status
 from .world import OWNER, PODS, SETS, identity, until
 
 MEMBER = "statefulset.kubernetes.io/pod-name"

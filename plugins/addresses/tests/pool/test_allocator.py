@@ -8,34 +8,13 @@ from collections import Counter
 import pytest
 
 from dragoman_addresses import ipset
-from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.pool.allocator import NodeAllocator
-from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import DeviceError, DragomanError
-from tests.objects.addresses import NODES, address_pool, node_object
-
-from .cluster import Observed
+from plugins.addresses.tests.pool.allocators import join, restart, trim
+from tests.objects.addresses import address_pool
 
 STORAGE = read_pool(address_pool("storage", {"cidr": "192.0.2.0/24", "exclude": ["192.0.2.0/28"]}))
 PAIR = ipset.parse("192.0.2.16/31")
-
-
-def join(api, name, **options):
-    api.create(NODES, node_object(name))
-    return restart(api, name, {}, **options)
-
-
-def restart(api, name, leases, between=lambda: None, clock=lambda: 0, unrecorded=tuple):
-    blocks = NodeBlocks(Observed(api, between), name, "net.example.com")
-    for each in api.list(blocks.path):
-        blocks.observe("ADDED", each)
-    return NodeAllocator(blocks, leases, clock, unrecorded)
-
-
-def trim(allocator, idle=60, scarce=None):
-    for block in list(allocator.node.blocks.values()):
-        allocator.trim(block, idle, scarce or IpSet())
 
 
 def used(nodes):

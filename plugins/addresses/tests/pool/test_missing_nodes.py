@@ -14,10 +14,10 @@ from dragoman_addresses.controller.claims import CLAIMS
 from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import ApiRefused, DragomanError
 from dragoman_testkit.bench import context
+from plugins.addresses.tests.pool.allocators import join, restart, trim
 from tests.objects.addresses import NODES, address_pool, node_object
 
 from .cluster import MemoryCluster, Observed
-from .test_allocator import join, restart, trim
 
 GRACE = 100
 POOL = read_pool(address_pool("lan", "192.0.2.0/28"))

@@ -5,7 +5,7 @@ from contextlib import nullcontext
 
 from dragoman_hookspecs import ApiRefused, Cause, Fact, ObjectKind, Origin
 from plugins.explain.tests.cluster_folder import claim, device, device_class, node, pod, run, save, slice_, template
-from plugins.explain.tests.input.test_live import Server
+from plugins.explain.tests.live_cluster import Server
 
 WIRES = ObjectKind("example.com/v1", "Wire", "wires", namespaced=True)
 NO_MATCH = (node(), device_class("nic", "false"), slice_(device("eth1")))

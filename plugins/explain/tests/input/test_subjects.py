@@ -5,8 +5,7 @@ import json
 import pytest
 
 from plugins.explain.tests.cluster_folder import claim, device, device_class, pod, run, save, slice_
-
-from .test_live import GROUP, cluster, connecting
+from plugins.explain.tests.live_cluster import GROUP, cluster, connecting
 
 USES = {"name": "a", "resourceClaimName": "mine"}
 

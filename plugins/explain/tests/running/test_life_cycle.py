@@ -5,8 +5,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from plugins.explain.tests.cluster_folder import DRIVER, event, run, save
-from plugins.explain.tests.input.test_live import cluster, connecting
-from plugins.explain.tests.running.test_running import FULL, link, node_report, world
+from plugins.explain.tests.live_cluster import cluster, connecting
+from plugins.explain.tests.running_pod import FULL, link, node_report, world
 
 DELETED = {"deletionTimestamp": "2020-01-01T00:00:30Z"}
 IN_GRACE_PERIOD = {"deletionTimestamp": "2999-01-01T00:00:00Z"}

@@ -17,7 +17,7 @@ from plugins.explain.tests.cluster_folder import (
     save,
     slice_,
 )
-from plugins.explain.tests.running.test_running import link, world
+from plugins.explain.tests.running_pod import link, world
 
 MANAGERS = [
     DeviceManager(type="netdev", settings_key="a", create=object, device_nodes=device_nodes.expected),

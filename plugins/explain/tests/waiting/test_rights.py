@@ -20,7 +20,7 @@ from plugins.explain.tests.cluster_folder import (
     slice_,
     template,
 )
-from plugins.explain.tests.input.test_live import GROUP, connecting
+from plugins.explain.tests.live_cluster import GROUP, connecting
 
 WIDE = ("resourceslices", "deviceclasses", "nodes", "devicetaintrules", "resourceclaims")
 WEB = pod("web", {"name": "a", "resourceClaimName": "mine"})

@@ -13,7 +13,7 @@ from dragoman_multus._definition.generated import objects
 from dragoman_multus._definition.network import DefaultRouteMoved
 from dragoman_multus._definition.translate import translate
 from plugins.multus.tests.definitions import DRIVER, class_config, definition, ipam, network, paths
-from plugins.multus.tests.pod.test_claims import claim, own_parameters
+from plugins.multus.tests.pod_claims import claim, own_parameters
 
 ANNOTATION = "multus.dragoman.dev/keep-cluster-routes"
 SUBNET, DEFAULT, SBR, VRF = "192.0.2.0/24", {"dst": "0.0.0.0/0"}, {"type": "sbr"}, {"type": "vrf", "vrfname": "red"}

@@ -7,9 +7,8 @@ from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._definition.generated import device_class, fragment, objects
 from dragoman_multus._definition.names import network_of
-from plugins.multus.tests.definitions import DRIVER, MACVLAN, definition, network
-from plugins.multus.tests.migration.test_convert import last
-from plugins.multus.tests.pod.test_claims import claim
+from plugins.multus.tests.definitions import DRIVER, MACVLAN, definition, last, network
+from plugins.multus.tests.pod_claims import claim
 
 SELECTOR = "k8s.v1.cni.cncf.io/nodeSelector"
 

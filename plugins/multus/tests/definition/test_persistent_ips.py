@@ -4,7 +4,7 @@ import pytest
 
 from dragoman_hookspecs import InvalidConfig
 from plugins.multus.tests.definitions import MACVLAN, class_config, ipam, network, paths
-from plugins.multus.tests.pod.test_claims import claim, own_parameters
+from plugins.multus.tests.pod_claims import claim, own_parameters
 
 RANGE = ipam("whereabouts", range="192.0.2.0/24")
 ALLOWS = {"allowPersistentIPs": True}

@@ -5,28 +5,11 @@ import json
 import pytest
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact
-from dragoman_multus import _sandbox
 from dragoman_multus._explain.ineffective import explain_annotation
 from dragoman_multus._explain.routes import explain_routes
 from dragoman_multus._explain.warnings import explain_events
 from dragoman_multus._pod.admission import CHANGE_ANNOTATION, admit
-
-KEY, DRIVER = "k8s.v1.cni.cncf.io/networks", "net.dragoman.dev"
-
-
-class Objects:
-    """As with files, a kind without objects is unknown."""
-
-    def __init__(self, objects):
-        self.objects = objects
-
-    def list(self, kind, namespace=""):
-        return [each for each in self.objects if each["kind"] == kind.kind] or None
-
-
-def pod(annotations=None, labels=None, **spec):
-    metadata = {"name": "web", "namespace": "shop", "uid": "u", "annotations": annotations or {}, "labels": labels}
-    return {"kind": "Pod", "metadata": metadata, "spec": {"containers": [{}], **spec}, "status": {"phase": "Running"}}
+from plugins.multus.tests.explain.pods import DRIVER, KEY, LEFT, Objects, pod, serving
 
 
 def edited(key, text):
@@ -40,10 +23,6 @@ def edited(key, text):
 def deployment(own=None, template=None):
     spec = {"template": {"metadata": {"annotations": template}}}
     return {"kind": "Deployment", "metadata": {"name": "web", "annotations": own}, "spec": spec}
-
-
-def serving(*namespaces):
-    return _sandbox.objects({"pluginConfigs": {"multus": {"namespaces": namespaces}}})
 
 
 def explained(explainer, subject, objects, **more):
@@ -94,9 +73,6 @@ def test_a_link_from_multus_is_a_fact_and_so_is_any_finding_about_a_stuck_pod():
     (fact,) = explained(explain_annotation, pod({KEY: "lan", f"{KEY[:-1]}-status": json.dumps(status)}), [])
     assert (fact.interface, "from Multus" in fact.text) == ("net1", True)
     assert list(map(type, explained(explain_annotation, edited(KEY, "wan"), [], stuck=True))) == [Fact]
-
-
-LEFT = {"name": "lan", "annotations": {"multus.dragoman.dev/status": "Left to Multus: it is listed"}}
 
 
 @pytest.mark.parametrize(

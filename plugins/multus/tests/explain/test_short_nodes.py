@@ -3,7 +3,7 @@ import pytest
 from dragoman_hookspecs import Cause, ExplainStatus
 from dragoman_multus._explain.status import explain_status
 from plugins.multus.tests.definitions import DRIVER, definition, last, pod
-from plugins.multus.tests.explain.test_running_pods import Objects
+from plugins.multus.tests.explain.pods import Objects
 
 
 @pytest.mark.parametrize(("vfs", "count_vfs", "is_named"), [(3, False, True), (3, True, False), (2, False, False)])

@@ -1,7 +1,5 @@
 """What ``dragoman explain`` shows about a pod that waits for its networks."""
 
-import json
-
 import pytest
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, RegisterExplainers
@@ -12,27 +10,15 @@ from dragoman_multus._definition.sharing import shared_form
 from dragoman_multus._definition.translate import translate
 from dragoman_multus._explain import register
 from dragoman_multus._pod.admission import admit
+from plugins.multus.tests.explain.definitions import CLASS, DRIVER, KEY, Objects, definition
 
-KEY, DRIVER, CLASS = "k8s.v1.cni.cncf.io/networks", "net.dragoman.dev", "multus.shop.lan"
 STATUS, RESOURCE = "multus.dragoman.dev/status", "k8s.v1.cni.cncf.io/resourceName"
 CLAIM = {"metadata": {"name": "c"}, "spec": {"devices": {"requests": [{"exactly": {"deviceClassName": CLASS}}]}}}
-
-
-class Objects(list):
-    def list(self, kind, namespace=""):
-        found = [each for each in self if each["kind"] == kind.kind]
-        return [each for each in found if namespace in ("", each["metadata"].get("namespace"))] if found else None
 
 
 def pod(text="lan"):
     metadata = {"name": "web", "namespace": "shop", "uid": "u", "annotations": {KEY: text}}
     return {"kind": "Pod", "metadata": metadata, "spec": {"containers": [{}]}}
-
-
-def definition(name="lan", namespace="shop", annotations=None, **config):
-    metadata = {"name": name, "namespace": namespace, "annotations": annotations or {}}
-    spec = {"config": json.dumps({"type": "macvlan"} | config)}
-    return {"kind": "NetworkAttachmentDefinition", "metadata": metadata, "spec": spec}
 
 
 def report(node, *links, **status):

@@ -7,7 +7,7 @@ import pytest
 from dragoman_hookspecs import Cause, ExplainStatus
 from dragoman_multus._explain.unconverted import explain_unconverted
 from dragoman_multus._pod.admission import admit
-from plugins.multus.tests.explain.test_running_pods import DRIVER, KEY, LEFT, Objects, pod, serving
+from plugins.multus.tests.explain.pods import DRIVER, KEY, LEFT, Objects, pod, serving
 
 STATUS = "k8s.v1.cni.cncf.io/network-status"
 DEFINITIONS = [{"kind": "NetworkAttachmentDefinition", "metadata": metadata} for metadata in (LEFT, {"name": "san"})]

@@ -7,7 +7,7 @@ from dragoman_multus._definition.generated import device_class
 from dragoman_multus._definition.sharing import shared_form
 from dragoman_multus._definition.translate import translate
 from dragoman_multus._explain.status import explain_status
-from plugins.multus.tests.explain.test_stuck_pods import DRIVER, Objects, definition
+from plugins.multus.tests.explain.definitions import DRIVER, Objects, definition
 
 
 def published(node, networks):

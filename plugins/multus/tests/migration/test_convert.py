@@ -2,12 +2,11 @@ import copy
 import json
 
 import pytest
-from click.testing import CliRunner
 
 from dragoman_hookspecs import DragomanError
 from dragoman_kit import documents
-from dragoman_multus._command import command
 from plugins.multus.tests.definitions import MACVLAN, definition, last, manifest, paths, pod, template
+from plugins.multus.tests.migration.convert_command import run
 
 BLUE, OVERLAY = definition(MACVLAN), definition({"type": "flannel"}, name="overlay")
 FAST = definition({"type": "sriov"}, name="fast", resource="example.com/fast")
@@ -221,11 +220,6 @@ def test_an_sriov_network_becomes_the_class_of_its_namespace_with_the_prefix_tha
     expected = {"resourceName": "nvidia.com/fast", "vlan": 0, "trust": True, "mtu": 4000}
     assert found["metadata"]["name"] == "multus.apps.vfs"
     assert found["spec"]["config"][0]["opaque"]["parameters"].items() >= expected.items()
-
-
-def run(*arguments, given):
-    text = "\n---\n".join(map(json.dumps, given))
-    return CliRunner().invoke(command(None), ["convert", *arguments], input=text, catch_exceptions=False)
 
 
 @pytest.mark.parametrize(("extra", "code"), [([BLUE], 0), ([OVERLAY], 1)])

@@ -8,8 +8,7 @@ from click.testing import CliRunner
 
 from dragoman_multus._command import command
 from plugins.multus.tests.definitions import MACVLAN, definition, manifest, pod, template
-
-from .test_report import programs, report, run
+from plugins.multus.tests.migration.report_command import programs, report, run
 
 LINKS, VFS = "dragoman.dev/links", "example.com/fast"
 BLUE, FAST = definition(MACVLAN), definition({"type": "sriov"}, name="fast", resource=VFS)

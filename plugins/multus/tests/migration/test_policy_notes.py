@@ -9,8 +9,7 @@ import pytest
 
 from dragoman_kit import documents
 from plugins.multus.tests.definitions import MACVLAN, definition, manifest
-
-from . import test_convert, test_report
+from plugins.multus.tests.migration import convert_command, report_command
 
 BLUE = definition(MACVLAN)
 POLICY = manifest("MultiNetworkPolicy", apiVersion="k8s.cni.cncf.io/v1beta1")
@@ -48,13 +47,13 @@ def crd(*, keeps):
 
 def from_cluster(*bodies, **refusals):
     collections = {plural: [each for each in bodies if each["kind"] == kind] for kind, plural in PLURALS.items()}
-    result = test_report.run("-o", "json", **collections | refusals)
+    result = report_command.run("-o", "json", **collections | refusals)
     assert (result.exit_code, result.stderr) == (0, "")
     return "\n".join(note for row in json.loads(result.stdout) if "program" in row for note in row["notes"])
 
 
 def from_files(*bodies):
-    result = test_convert.run("-f", "-", given=[BLUE, *bodies])
+    result = convert_command.run("-f", "-", given=[BLUE, *bodies])
     assert result.exit_code == 0
     return result.stderr
 
@@ -168,7 +167,7 @@ def test_a_rule_file_that_was_not_read_is_named_with_the_reason(notes, body, rea
 
 def test_a_file_of_rules_alone_is_recognized_by_its_name_and_printed_unchanged():
     rules = manifest("ConfigMap", "multi-networkpolicy-custom-rules", data={"v6": "accept\x1b[2J\n" * 23})
-    result = test_convert.run("-f", "-", given=[rules, RULES])
+    result = convert_command.run("-f", "-", given=[rules, RULES])
     assert (result.exit_code, list(documents.parse(result.stdout_bytes))) == (0, [rules, RULES])
     assert result.stderr.count(r"`accept\x1b[2J`") == 20
     assert ("and 3 more" in result.stderr, "4011" in result.stderr) == (True, False)
@@ -180,7 +179,7 @@ def test_forwarded_traffic_is_mentioned_where_there_are_policies(notes):
 
 
 def test_one_namespace_learns_of_the_daemon_in_another():
-    rows = test_report.programs("-n", "shop", daemonsets=[daemon(args=["--accept-icmp"])])
+    rows = report_command.programs("-n", "shop", daemonsets=[daemon(args=["--accept-icmp"])])
     assert ["allowIcmp" in str(row["notes"]) for row in rows] == [True]
 
 
@@ -197,7 +196,7 @@ def test_a_missing_right_for_the_crd_is_only_a_note():
 
 
 def test_a_missing_right_for_the_rules_is_named():
-    rows = test_report.programs(daemonsets=[mounting({"configMap": {"name": "extra"}})], configmaps=403)
+    rows = report_command.programs(daemonsets=[mounting({"configMap": {"name": "extra"}})], configmaps=403)
     assert "ConfigMap extra is one that you may not list" in str(rows)
 
 

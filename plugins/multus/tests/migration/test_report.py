@@ -1,19 +1,15 @@
 """``dragoman multus convert`` on a cluster."""
 
-import contextlib
 import json
 import shlex
-from urllib.parse import parse_qs, urlsplit
 
 import pytest
-from click.testing import CliRunner
 
-from dragoman_hookspecs import ApiRefused
 from dragoman_kit import documents
 from dragoman_kit.networks import STATUS_ANNOTATION
-from dragoman_multus._command import command
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 from plugins.multus.tests.definitions import MACVLAN, definition, ipam, manifest, pod, template
+from plugins.multus.tests.migration.report_command import programs, report, run
 
 BLUE, OVERLAY = definition(MACVLAN), definition({"type": "flannel"}, name="overlay")
 RESOURCE = "example.com/fast"
@@ -21,44 +17,6 @@ FAST, FASTER = (definition({"type": "sriov"}, name=name, resource=RESOURCE) for 
 KEYS = [f"multus.apps.{name}.deviceclass.resource.k8s.io/devices" for name in ("fast", "faster")]
 STORAGE_NETWORK = manifest("Setting", "storage-network", "longhorn-system", value="apps/blue")
 NEW_PODS = {"operations": ["CREATE"], "apiGroups": [""], "resources": ["pods"]}
-
-
-class Cluster:
-    """Serves ``collections`` by their plural; a number is the status of a refusal."""
-
-    def __init__(self, collections):
-        self._collections = collections
-
-    def get(self, path):
-        if "limit=" in path:
-            return {"items": self.list(path)}
-        return {"resources": [{"name": name} for name in self._collections if name != "nodepools"]}
-
-    def list(self, path):
-        url = urlsplit(path)
-        *scope, plural = url.path.partition("/namespaces/")[2].split("/") if "/namespaces/" in path else [url.path]
-        found = self._collections.get(plural.rpartition("/")[2], 404)
-        if isinstance(found, int):
-            raise ApiRefused("refused", status=found)
-        for selector in parse_qs(url.query).get("fieldSelector", ()):
-            section, key, value = selector.replace("=", ".").split(".", 2)
-            found = [each for each in found if each[section][key] == value]
-        return [each for each in found if scope in ([], [each["metadata"].get("namespace")])]
-
-
-def run(*arguments, definitions=(), **collections):
-    named = {key.replace("_", "-"): value for key, value in collections.items()}
-    cluster = Cluster({"network-attachment-definitions": definitions} | named)
-    group = command(lambda *_: contextlib.nullcontext(cluster))
-    return CliRunner().invoke(group, ["convert", *arguments], catch_exceptions=False, env={"COLUMNS": "80"})
-
-
-def report(*arguments, **collections):
-    return json.loads(run("-o", "json", *arguments, **collections).stdout)
-
-
-def programs(*arguments, **collections):
-    return [row for row in report(*arguments, **collections) if "program" in row]
 
 
 def workload(name, image="example.com/app:1"):

@@ -6,8 +6,8 @@ from hypothesis import strategies as st
 
 from dragoman_hookspecs import InvalidConfig
 from dragoman_multus._pod.annotation import parse_annotation
-from dragoman_multus._pod.claims import claim_spec
-from plugins.multus.tests.definitions import DRIVER, MAC, MACVLAN, ipam, network, paths
+from plugins.multus.tests.definitions import MAC, MACVLAN, ipam, network, paths
+from plugins.multus.tests.pod_claims import claim, own_parameters
 
 DEFAULT = "0.0.0.0/0"
 STATIC = ipam("static", addresses=[{"address": "192.0.2.5/24", "gateway": "192.0.2.1"}], routes=[{"dst": "10.0.0.0/8"}])
@@ -15,16 +15,6 @@ LOCAL = ipam("host-local", subnet="192.0.2.0/24", routes=[{"dst": DEFAULT}])
 IPS = ["192.0.2.9/24"]
 PORTMAP = {"type": "portmap", "capabilities": {"portMappings": True}}
 PORTS = {"portMappings": [{"hostPort": 8080, "containerPort": 80, "protocol": "tcp"}]}
-
-
-def claim(entries, *networks):
-    text = entries if isinstance(entries, str) else json.dumps(entries)
-    return claim_spec(parse_annotation(text, "apps"), {each.name: each for each in networks}, DRIVER)
-
-
-def own_parameters(found):
-    configs = [each["opaque"]["parameters"] for each in found.spec["devices"]["config"]]
-    return [{key: value for key, value in each.items() if key != "podIfName"} for each in configs]
 
 
 def test_each_attachment_is_a_request_with_its_own_config_and_is_named_by_position():

@@ -14,7 +14,7 @@ from dragoman_policy._commands.plugin import command
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from plugins.policy.tests.cluster import device_class, pod, policy
-from plugins.policy.tests.integration.test_controller import FROM_TEAM, KINDS, answers, label, running, start
+from plugins.policy.tests.integration.controller import FROM_TEAM, KINDS, answers, label, running, start
 
 DEFINITIONS = Resource(
     group="k8s.cni.cncf.io",

@@ -9,9 +9,9 @@ from dragoman_pool_status.reading import read
 from dragoman_pool_status.responder import Snapshot
 
 from .memorycluster import MemoryCluster
+from .poolcommand import SHARED, manifest, pools
+from .poolcontroller import devices, running
 from .poolobjects import DRIVER, claim, request, rule, slice_
-from .test_command import SHARED, manifest, pools
-from .test_controller import devices, running
 
 
 @pytest.mark.parametrize(("minor", "available"), [("", 0), ("34", 0), ("37", 0), ("38+", 1), ("100", 1)])

@@ -1,0 +1,1 @@
+"""What several test modules set up in a sandbox, by subject."""

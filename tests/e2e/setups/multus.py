@@ -1,0 +1,42 @@
+"""Multus definitions, annotated pods and their network status."""
+
+import json
+
+from dragoman_kit.commands.manifests import Manifest
+from dragoman_multus._migration.convert import Options, convert
+from tests.e2e import objects
+
+SELECTOR, RESOURCE = "k8s.v1.cni.cncf.io/nodeSelector", "k8s.v1.cni.cncf.io/resourceName"
+KEY = "k8s.v1.cni.cncf.io/network-status"
+
+
+def definition(name, *plugins, annotations=None):
+    metadata = {"name": name, "namespace": "default", "annotations": annotations}
+    spec = {"config": json.dumps({"plugins": plugins})}
+    return {
+        "apiVersion": "k8s.cni.cncf.io/v1",
+        "kind": "NetworkAttachmentDefinition",
+        "metadata": metadata,
+        "spec": spec,
+    }
+
+
+def pod(name, **keys):
+    body = objects.pod(name)
+    body["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/networks": json.dumps([{"name": name, **keys}])}
+    return body
+
+
+def apply_converted(trial, *bodies):
+    """Return the notes of each pod."""
+    results = convert([Manifest("file", body) for body in bodies], Options(driver=objects.DRIVER))
+    assert [fault for result in results for fault in result.errors] == []
+    trial.apply(*(body for result in results for body in result.objects))
+    return {
+        each.manifest.body["metadata"]["name"]: each.notes for each in results if each.manifest.body["kind"] == "Pod"
+    }
+
+
+def reported(trial, pod):
+    text = trial.api.get("pods", pod, "default")["metadata"].get("annotations", {}).get(KEY, "[]")
+    return [(each["name"], each["interface"], each.get("mac")) for each in json.loads(text)]
