@@ -29,17 +29,6 @@ def test_the_typed_models_of_the_official_client_are_not_imported(tmp_path):
     assert not [name for name in imported if name.startswith(("kubernetes.client.models.", "kubernetes.client.api."))]
 
 
-def test_a_pod_does_not_import_the_official_client(tmp_path):
-    (tmp_path / "token").write_text(SECRET)
-    (tmp_path / "ca.crt").touch()
-    program = "import pathlib, dragoman.app.agent" + PROGRAM.replace(
-        "kubeconfig=sys.argv[1]", "service_account=pathlib.Path(sys.argv[1])"
-    )
-    environ = {"KUBERNETES_SERVICE_HOST": "127.0.0.1"}
-    imported = subprocess.check_output([sys.executable, "-c", program, tmp_path], text=True, env=environ).split()
-    assert {"urllib3", "kubernetes", "requests"}.intersection(imported) == {"urllib3"}
-
-
 def kubeconfig(user: str = "{token: t}", server: str = '"http://127.0.0.1:1"') -> str:
     return (
         f"{{current-context: x, clusters: [{{name: c, cluster: {{server: {server}}}}}], "

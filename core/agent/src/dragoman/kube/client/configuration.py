@@ -20,7 +20,7 @@ async def open_transport(access: Access, *, connections: int) -> Transport:
 
     def reload() -> credentials.Credentials:
         if not _runs_plugin(context):
-            return _read_credentials(context)
+            return credentials.load(context)
         return asyncio.run_coroutine_threadsafe(_load(access, context), loop).result()
 
     try:
@@ -32,26 +32,16 @@ async def open_transport(access: Access, *, connections: int) -> Transport:
         raise Refused(f"no access to a Kubernetes API server: {error}: {hint}") from None
 
 
-def _read_credentials(context: Context) -> credentials.Credentials:
-    if not context.is_from_kubeconfig:
-        return credentials.from_files(context)
-    from dragoman.kube.client import kubeconfig_credentials  # noqa: PLC0415 - it imports the official client
-
-    return kubeconfig_credentials.load(context)
-
-
 def _runs_plugin(context: Context) -> bool:
     return "exec" in context.user or "auth-provider" in context.user
 
 
 async def _load(access: Access, context: Context) -> credentials.Credentials:
     if not _runs_plugin(context):
-        return _read_credentials(context)
+        return credentials.load(context)
     what = "the kubeconfig's exec plugin"
     try:
-        return await access.wait_policy.run_blocking(
-            f"{what} to return credentials", lambda: _read_credentials(context)
-        )
+        return await access.wait_policy.run_blocking(f"{what} to return credentials", lambda: credentials.load(context))
     except TimeoutError:
         raise AccessError(f"{what} returned no credentials within {access.wait_policy.timeout:g} s") from None
 

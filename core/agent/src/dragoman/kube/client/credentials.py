@@ -1,54 +1,44 @@
-"""TLS settings and credentials for the API server.
-
-A pod's service account is read here. Only a kubeconfig needs the official client (``kubeconfig_credentials``), which
-with its dependencies would be a tenth of every agent's memory.
-"""
+"""Has the official client load a context's TLS settings and credentials, with client-go's order of precedence."""
 
 from __future__ import annotations
 
+import base64
+import binascii
 import re
 import time
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 from urllib.parse import quote
 
 import msgspec
+from kubernetes.client import Configuration
+from kubernetes.config.kube_config import FileOrData, KubeConfigLoader
 
+from dragoman.kube.client import exec_plugin
 from dragoman.kube.client.errors import AccessError
-from dragoman.kube.client.kubeconfig import Context, convert
+from dragoman.kube.client.kubeconfig import PATH_KEYS, Context, convert
 from dragoman_hookspecs import JsonObject
 
 RELOAD_SECONDS = 60.0
 """How long a file's content is used. The kubelet replaces a token at least two minutes before it expires."""
 
+_STATIC = {"token", "tokenFile", "username", "client-certificate", "client-certificate-data", "auth-provider"}
 _TOKEN_SOURCES = {"tokenFile": "the token file", "token": "the token", "auth-provider": "the auth-provider's token"}
-LOG_IN = "log in again or use an exec plugin"
-
-
-@dataclass(frozen=True, slots=True, kw_only=True, repr=False)
-class Tls:
-    """``authority`` is PEM. Without it, the system's authorities are trusted."""
-
-    authority: str | None = None
-    verify: bool = True
-    server_name: str | None = None
-    certificate_file: str | None = None
-    key_file: str | None = None
+_LOG_IN = "log in again or use an exec plugin"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, repr=False)
 class Credentials:
     """``authorization``: the header's value. ``certificate``: PEM, to notice a new one. ``expires``: epoch seconds."""
 
-    tls: Tls
+    configuration: Any
     authorization: str
     certificate: bytes
     expires: float
 
 
-class User(msgspec.Struct, rename="kebab"):
-    """The keys of a user's entry whose types are checked."""
-
+class _User(msgspec.Struct, rename="kebab"):
     token: str = ""
     as_user: str = msgspec.field(default="", name="as")
     as_uid: str = ""
@@ -56,25 +46,33 @@ class User(msgspec.Struct, rename="kebab"):
     as_user_extra: dict[str, list[str]] = {}
 
 
-def from_files(context: Context) -> Credentials:
-    """Load a context that has at most a token file and an authority's file. Raises ``AccessError``."""
-    authority = token = ""
-    if path := context.cluster.get("certificate-authority"):
-        # The ssl module takes only ASCII, and a bundle may have other characters in its comments.
-        authority = read_file("certificate-authority", path).encode("ascii", errors="ignore").decode()
-    if path := context.user.get("tokenFile"):
-        token = read_file("token file", path)
+def load(context: Context) -> Credentials:
+    """Read the user's files or run its plugin, which may block for long. Raises ``AccessError``."""
+    convert(context.user, _User, "the user")
+    cluster, user, expires = dict(context.cluster), dict(context.user), time.time() + RELOAD_SECONDS
+    if "token" in user and "tokenFile" in user:  # The official client would prefer the one that is never rotated.
+        del user["token" if Path(user["tokenFile"]).is_file() else "tokenFile"]
+    for entry in (cluster, user):
+        for key in PATH_KEYS:
+            if key in entry and f"{key}-data" not in entry:
+                _check_readable(key.replace("tokenFile", "token file"), entry[key])
+    authority: Any = FileOrData(cluster, "certificate-authority").as_data()
+    cluster.pop("certificate-authority", None)
+    if (plugin := user.pop("exec", None)) and not _STATIC & user.keys():
+        user, expires = exec_plugin.run(plugin, cluster | {"certificate-authority-data": authority})
+    # The official client would copy it to a temporary file, and the root file system may be read-only.
+    cluster.pop("certificate-authority-data", None)
+    configuration = _configure(Context(cluster, user, context.save), authority)
+    certificate = Path(configuration.cert_file).read_bytes() if configuration.cert_file else b""
+    authorization = _authorization(configuration.api_key.get("BearerToken", ""), user)
     return Credentials(
-        tls=Tls(authority=authority or None),
-        authorization=authorization_header(token, context.user),
-        certificate=b"",
-        expires=time.time() + RELOAD_SECONDS,
+        configuration=configuration, authorization=authorization, certificate=certificate, expires=expires
     )
 
 
 def impersonation_headers(entry: JsonObject) -> list[tuple[str, str]]:
     """Return the headers for ``as`` and its relatives, which the official client ignores. Raises ``AccessError``."""
-    user = convert(entry, User, "the user")
+    user = convert(entry, _User, "the user")
     headers = [("Impersonate-Uid", user.as_uid)] if user.as_uid else []
     headers += [("Impersonate-Group", group) for group in user.as_groups]
     for key, values in user.as_user_extra.items():
@@ -89,24 +87,43 @@ def impersonation_headers(entry: JsonObject) -> list[tuple[str, str]]:
     return [(name, value.encode().decode("latin-1")) for name, value in headers]
 
 
-def authorization_header(header: str, user: JsonObject) -> str:
+def _configure(context: Context, authority: str | None) -> Any:
+    entries = {"context": {"cluster": "-", "user": "-"}, "cluster": context.cluster, "user": context.user}
+    config = {f"{section}s": [{"name": "-", section: entry}] for section, entry in entries.items()}
+    configuration = Configuration(proxy="", no_proxy="")
+    try:
+        configuration.ca_cert_data = base64.b64decode(authority or "").decode("ascii", errors="ignore") or None
+        KubeConfigLoader(config, "-", config_persister=context.save).load_and_set(configuration)
+    except Exception as error:  # noqa: BLE001 - it raises any type, with messages that quote credentials
+        if "auth-provider" in context.user:
+            why = f"the auth-provider returned no token ({type(error).__name__}); {_LOG_IN}"
+        elif isinstance(error, binascii.Error):
+            why = "certificate-authority-data, client-certificate-data or client-key-data is not base64"
+        elif isinstance(error, OSError):
+            why = f"a client certificate needs a writable TMPDIR: {error.strerror}"
+        else:
+            why = f"the kubeconfig cannot be read: credentials must be text ({type(error).__name__})"
+        raise AccessError(why) from None
+    return configuration
+
+
+def _authorization(header: str, user: JsonObject) -> str:
     """Trim the token, which the official client sends with the file's line break. Never fall back to anonymous."""
     key = next((key for key in _TOKEN_SOURCES if key in user), None)
     if key is None:
         return header
     source = f"token file {user[key]}" if key == "tokenFile" else _TOKEN_SOURCES[key]
     if not (token := header.removeprefix("Bearer ").removeprefix("\ufeff").strip()):
-        raise AccessError(f"{source} is empty" + (f"; {LOG_IN}" if key == "auth-provider" else ""))
+        raise AccessError(f"{source} is empty" + (f"; {_LOG_IN}" if key == "auth-provider" else ""))
     # Checked here because http.client would quote the whole header in its error.
     if not re.fullmatch(r"[ -~]+", token):
         raise AccessError(f"{source} must be one line of ASCII text")
     return f"Bearer {token}"
 
 
-def read_file(what: str, path: str) -> str:
-    """Return a file's text. Raises ``AccessError``."""
+def _check_readable(what: str, path: str) -> None:
     try:
-        return Path(path).read_text(encoding="utf-8")
+        Path(path).read_text(encoding="utf-8")
     except (OSError, ValueError) as error:
         # A key or token pasted where its path belongs must not be printed.
         shown = "" if re.search(r"[\w+=-]{64}", path) else f" {path}"

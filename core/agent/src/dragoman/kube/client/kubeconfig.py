@@ -13,6 +13,8 @@ from typing import Any, TypeVar
 
 import msgspec
 import yaml
+from kubernetes.config import ConfigException
+from kubernetes.config.kube_config import KubeConfigMerger
 
 from dragoman.kube.client.errors import AccessError
 from dragoman_hookspecs import JsonObject
@@ -31,7 +33,6 @@ class Context:
     save: Callable[[], None] | None = None
     namespace: str = "default"
     socket: Path | None = None
-    is_from_kubeconfig: bool = False
 
 
 class _Cluster(msgspec.Struct, rename="kebab"):
@@ -44,9 +45,6 @@ class _Cluster(msgspec.Struct, rename="kebab"):
 
 def load(files: Sequence[Path], name: str | None) -> Context:
     """Return the named or the current context. The first file to define something wins. Raises ``AccessError``."""
-    from kubernetes.config import ConfigException  # noqa: PLC0415 - large, and a pod has no kubeconfig
-    from kubernetes.config.kube_config import KubeConfigMerger  # noqa: PLC0415 - as above
-
     try:
         # The official client refuses empty files, and takes the current context from the last file.
         merger: Any = KubeConfigMerger(os.pathsep.join(map(str, filter(_has_content, files))))
@@ -59,9 +57,7 @@ def load(files: Sequence[Path], name: str | None) -> Context:
             raise AccessError(f"the kubeconfig has no cluster {context['cluster']!r}")
         convert(cluster, _Cluster, f"cluster {context['cluster']!r}")
         user = _entry(merger, "user", context.get("user", ""))
-        return Context(
-            cluster, user, merger.save_changes, str(context.get("namespace", "default")), is_from_kubeconfig=True
-        )
+        return Context(cluster, user, merger.save_changes, str(context.get("namespace", "default")))
     except OSError as error:
         raise AccessError(f"{error.filename} cannot be read: {error.strerror}") from None
     except yaml.MarkedYAMLError as error:

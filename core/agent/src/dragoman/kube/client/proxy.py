@@ -5,19 +5,17 @@ from __future__ import annotations
 from collections.abc import Mapping
 from urllib.parse import urlsplit
 
+from kubernetes.client.rest import should_bypass_proxies
+
 
 def from_environment(server: str, environ: Mapping[str, str]) -> str:
     """Return the URL of the proxy for an http or https URL, or "" for a direct connection."""
     url = urlsplit(server)
     names = f"{url.scheme}_proxy", "no_proxy"
     proxy, no_proxy = (environ.get(name.upper()) or environ.get(name, "") for name in names)
-    if not proxy:
-        return ""
-    from kubernetes.client.rest import should_bypass_proxies  # noqa: PLC0415 - large, and most pods have no proxy
-
     # The official client proxies loopback, knows no "*.", applies ".example.com" to example.com, and no default port.
     rules = {"localhost", "127.0.0.0/8", "::1", *map(str.strip, no_proxy.lower().replace("*.", ".").split(","))}
     netloc = url.netloc if url.port else f"{url.netloc}:{443 if url.scheme == 'https' else 80}"
-    if should_bypass_proxies(f"//{netloc}", ",".join(rules - {f".{url.hostname}"})):
+    if not proxy or should_bypass_proxies(f"//{netloc}", ",".join(rules - {f".{url.hostname}"})):
         return ""
     return proxy if "://" in proxy else f"http://{proxy}"

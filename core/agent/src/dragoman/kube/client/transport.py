@@ -1,11 +1,10 @@
-"""Blocking requests through urllib3, with credentials that are renewed when they expire and after a 401."""
+"""Blocking requests through the official client, which by itself renews no credentials after a 401."""
 
 from __future__ import annotations
 
 import base64
 import os
 import socket
-import ssl
 import threading
 import time
 import warnings
@@ -15,13 +14,14 @@ from http import HTTPStatus
 from typing import Any, TypeAlias
 from urllib.parse import SplitResult, unquote_to_bytes, urlsplit
 
+from kubernetes.client import ApiClient
 from loguru import logger
-from urllib3 import HTTPHeaderDict, PoolManager, ProxyManager, Timeout
+from urllib3 import HTTPHeaderDict, Timeout
 from urllib3.connection import HTTPConnection
 from urllib3.exceptions import InsecureRequestWarning
 
 from dragoman.kube.client import proxy, unix
-from dragoman.kube.client.credentials import RELOAD_SECONDS, Credentials, Tls, impersonation_headers
+from dragoman.kube.client.credentials import RELOAD_SECONDS, Credentials, impersonation_headers
 from dragoman.kube.client.errors import AccessError, failure, redact
 from dragoman.kube.client.kubeconfig import Context
 
@@ -34,7 +34,7 @@ _SOCKET_OPTIONS = [
     (socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1),
     *((socket.IPPROTO_TCP, getattr(socket, name), value) for name, value in _TCP.items() if hasattr(socket, name)),
 ]
-"""Detect a dead peer within 60 s (tcp(7)), also on an idle watch."""
+"""Detect a dead peer within 60 s (tcp(7)), also on an idle watch. The official client's ``keep_alive`` takes longer."""
 
 
 class Transport:
@@ -59,12 +59,12 @@ class Transport:
         self._reload = reload
         self._lock = threading.Lock()
         self._credentials = credentials
-        self._pools = self._open(credentials.tls)
+        self._client = self._open(credentials.configuration)
         warnings.filterwarnings("once", category=InsecureRequestWarning)
 
     def close(self) -> None:
         """Close idle connections."""
-        self._pools.clear()
+        self._client.close()
 
     def send(self, method: str, target: str, headers: Mapping[str, str], body: bytes | None, timeout: Timeouts) -> Any:
         """Return the urllib3 response of a successful request, unread. ``target`` is the path with its query.
@@ -76,7 +76,8 @@ class Transport:
             sent = HTTPHeaderDict([*self._headers, *headers.items()])
             if credentials.authorization:
                 sent["Authorization"] = credentials.authorization
-            return self._pools.request(
+            # ``call_api`` would encode a JSON body again, with spaces.
+            return self._client.rest_client.pool_manager.request(
                 method,
                 self._server + target,
                 body=body,
@@ -119,38 +120,28 @@ class Transport:
                 new = self._reload()
                 if new.certificate != old.certificate:
                     self.close()
-                    self._pools = self._open(new.tls)
+                    self._client = self._open(new.configuration)
                 self._credentials = new
             return self._credentials
 
-    def _open(self, tls: Tls) -> PoolManager:
-        options: dict[str, Any] = {
-            "cert_reqs": ssl.CERT_REQUIRED if tls.verify else ssl.CERT_NONE,
-            "ca_cert_data": tls.authority,
-            "server_hostname": tls.server_name,
-            "cert_file": tls.certificate_file,
-            "key_file": tls.key_file,
-            # Callers retry. urllib3 would follow redirects, and sleep in a thread for as long as the server asks.
-            "retries": False,
-            "maxsize": self._connections,
-            "socket_options": _SOCKET_OPTIONS,
-        }
-        if self._proxy.startswith("socks"):
-            try:
-                from urllib3.contrib.socks import SOCKSProxyManager  # noqa: PLC0415 - needs an optional package
-            except ImportError:
-                raise AccessError("a SOCKS proxy needs the package PySocks; install it") from None
-            return SOCKSProxyManager(self._proxy, **options)
-        if self._proxy:
-            return ProxyManager(self._proxy, proxy_headers=self._proxy_headers, **options)
-        pools = PoolManager(**options)
+    def _open(self, configuration: Any) -> Any:
+        configuration.host = self._server
+        configuration.proxy, configuration.proxy_headers = self._proxy, self._proxy_headers
+        # Callers retry. urllib3 would follow redirects, and sleep in a worker thread for as long as the server asks.
+        configuration.retries = False
+        configuration.connection_pool_maxsize = self._connections
+        configuration.socket_options = _SOCKET_OPTIONS
+        try:
+            client = ApiClient(configuration)
+        except ImportError:
+            raise AccessError("a SOCKS proxy needs the package PySocks; install it") from None
         if self._socket:
-            unix.redirect(pools, self._socket)
-        return pools
+            unix.redirect(client.rest_client.pool_manager, self._socket)
+        return client
 
 
 def _proxy(address: str) -> tuple[str, dict[str, str]]:
-    """Return the proxy's URL and headers. urllib3 ignores a user and password in the URL."""
+    """Return the proxy's URL and headers. The official client ignores a user and password in the URL."""
     url = _parse(address, "the proxy's address", ("http", "https", "socks5", "socks5h"))
     if url.scheme.startswith("socks"):
         return url._replace(scheme="socks5h").geturl(), {}  # Go always lets the proxy resolve names.
