@@ -9,6 +9,7 @@ import ssl
 import subprocess
 import sys
 import threading
+from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
@@ -21,6 +22,9 @@ EXEC = "client.authentication.k8s.io/v1"
 
 
 class Handler(BaseHTTPRequestHandler):
+    def date_time_string(self, timestamp=None):
+        return self.server.date
+
     def do_GET(self):
         self.server.seen.append(self.headers)
         authorization = self.headers["Authorization"]
@@ -34,6 +38,7 @@ class Handler(BaseHTTPRequestHandler):
 def serving(tls=None):
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         server.seen, server.revoked = [], set()
+        server.date = ""
         server.url = f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}"
         if tls:
             server.socket = tls.wrap_socket(server.socket, server_side=True)
@@ -217,3 +222,13 @@ async def test_client_certificates_come_from_files_data_or_a_plugin(tls, tmp_pat
             with pytest.raises(ServerUnavailable, match="CERTIFICATE_VERIFY_FAILED"):
                 await client.get("/")
     assert len(server.seen) == 2
+
+
+@pytest.mark.parametrize(
+    ("date", "time"), [("Sun, 06 Nov 1994 08:49:37 GMT", datetime(1994, 11, 6, 8, 49, 37, tzinfo=UTC)), ("soon", None)]
+)
+async def test_the_servers_time_is_the_date_of_its_answer(echo, tmp_path, date, time):
+    echo.date = date
+    async with connect(tmp_path, echo, {}) as client:
+        await client.get("/")
+    assert client.server_time == time

@@ -187,3 +187,38 @@ def test_a_failing_claim_is_added_unless_its_node_is_known_to_report_it(reported
 def test_notes_end_when_an_agent_renews_the_report_without_them(age, shown):
     found = ClusterObjects(reports=[report(said(), notes=["blocked"], notesTime=ago(age))], read_at=NOW)
     assert overview(found, "d").notes == shown
+
+
+RENEWAL = {"f:renewTime": {}}
+
+
+def recorded(body, *entries):
+    """Add ``managedFields``, from each manager's age and fields."""
+    managed = [{"time": ago(age), "fieldsV1": fields} for age, fields in entries]
+    return body | {"metadata": body.get("metadata", {}) | {"managedFields": managed}}
+
+
+@pytest.mark.parametrize(("claimed", "age", "reasons"), [(120, 1, []), (-120, 50, ["NoController", "AgentDown"])])
+def test_heartbeats_are_as_old_as_the_server_has_recorded(claimed, age, reasons):
+    others = (0, {"f:metadata": {"f:labels": {}}}), (0, {"f:status": {"f:candidate": RENEWAL}})
+    reports = [recorded(report(said(age=claimed)), *others, (age, {"f:status": RENEWAL}))]
+    leases = [recorded(lease(claimed), (age, {"f:spec": RENEWAL}))]
+    problems = overview(ClusterObjects(reports=reports, leases=leases, read_at=NOW, has_server_time=True), "d").problems
+    assert [problem.reason for problem in problems] == reasons
+    assert "clock" not in str(problems)
+
+
+@pytest.mark.parametrize(
+    ("entries", "has_server_time"),
+    [
+        ([], True),
+        ([(120, {"f:status": RENEWAL})], False),
+        ([(0, {"f:status": RENEWAL | {"f:candidate": RENEWAL}})], True),
+    ],
+    ids=["no managedFields", "no Date", "one entry for the agent and its candidate"],
+)
+def test_the_clocks_are_named_if_two_were_compared(entries, has_server_time):
+    reports = [recorded(report(said(age=120)), *entries)]
+    found = ClusterObjects(reports=reports, leases=[lease(120)], read_at=NOW, has_server_time=has_server_time)
+    problems = overview(found, "d").problems
+    assert [problem.reason for problem in problems if "clock" in problem.message] == ["NoController", "AgentDown"]

@@ -93,6 +93,7 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
             question = replace(question, context_namespace=connection.namespace)
         asked = Asked.of(question.subjects, question.home)
         gates, store = _read_cluster(question, asked, connection) if connection else _read_files(question)
+    now = store.server_time or now
     asked.keys = workloads.as_pods(store, asked.keys)
     replaced = [key for key, manifest in asked.new.items() if _recreates(store, key, manifest)]
     for key in replaced:
@@ -239,8 +240,10 @@ def _read_cluster(question: Question, asked: Asked, connection: Cluster) -> tupl
         live.fetch_unlisted(store, workloads.as_pods(store, asked.keys), {})
         if question.compare_all:
             store.own_nodes = None
-        return gates, store
-    return _read_widely(question, asked, live, release)
+    else:
+        gates, store = _read_widely(question, asked, live, release)
+    store.server_time = live.reader.server_time
+    return gates, store
 
 
 def _read_widely(question: Question, asked: Asked, live: Live, release: str) -> tuple[Features, Store]:

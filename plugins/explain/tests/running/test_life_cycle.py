@@ -89,13 +89,14 @@ def test_the_link_of_another_pod_with_the_same_claim_is_not_shown_as_its_own(exp
     assert ("is in another pod" in text.splitlines()[0], "192.0.2.7" in text) == (True, False)
 
 
-def explain_live(age, **metadata):
+def explain_live(age, server_time=None, **metadata):
     """The agent renewed its report ``age`` ago, for an hour."""
     web, claim, devices, *_ = pod_with(**metadata)
     report = node_report(FULL | {"facts": {"podUIDs": ["uid-web"]}})
     report["status"] |= {"renewTime": (datetime.now(UTC) - age).isoformat(), "validSeconds": 3600}
     server = cluster(resourceslices=[devices], resourceclaims=[claim], **{"namespaces/default/pods": [web]})
     server.lists["/apis/dragoman.dev/v1alpha1/nodereports"] = [report]
+    server.server_time = server_time
     return run("pod/web", "--driver", DRIVER, connect=connecting(server)).output
 
 
@@ -103,7 +104,12 @@ def explain_live(age, **metadata):
 def test_a_report_is_believed_until_it_expires(minutes, is_believed):
     text = explain_live(timedelta(minutes=minutes))
     assert ("its table is full" in text, "health: healthy" in text) == (is_believed, is_believed), text
-    assert ("its agent has stopped reporting" in text) is not is_believed
+    assert ("its agent has stopped reporting, or a clock is off" in text) is not is_believed
+
+
+def test_a_report_is_believed_although_the_users_clock_is_ahead():
+    day = timedelta(days=1)
+    assert "health: healthy" in explain_live(day, server_time=datetime.now(UTC) - day)
 
 
 def test_a_pod_cannot_end_without_its_agent():

@@ -54,6 +54,8 @@ class ClusterObjects:
     unreadable: list[str] = field(default_factory=list)
     read_at: dt.datetime = field(default_factory=lambda: dt.datetime.now(dt.UTC))
     """When reports and leases were requested. Listing the rest may take longer than they are valid."""
+    has_server_time: bool = False
+    """Whether ``read_at`` is by the API server's clock."""
     _usage: DeviceUsage | None = field(default=None, init=False)
 
     def usage(self, driver: str) -> DeviceUsage:
@@ -90,7 +92,8 @@ def read(reader: ClusterReader, driver: str, node: str | None = None) -> Cluster
     found = read_devices(reader, driver, node)
     found.node_configs = reader.list(NODE_CONFIGS) or ()
     found.cluster_configs = reader.list(CLUSTER_CONFIGS) or ()
-    found.read_at = dt.datetime.now(dt.UTC)
+    found.read_at = reader.server_time or dt.datetime.now(dt.UTC)
+    found.has_server_time = reader.server_time is not None
     found.leases = reader.list(_LEASES, fields={"metadata.name": "dragoman-controller"}) or ()
     found.reports = reader.list(kinds.NODE_REPORTS) or ()
     # After the reports, so that the pod of each is known.

@@ -5,7 +5,6 @@ An object's status outlives the process that wrote it, so each is believed only 
 
 from __future__ import annotations
 
-import datetime as dt
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -30,6 +29,7 @@ from dragoman.reporting.api_objects import (
 from dragoman.reporting.usage import pool_usage
 from dragoman.reporting.views import ClusterOverview, DeviceView, OneNodeOverview, ProblemView
 from dragoman_hookspecs import DragomanError, Health
+from dragoman_kit.heartbeats import Heartbeat
 from dragoman_kit.wording import some
 
 _CONFIG_ADVICE: Final = {
@@ -38,10 +38,11 @@ _CONFIG_ADVICE: Final = {
     "Progressing": "if this lasts, check that the agent runs there",
     "Rejected": "each node's answer is in the status of its NodeConfig",
 }
-_RENEW_DEADLINE: Final = dt.timedelta(seconds=10)
-"""A leader that could not renew its Lease for this long has stopped its controllers."""
-_TAKEOVER: Final = dt.timedelta(seconds=25)
-"""A standby has taken over a Lease that was last renewed this long ago."""
+_RENEW_DEADLINE: Final = 10
+"""A leader that could not renew its Lease for this many seconds has stopped its controllers."""
+_TAKEOVER: Final = 25
+"""A standby has taken over a Lease that was last renewed this many seconds ago."""
+_COMPARE_CLOCKS: Final = "compare the clocks of its node, the API server and this machine"
 
 _ByNode = Mapping[str, Sequence[ProblemView]]
 
@@ -115,6 +116,8 @@ class _Node:
     """All that the API server has about the agent of one node."""
 
     report: ReportStatus | None = None
+    heartbeat: Heartbeat = field(default_factory=Heartbeat)
+    candidate_heartbeat: Heartbeat = field(default_factory=Heartbeat)
     config: Config | None = None
     pods: dict[str, Pod] = field(default_factory=dict)
     devices: list[DeviceView] = field(default_factory=list)
@@ -136,9 +139,12 @@ def _nodes(
     found: ClusterObjects, pods: Sequence[Pod], devices: Mapping[cluster_devices.DeviceId, DeviceView], driver: str
 ) -> Mapping[str, _Node]:
     nodes: dict[str, _Node] = defaultdict(_Node)
-    for report in decode(found.reports, NodeReport):
+    for body, report in zip(found.reports, decode(found.reports, NodeReport), strict=True):
         if report.spec.driver == driver:
-            nodes[report.spec.node_name].report = report.status
+            node = nodes[report.spec.node_name]
+            node.report = report.status
+            node.heartbeat = Heartbeat.of(body, "status")
+            node.candidate_heartbeat = Heartbeat.of(body, "status", "candidate")
     for config in decode(found.node_configs, Config):
         nodes[config.metadata.name].config = config
     for pod in pods:
@@ -166,7 +172,7 @@ def _node_problems(nodes: Mapping[str, _Node], found: ClusterObjects, pods: Sequ
         if stopped := _stopped_for_uninstall(node):
             problems[name] = [stopped]
             continue
-        down = _why_down(node, found, runs_in_pods=runs_in_pods)
+        down = _agent_down(node, found, runs_in_pods=runs_in_pods)
         of_candidate = _candidate_problems(node, found, alone=bool(down) or not node.active)
         problems[name] = [*of_candidate, *_of_node(node, down)]
     return problems
@@ -197,14 +203,27 @@ def _stopped_for_uninstall(node: _Node) -> ProblemView | None:
     )
 
 
+def _agent_down(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> ProblemView | None:
+    message = _why_down(node, found, runs_in_pods=runs_in_pods)
+    advice = "check the agent and its way to the API server; if the node needs none, delete its NodeReport"
+    if not message and node.active and node.heartbeat.age(found.read_at) > node.active.valid_seconds:
+        message = "the agent has stopped reporting"
+        if _compares_two_clocks(node.heartbeat, found):
+            message += ", or a clock is off"
+            advice = f"check the agent and its way to the API server, and {_COMPARE_CLOCKS}"
+    return ProblemView(reason="AgentDown", message=message, advice=advice) if message else None
+
+
+def _compares_two_clocks(heartbeat: Heartbeat, found: ClusterObjects) -> bool:
+    return not (heartbeat.is_server_time and found.has_server_time)
+
+
 def _why_down(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> str:
     if report := node.active:
         pod = node.pods.get(report.pod_uid)
         if report.pod_uid and pod is None and "pods" not in found.unreadable:
             return "the agent's pod is gone"
-        if pod and pod.exited:
-            return "the agent has exited"
-        return "the agent has stopped reporting" if report.expired(found.read_at) else ""
+        return "the agent has exited" if pod and pod.exited else ""
     return _why_down_unreported(node, found, runs_in_pods=runs_in_pods)
 
 
@@ -220,13 +239,12 @@ def _why_down_unreported(node: _Node, found: ClusterObjects, *, runs_in_pods: bo
     return ""
 
 
-def _of_node(node: _Node, down: str) -> Iterator[ProblemView]:
+def _of_node(node: _Node, down: ProblemView | None) -> Iterator[ProblemView]:
     if node.config and not node.config.observed:
         advice = "check the node's name and that its agent runs"
         yield ProblemView(reason="NotObserved", message="no agent has read the NodeConfig", advice=advice)
     if down:
-        advice = "check the agent and its way to the API server; if the node needs none, delete its NodeReport"
-        yield ProblemView(reason="AgentDown", message=down, advice=advice)
+        yield down
     elif node.active:
         yield from node.active.problems
     elif node.config and node.config.observed:
@@ -245,7 +263,8 @@ def _candidate_problems(node: _Node, found: ClusterObjects, *, alone: bool) -> S
     if candidate.pod_uid and "pods" not in found.unreadable:
         pod = node.pods.get(candidate.pod_uid)
         return candidate.problems if pod and not pod.ready else ()
-    return candidate.problems if alone or not candidate.expired(found.read_at) else ()
+    is_valid = node.candidate_heartbeat.age(found.read_at) <= candidate.valid_seconds
+    return candidate.problems if alone or is_valid else ()
 
 
 def _pod_problems(pods: Sequence[Pod]) -> Iterator[ProblemView]:
@@ -259,48 +278,61 @@ def _pod_problems(pods: Sequence[Pod]) -> Iterator[ProblemView]:
         yield ProblemView(reason="PodNotReady", message=f"not ready: pod {some(unready)}", advice=advice)
 
 
+@dataclass(frozen=True, slots=True)
+class _Election:
+    """What a Lease of the controller shows. ``age`` is the seconds since its renewal."""
+
+    has_holder: bool
+    age: float
+    compares_two_clocks: bool
+    problems: Sequence[ProblemView]
+
+
 def _controller_problems(found: ClusterObjects, pods: Sequence[Pod]) -> Iterator[ProblemView]:
     """Without a Lease or a pod there is no trace of a controller: none is installed, or it runs without election."""
     controllers = [pod for pod in pods if pod.component == "controller"]
-    leases = _controller_leases(found, controllers)
-    if held := [lease for lease in leases if _is_held(lease, found.read_at)]:
+    leases = list(_controller_leases(found, controllers))
+    if held := [lease for lease in leases if lease.has_holder and lease.age <= _RENEW_DEADLINE]:
         for lease in held:
             yield from lease.problems
     elif leases or controllers:
         yield from _without_leader(found, controllers, leases)
 
 
-def _controller_leases(found: ClusterObjects, controllers: Sequence[Pod]) -> list[Lease]:
+def _controller_leases(found: ClusterObjects, controllers: Sequence[Pod]) -> Iterator[_Election]:
     """Anyone may create a Lease of this name in their own namespace, so only those beside the pods count."""
     namespaces = {pod.metadata.namespace for pod in controllers}
-    return [each for each in decode(found.leases, Lease) if not namespaces or each.metadata.namespace in namespaces]
-
-
-def _is_held(lease: Lease, now: dt.datetime) -> bool:
-    return bool(lease.spec.holder_identity) and _renewed_since(lease, now - _RENEW_DEADLINE)
-
-
-def _renewed_since(lease: Lease, moment: dt.datetime) -> bool:
-    return lease.spec.renew_time is not None and lease.spec.renew_time >= moment
+    for body, lease in zip(found.leases, decode(found.leases, Lease), strict=True):
+        if not namespaces or lease.metadata.namespace in namespaces:
+            heartbeat = Heartbeat.of(body, "spec")
+            yield _Election(
+                has_holder=bool(lease.spec.holder_identity),
+                age=heartbeat.age(found.read_at),
+                compares_two_clocks=_compares_two_clocks(heartbeat, found),
+                problems=lease.problems,
+            )
 
 
 def _without_leader(
-    found: ClusterObjects, controllers: Sequence[Pod], leases: Sequence[Lease]
+    found: ClusterObjects, controllers: Sequence[Pod], leases: Sequence[_Election]
 ) -> Iterator[ProblemView]:
     ready = [pod for pod in controllers if pod.ready and not pod.metadata.deletion_timestamp]
     needs_no_lease = all(pod.has_argument("--no-leader-elect") for pod in ready)
     if ready and (needs_no_lease or "leases" in found.unreadable):
         return
-    awaits_takeover = any(_renewed_since(lease, found.read_at - _TAKEOVER) for lease in leases)
+    awaits_takeover = any(lease.age <= _TAKEOVER for lease in leases)
     if ready and not awaits_takeover:
+        reason = "NoLeaderElection"
         message = "the controller is running without leader election: it is ready, but does not hold its Lease"
-        yield ProblemView(
-            reason="NoLeaderElection", message=message, advice="allow it to get, create and update leases"
-        )
+        advice = "allow it to get, create and update leases"
     else:
+        reason = "NoController"
         message = "no controller runs, so changes to ClusterConfigs do not reach the nodes and their status is stale"
         advice = "start dragoman controller; if none is wanted, delete the Lease dragoman-controller"
-        yield ProblemView(reason="NoController", message=message, advice=advice)
+    if any(lease.has_holder and lease.compares_two_clocks for lease in leases):
+        message = f"unless a clock is off, {message}"
+        advice = f"{_COMPARE_CLOCKS}; if they agree, {advice}"
+    yield ProblemView(reason=reason, message=message, advice=advice)
 
 
 def _config_problems(configs: Sequence[Config]) -> Iterator[ProblemView]:

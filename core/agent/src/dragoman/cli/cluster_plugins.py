@@ -19,6 +19,7 @@ from dragoman_kit.causes import NodeChain
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable
+from dragoman_kit.heartbeats import Heartbeat
 from dragoman_kit.wording import some
 
 
@@ -33,28 +34,34 @@ class Row(NamedTuple):
 
 def show_cluster(scope: Scope, output: str) -> None:
     """Print the table. Raises ``DragomanError``."""
-    driver, now = scope.driver_name(), dt.datetime.now(dt.UTC)
+    driver = scope.driver_name()
     with scope.connect() as cluster:
-        reports = CompactReader(cluster).list(kinds.NODE_REPORTS)
+        reader = CompactReader(cluster)
+        reports = reader.list(kinds.NODE_REPORTS)
     if reports is None:
         raise DragomanError("you may not list nodereports")
-    rows, notes = grouped(reports, driver, now)
+    rows, notes = grouped(reports, driver, reader.server_time)
     cells = [(*row, f"{len(nodes)}: {some(nodes)}" if output == "table" else nodes) for row, nodes in rows.items()]
     show([*Row._fields, "nodes"], cells, output)
     for note in notes:
         click.echo(f"Note: {printable(note)}", err=True)
 
 
-def grouped(reports: Sequence[JsonObject], driver: str, now: dt.datetime) -> tuple[dict[Row, list[str]], list[str]]:
+def grouped(
+    reports: Sequence[JsonObject], driver: str, server_time: dt.datetime | None
+) -> tuple[dict[Row, list[str]], list[str]]:
     """Return the nodes of each row, and notes on the nodes whose plugins are unknown or have changed."""
+    now = server_time or dt.datetime.now(dt.UTC)
     chains: dict[str, NodeChain] = {}
     remarks: dict[str, list[str]] = defaultdict(list)
     for body, report in zip(reports, decode(reports, NodeReport), strict=True):
         node = report.spec.node_name
         if report.spec.driver != driver:
             continue
-        if report.status.expired(now):
-            remarks["not checked, because the agent does not report"].append(node)
+        heartbeat = Heartbeat.of(body, "status")
+        if heartbeat.age(now) > report.status.valid_seconds:
+            doubt = "" if server_time and heartbeat.is_server_time else ", or a clock is off"
+            remarks[f"not checked, because the agent does not report{doubt}"].append(node)
         elif chain := NodeChain.of(body["status"]):
             chains[node] = chain
             for problem in report.status.problems:

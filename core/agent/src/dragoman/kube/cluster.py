@@ -7,6 +7,7 @@ import queue
 import threading
 from collections.abc import Callable, Coroutine, Iterator, Sequence
 from concurrent.futures import Future
+from datetime import datetime
 from functools import partial
 from typing import Any, Final, TypeVar
 
@@ -49,6 +50,11 @@ class KubeCluster:
     def namespace(self) -> str:
         """The namespace of the kubeconfig's context, or ``default``."""
         return self._client.namespace
+
+    @property
+    def server_time(self) -> datetime | None:
+        """The API server's clock at its latest answer, for ``ClusterReader``."""
+        return self._client.server_time
 
     def get(self, path: str) -> JsonObject:
         """Read one object."""

@@ -87,10 +87,6 @@ class AgentReport(Record, frozen=True, kw_only=True):
     valid_seconds: int = 0
     problems: tuple[ProblemView, ...] = ()
 
-    def expired(self, now: dt.datetime) -> bool:
-        """Return whether it should have been renewed by now."""
-        return self.renew_time is None or (now - self.renew_time).total_seconds() > self.valid_seconds
-
 
 class ReportStatus(AgentReport, frozen=True, kw_only=True):
     """The report of the active agent. ``candidate`` is that of an agent that fails or waits to become active."""
@@ -236,7 +232,6 @@ class Pod(Record, frozen=True, kw_only=True):
 
 class _LeaseSpec(Record, frozen=True, kw_only=True):
     holder_identity: str | None = None
-    renew_time: dt.datetime | None = None
 
 
 PROBLEMS_ANNOTATION: Final = "dragoman.dev/problems"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime
 from http import HTTPStatus
 from typing import TypeVar
 
@@ -33,6 +34,12 @@ class ClusterReader:
         self.denied: list[ObjectKind] = []
         self._cluster = cluster
         self._lists: dict[str, Sequence[JsonObject] | None] = {}
+
+    @property
+    def server_time(self) -> datetime | None:
+        """The API server's clock at its latest answer, to the second, or None if that is unknown. Since 0.1.5."""
+        # Not part of ``Cluster``, which plugins implement in their tests.
+        return getattr(self._cluster, "server_time", None)
 
     def list(
         self, kind: ObjectKind, namespace: str = "", *, fields: _Selector = None, labels: _Selector = None

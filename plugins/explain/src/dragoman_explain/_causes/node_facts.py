@@ -10,7 +10,7 @@ from typing import Final
 
 from dragoman_allocator.objects import Device
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.node_reports import has_expired
+from dragoman_explain._model.node_reports import clock_caveat, has_expired
 from dragoman_explain._waiting.selectors import attribute_values
 from dragoman_hookspecs import DeviceManager, DragomanError, JsonObject, ObjectReader, Problem
 from dragoman_kit import entries
@@ -89,7 +89,7 @@ class ClusterFacts:
         nodes: dict[str, NodeFacts] = defaultdict(lambda: NodeFacts(why_unchecked=why_none))
         for body in reports:
             if causes := NodeCauses.of(body, self.driver):
-                nodes[causes.name] = self._of_report(body["status"], causes)
+                nodes[causes.name] = self._of_report(body, causes)
         for part in self._cluster.slices:
             if part.spec.driver == self.driver and part.spec.node_name:
                 for device in part.spec.devices or ():
@@ -106,10 +106,11 @@ class ClusterFacts:
             return (), "" if self._cluster.store.from_files else "you may not list nodereports"
         return reports, "no agent has written a NodeReport"
 
-    def _of_report(self, status: JsonObject, causes: NodeCauses) -> NodeFacts:
-        if not self._cluster.store.from_files and has_expired(status, self._cluster.now):
-            return NodeFacts(why_unchecked="the agent does not report; see dragoman status --cluster")
-        chain = NodeChain.of(status)
+    def _of_report(self, body: JsonObject, causes: NodeCauses) -> NodeFacts:
+        if not self._cluster.store.from_files and has_expired(body, self._cluster):
+            caveat = clock_caveat(body, self._cluster)
+            return NodeFacts(why_unchecked=f"the agent does not report{caveat}; see dragoman status --cluster")
+        chain = NodeChain.of(body["status"])
         why = "" if chain else "the agent or the NodeReport CRD is older than 0.1.4; see dragoman status --cluster"
         of_entries = {(ENTRY, name): cause for name, cause in causes.withheld.items()}
         return NodeFacts(chain=chain, why_unchecked=why, absent={**causes.absent, **of_entries})

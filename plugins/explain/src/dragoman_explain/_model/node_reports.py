@@ -2,23 +2,19 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-from typing import Annotated
-
-import msgspec
-
+from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.heartbeats import Heartbeat
+from dragoman_kit.json_access import object_at
 
 
-class _Renewal(msgspec.Struct, rename="camel"):
-    renew_time: Annotated[datetime, msgspec.Meta(tz=True)]
-    valid_seconds: int
-
-
-def has_expired(status: JsonObject, now: datetime) -> bool:
+def has_expired(report: JsonObject, cluster: ClusterState) -> bool:
     """Return whether the agent should have renewed it by now, or never has."""
-    try:
-        renewal = msgspec.convert(status, _Renewal)
-    except msgspec.ValidationError:
-        return True
-    return (now - renewal.renew_time).total_seconds() > renewal.valid_seconds
+    valid_seconds = object_at(report, "status").get("validSeconds")
+    return not isinstance(valid_seconds, int) or Heartbeat.of(report, "status").age(cluster.now) > valid_seconds
+
+
+def clock_caveat(report: JsonObject, cluster: ClusterState) -> str:
+    """Return what to append to a message about an expired report, if its age comes from two machines' clocks."""
+    is_certain = cluster.store.server_time and Heartbeat.of(report, "status").is_server_time
+    return "" if is_certain else ", or a clock is off"

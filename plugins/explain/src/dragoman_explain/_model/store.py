@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from typing import Final
 
 from dragoman_allocator.validation.manifests import header_problem
@@ -66,6 +67,8 @@ class Store:
 
     objects: dict[Key, Manifest] = field(default_factory=dict)
     from_files: bool = False
+    server_time: datetime | None = None
+    """The API server's clock when the objects were read."""
     lacks_events: bool = False
     pod_namespaces: set[str] | None = field(default_factory=set)
     """Namespaces whose pods were listed, so that a missing pod is gone; None for all."""

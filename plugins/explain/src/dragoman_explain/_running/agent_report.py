@@ -19,7 +19,7 @@ import msgspec
 
 from dragoman_allocator.objects import ResourceClaim
 from dragoman_explain._model.cluster_state import ClusterState
-from dragoman_explain._model.node_reports import has_expired
+from dragoman_explain._model.node_reports import clock_caveat, has_expired
 from dragoman_explain._model.pod_network import Link
 from dragoman_explain._model.report import Report
 from dragoman_hookspecs import Cause, DragomanError, JsonObject, ObjectReader
@@ -53,6 +53,7 @@ class AgentReport:
     problems: Sequence[_Problem] = ()
     why_unknown: str = ""
     has_expired: bool = False
+    clock_caveat: str = ""
 
     @classmethod
     def read(cls, cluster: ClusterState, objects: ObjectReader, node: str, driver: str) -> AgentReport:
@@ -61,15 +62,16 @@ class AgentReport:
             reports = objects.list(NODE_REPORTS)
         except DragomanError as error:
             return cls(why_unknown=str(error))
-        status, problems = _status_of(reports or (), node, driver)
+        body, problems = _report_of(reports or (), node, driver)
         if cluster.store.from_files:
             return cls(problems=problems)
         if reports is None:
             return cls(why_unknown="you may not list nodereports")
-        if "renewTime" not in status:
+        if "renewTime" not in body.get("status", ()):
             return cls(why_unknown="it has no NodeReport")
-        if has_expired(status, cluster.now):
-            return cls(why_unknown="its agent has stopped reporting", has_expired=True)
+        if has_expired(body, cluster):
+            caveat = clock_caveat(body, cluster)
+            return cls(why_unknown=f"its agent has stopped reporting{caveat}", has_expired=True, clock_caveat=caveat)
         return cls(problems=problems)
 
     def failures_of(self, claims: Sequence[ResourceClaim]) -> list[Cause]:
@@ -148,9 +150,9 @@ def _concerns(subjects: _Subjects, pod_uid: str, report: Report, links: list[Lin
     return pod_uid in subjects.pod_uids or subjects.claim_uid in claims or bool(addresses & subjects.addresses)
 
 
-def _status_of(reports: Sequence[JsonObject], node: str, driver: str) -> tuple[JsonObject, Sequence[_Problem]]:
+def _report_of(reports: Sequence[JsonObject], node: str, driver: str) -> tuple[JsonObject, Sequence[_Problem]]:
     for body in reports:
         with contextlib.suppress(KeyError, TypeError, AttributeError, msgspec.ValidationError):
             if (body["spec"]["nodeName"], body["spec"]["driver"]) == (node, driver):
-                return body["status"], msgspec.convert(body["status"].get("problems", ()), tuple[_Problem, ...])
+                return body, msgspec.convert(body["status"].get("problems", ()), tuple[_Problem, ...])
     return {}, ()

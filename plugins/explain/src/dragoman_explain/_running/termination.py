@@ -47,6 +47,6 @@ def _is_overdue(cluster: ClusterState, pod: PodDetails) -> bool:
 def _release_failures(report: Report, agent: AgentReport) -> list[Cause]:
     unshared = [claim for claim in report.claims if len(claim.status.reserved_for or ()) <= 1]
     if unshared and agent.has_expired:
-        text = "the agent, which must release its devices, has stopped reporting"
+        text = f"the agent, which must release its devices, has stopped reporting{agent.clock_caveat}"
         return [Cause(text=text, advice=f"bring the agent or its node back; see 'dragoman status {report.bound_to}'")]
     return agent.failures_of(unshared)

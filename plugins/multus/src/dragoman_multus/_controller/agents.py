@@ -15,8 +15,8 @@ from dataclasses import dataclass
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.causes import NodeCauses, NodeChain
 from dragoman_kit.controllers import Index
+from dragoman_kit.heartbeats import Heartbeat
 from dragoman_kit.networks import VfCount
-from dragoman_kit.timestamps import parse_time
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,7 +33,7 @@ class Report:
         if (causes := NodeCauses.of(body, driver)) is None:
             return None
         status = body["status"]
-        expiry = (parse_time(status.get("renewTime")) or 0) + status.get("validSeconds", 0)
+        expiry = Heartbeat.of(body, "status").time + status.get("validSeconds", 0)
         return cls(causes=causes, is_upgraded=NodeChain.of(status) is not None, was_valid=time.time() < expiry)
 
 

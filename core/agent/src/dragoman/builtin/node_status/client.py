@@ -29,16 +29,18 @@ class NodeReportClient:
 
     async def write(self, status: JsonObject) -> None:
         """Merge fields into the status, and create the object if need be. Raises as ``KubeClient.request``."""
+        # The server keeps one time for each manager, and a candidate must not make a dead agent's report look new.
+        query = {"fieldManager": "dragoman" if "renewTime" in status else "dragoman-candidate"}
         try:
             await self._client.request(
-                "PATCH", api_path(_PATH, self._name), body={"status": status}, content_type=MERGE_PATCH
+                "PATCH", api_path(_PATH, self._name), query=query, body={"status": status}, content_type=MERGE_PATCH
             )
         except ApiError as error:
             if error.status != HTTPStatus.NOT_FOUND:
                 raise
-            await self._create({key: value for key, value in status.items() if value is not None})
+            await self._create({key: value for key, value in status.items() if value is not None}, query)
 
-    async def _create(self, status: JsonObject) -> None:
+    async def _create(self, status: JsonObject, query: dict[str, str]) -> None:
         # The Node owns the report, so that it is deleted with the Node.
         node = decode("the Node", await self._client.get(api_path("/api/v1/nodes", self._node)), dict[str, Any])
         owner = {"apiVersion": "v1", "kind": "Node", "name": self._node, "uid": node["metadata"]["uid"]}
@@ -49,4 +51,4 @@ class NodeReportClient:
             "spec": {"nodeName": self._node, "driver": self._driver},
             "status": status,
         }
-        await self._client.request("POST", _PATH, body=body)
+        await self._client.request("POST", _PATH, query=query, body=body)

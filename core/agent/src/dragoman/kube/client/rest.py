@@ -7,6 +7,8 @@ import json
 import re
 import threading
 from collections.abc import Mapping
+from datetime import UTC, datetime
+from email.utils import parsedate_to_datetime
 from functools import partial
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
@@ -47,7 +49,8 @@ class KubeClient:
 
     ``requests`` counts the requests sent. ``timeout`` limits each in seconds, including the wait for a thread. A
     request raises ``ApiError`` if it is rejected, and ``ServerUnavailable`` if a retry may help.
-    A second client of a process takes the ``continuity`` of the first.
+    A second client of a process takes the ``continuity`` of the first. ``server_time`` is the ``Date`` of the latest
+    successful answer, if it had one.
     """
 
     def __init__(
@@ -63,6 +66,7 @@ class KubeClient:
         self._lock = threading.Lock()
         self._closed = False
         self.requests = 0
+        self.server_time: datetime | None = None
 
     async def connect(self) -> None:
         """Find the API server and load the credentials. Raises ``Refused`` without a usable configuration."""
@@ -123,7 +127,9 @@ class KubeClient:
 
         def call() -> bytes:
             content = body if body is None or isinstance(body, bytes) else _encode(body)
-            return _read(what, self._send(method, path, query, headers, content, timeout))
+            response = self._send(method, path, query, headers, content, timeout)
+            self.server_time = _parse_date(response.headers.get("Date", ""))
+            return _read(what, response)
 
         try:
             async with asyncio.timeout(self._timeout + _CONNECT_SECONDS):
@@ -184,6 +190,14 @@ def _check_path(method: str, target: str) -> None:
     if first or "#" in target or any(each in ("", ".", "..") or "/" in each or "%" in each for each in segments):
         why = "a name in it is empty, '.' or '..', or has '/', '%' or '#'; build it with api_path"
         raise ApiRefused(f"{method} {target!r} was not sent: {why}", status=400)
+
+
+def _parse_date(header: str) -> datetime | None:
+    try:
+        date = parsedate_to_datetime(header)
+    except ValueError:
+        return None
+    return date.replace(tzinfo=date.tzinfo or UTC)
 
 
 def _read(what: str, response: Any) -> bytes:

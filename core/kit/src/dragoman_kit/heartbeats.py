@@ -1,0 +1,52 @@
+"""When a Lease or a NodeReport was last renewed.
+
+Its ``renewTime`` is by the writer's clock, which may be off. The API server records the same write in ``managedFields``
+by its own clock, and shows that clock in the ``Date`` header of each answer.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from datetime import datetime
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.timestamps import parse_time
+
+__all__ = ["Heartbeat"]
+
+
+@dataclass(frozen=True, slots=True)
+class Heartbeat:
+    """The last renewal, in seconds since the epoch. Since 0.1.5.
+
+    Without ``is_server_time`` it is by the writer's clock, so a wrong clock may be why it looks old.
+    """
+
+    time: float = -math.inf
+    is_server_time: bool = False
+
+    @classmethod
+    def of(cls, body: JsonObject, *path: str) -> Heartbeat:
+        """Read the ``renewTime`` below ``path``, such as ``"spec"`` for a Lease. A missing one is infinitely old."""
+        written = parse_time(text_at(body, *path, "renewTime"))
+        if written is None:
+            return cls()
+        keys = [f"f:{key}" for key in path]
+        for entry in objects_at(body, "metadata", "managedFields"):
+            fields = object_at(entry, "fieldsV1")
+            recorded = parse_time(text_at(entry, "time"))
+            # An entry has one time for all its fields. Before 0.1.5, two agents of a node shared an entry.
+            if recorded is not None and "f:renewTime" in object_at(fields, *keys) and _count_renewals(fields) == 1:
+                return cls(recorded, is_server_time=True)
+        return cls(written)
+
+    def age(self, now: datetime) -> float:
+        """Return the seconds since then. ``now`` should be ``ClusterReader.server_time`` from before the read."""
+        return now.timestamp() - self.time
+
+
+def _count_renewals(fields: JsonObject) -> int:
+    nested = sum(_count_renewals(object_at(fields, key)) for key in fields)
+    return nested + ("f:renewTime" in fields)
