@@ -14,6 +14,7 @@ from dragoman_allocator.eviction import Eviction, Taints, evictions
 from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceTaintRule, Metadata, Pod, ResourceClaim, ResourceSlice
 from dragoman_allocator.objects.pods import PodSpec
+from tests.objects import workloads
 
 ADDED = datetime(2026, 1, 1, tzinfo=UTC)
 TAINT = {"key": "k", "value": "v", "effect": "NoExecute", "timeAdded": "2026-01-01T00:00:00Z"}
@@ -35,31 +36,12 @@ def rule(name: str, selector: dict[str, str] | None, effect: str = "NoExecute") 
 
 def claim(*tolerations: dict[str, Any], user: str = "uid-pod", device: str = "d1") -> ResourceClaim:
     result = {"request": "r", "driver": "driver-a", "pool": "p", "device": device, "tolerations": list(tolerations)}
-    return decode(
-        ResourceClaim,
-        {
-            "metadata": {"name": "a", "namespace": "ns", "uid": "uid-a"},
-            "spec": {"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": "c"}}]}},
-            "status": {
-                "allocation": {"devices": {"results": [result]}},
-                "reservedFor": [{"resource": "pods", "name": "pod", "uid": user}],
-            },
-        },
-    )
+    users = [{"resource": "pods", "name": "pod", "uid": user}]
+    return decode(ResourceClaim, workloads.allocated_claim("a", result, reservedFor=users))
 
 
 def pod(node: str = "n1") -> Pod:
-    return decode(
-        Pod,
-        {
-            "metadata": {"name": "pod", "namespace": "ns", "uid": "uid-pod"},
-            "spec": {
-                "nodeName": node,
-                "containers": [{"name": "c"}],
-                "resourceClaims": [{"name": "nic", "resourceClaimName": "a"}],
-            },
-        },
-    )
+    return decode(Pod, workloads.pod(nodeName=node, resourceClaims=[{"name": "nic", "resourceClaimName": "a"}]))
 
 
 def evicted(

@@ -1,5 +1,7 @@
 """Policies, pods and claims as the API server returns them."""
 
+from tests.objects import workloads
+
 DRIVER = "net.dragoman.dev"
 
 
@@ -15,14 +17,7 @@ def device_class(name="lan", report_as="shop/lan"):
 
 
 def pod(name, app, namespace="shop", **container):
-    claims = [{"name": "net", "resourceClaimName": name}]
-    return {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {"namespace": namespace, "name": name, "uid": f"uid-{name}", "labels": {"app": app}},
-        "spec": {"nodeName": "node-1", "resourceClaims": claims, "containers": [{"name": "app", **container}]},
-        "status": {"phase": "Running"},
-    }
+    return workloads.running_pod(name, namespace, app, containers=[{"name": "app", **container}])
 
 
 def multus_pod(name, app, status):
@@ -43,18 +38,8 @@ def attached(holder, **fields):
 
 def claim(holder, *ips, network="shop/lan", filtered=True, **data):
     """A claim whose link has these addresses in a pod. ``data`` replaces keys of the agent's entry."""
-    device = {"driver": DRIVER, "pool": "node-1", "device": "eth1-mv0"}
     config = [{"source": "FromClass", **device_class(report_as=network)["spec"]["config"][0]}]
     attachment = {"podUID": holder["metadata"]["uid"], "linkPlugins": [{"type": "policy"}] if filtered else []}
-    data = {"apiVersion": "status.dragoman.dev/v1", "target": {"link": "mv0"}, "attachment": attachment, **data}
-    request = {"name": "net", "exactly": {"deviceClassName": network.replace("/", ".")}}
-    return {
-        "apiVersion": "resource.k8s.io/v1",
-        "kind": "ResourceClaim",
-        "metadata": {key: holder["metadata"][key] for key in ("namespace", "name")},
-        "spec": {"devices": {"requests": [request]}},
-        "status": {
-            "allocation": {"devices": {"results": [{"request": "net", **device}], "config": config}},
-            "devices": [{**device, "data": data, "networkData": {"interfaceName": "net1", "ips": list(ips)}}],
-        },
-    }
+    data = {"target": {"link": "mv0"}, "attachment": attachment, **data}
+    class_name = network.replace("/", ".")
+    return workloads.attached_claim(holder, ips, driver=DRIVER, device_class=class_name, config=config, data=data)

@@ -26,6 +26,7 @@ from dragoman.model.claims.status import ClaimStatus
 from dragoman_hookspecs import InvalidConfig, JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.fakes.clock import VirtualClock
+from tests.objects import workloads
 
 from .statusclaims import DRIVER, OTHER, device, result
 
@@ -44,14 +45,7 @@ odd = pytest.mark.parametrize("spelling", ODD.values(), ids=ODD)
 
 
 def claim(name: str, parameters: Any = PLACE) -> JsonObject:
-    opaque = {"driver": DRIVER, "parameters": parameters}
-    request = {"name": "r", "exactly": {"deviceClassName": "net"}}
-    return {
-        "apiVersion": "resource.k8s.io/v1",
-        "kind": "ResourceClaim",
-        "metadata": {"name": name, "namespace": "ns"},
-        "spec": {"devices": {"requests": [request], "config": [{"opaque": opaque}]}},
-    }
+    return workloads.claim(name, config=[{"opaque": {"driver": DRIVER, "parameters": parameters}}])
 
 
 def spell(server: ApiServer, spelling: bytes) -> None:

@@ -16,6 +16,7 @@ from dragoman.model.claims.claim import StatusEntry
 from dragoman.model.errors import Refused, Unavailable
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.fakes.clock import VirtualClock
+from tests.objects import workloads
 
 Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
 NODE = "n1"
@@ -27,14 +28,7 @@ def reader(client: KubeClient, versions: Versions, clock: VirtualClock) -> NodeC
 
 
 def claim(server: ApiServer, name: str, namespace: str = "ns", status: dict[str, Any] | None = None) -> None:
-    made = server.create(
-        {
-            "apiVersion": "resource.k8s.io/v1",
-            "kind": "ResourceClaim",
-            "metadata": {"name": name, "namespace": namespace},
-            "spec": {"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": "net"}}]}},
-        }
-    )
+    made = server.create(workloads.claim(name, namespace))
     if status is not None:
         server.update_status({**made, "status": status})
 
@@ -47,14 +41,7 @@ def pod(
     namespace: str = "ns",
     **status: Any,
 ) -> None:
-    made = server.create(
-        {
-            "apiVersion": "v1",
-            "kind": "Pod",
-            "metadata": {"name": name, "namespace": namespace},
-            "spec": {"nodeName": node, "containers": [{"name": "c", "image": "i"}], "resourceClaims": list(claims)},
-        }
-    )
+    made = server.create(workloads.pod(name, namespace, nodeName=node, resourceClaims=list(claims)))
     if status:
         server.update_status({**made, "status": status})
 

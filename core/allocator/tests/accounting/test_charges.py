@@ -11,6 +11,9 @@ from dragoman_allocator.accounting import AllocatedClaim, Amounts, DeviceGone, D
 from dragoman_allocator.decode import decode, to_json
 from dragoman_allocator.objects import Node, Pod, ResourceClaim, ResourceSlice
 from dragoman_allocator.objects.pods import NodeAllocatableClaimStatus
+from tests.objects import workloads
+
+from .pods import pod
 
 DRIVER = "driver-a"
 
@@ -32,30 +35,13 @@ def devices(node: Node | None = None, **resources: Any) -> Devices:
 def claim(name: str, *results: dict[str, Any], names: tuple[str, ...] = ()) -> AllocatedClaim:
     """Return a claim allocated to devices (``d1`` unless said), which the pod knows by its name unless said."""
     given = [{"request": "r", "driver": DRIVER, "pool": "p", "device": "d1"} | result for result in results or ({},)]
-    made = decode(
-        ResourceClaim,
-        {
-            "metadata": {"name": name, "namespace": "ns", "uid": f"uid-{name}"},
-            "spec": {"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": "c"}}]}},
-            "status": {"allocation": {"devices": {"results": given}}},
-        },
-    )
+    made = decode(ResourceClaim, workloads.allocated_claim(name, *given))
     return AllocatedClaim(made, made.status.allocation, names or (name,))
 
 
 def container(name: str, requests: dict[str, str] | None = None, *claims: str, **more: Any) -> dict[str, Any]:
     resources = {"requests": requests or {}, "claims": [{"name": each} for each in claims]}
     return {"name": name, "resources": resources | more.pop("resources", {})} | more
-
-
-def pod(*containers: dict[str, Any], init: tuple[dict[str, Any], ...] = (), **spec: Any) -> Pod:
-    return decode(
-        Pod,
-        {
-            "metadata": {"name": "pod", "namespace": "ns", "uid": "uid-pod"},
-            "spec": {"containers": list(containers), "initContainers": list(init), **spec},
-        },
-    )
 
 
 def charged(of: Pod, claims: list[AllocatedClaim], found: Devices) -> Pod:

@@ -10,6 +10,8 @@ from dragoman_allocator.accounting import extended
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import DeviceClass, Node, Pod, ResourceClaim
 
+from .pods import pod
+
 NIC = "example.com/nic"
 
 
@@ -20,11 +22,6 @@ def device_class(name: str, resource: str | None = None, created: str | None = N
 
 def container(count: int, name: str = "c", **more: Any) -> dict[str, Any]:
     return {"name": name, "resources": {"requests": {NIC: str(count), "cpu": "1"}}, **more}
-
-
-def pod(*containers: dict[str, Any], init: tuple[dict[str, Any], ...] = ()) -> Pod:
-    metadata = {"name": "pod", "namespace": "ns", "uid": "uid-pod"}
-    return decode(Pod, {"metadata": metadata, "spec": {"containers": list(containers), "initContainers": list(init)}})
 
 
 def node(**allocatable: str) -> Node:

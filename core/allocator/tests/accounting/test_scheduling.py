@@ -13,6 +13,7 @@ from dragoman_allocator.allocation import Allocator
 from dragoman_allocator.decode import decode
 from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceClass, Node, Pod, ResourceClaim, ResourceSlice
+from tests.objects import workloads
 
 FEATURES = Features.of({"DRANodeAllocatableResources": True})
 RESULT = {"request": "r", "driver": "driver-a", "pool": "p", "device": "d1"}
@@ -25,23 +26,17 @@ def claim(name: str = "a", *, allocated: bool = False, reserved: tuple[str, ...]
         status["allocation"] = {"devices": {"results": [RESULT | more.pop("result", {})]}} | more.pop("allocation", {})
     if reserved:
         status["reservedFor"] = [{"resource": "pods", "name": uid, "uid": uid} for uid in reserved]
-    return {
-        "metadata": {"name": name, "namespace": "ns", "uid": f"uid-{name}"} | more.pop("metadata", {}),
-        "spec": {"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": "c"}}]}},
-        "status": status | more.pop("status", {}),
-    } | more
+    body = workloads.claim(name)
+    body["metadata"] |= more.pop("metadata", {})
+    body["status"] = status | more.pop("status", {})
+    return body | more
 
 
 def pod(*claims: str, cpu: str = "0", **spec: Any) -> dict[str, Any]:
     resources = {"requests": {"cpu": cpu}, "claims": [{"name": each} for each in claims]}
-    return {
-        "metadata": {"name": "pod", "namespace": "ns", "uid": "uid-pod"},
-        "spec": {
-            "containers": [{"name": "c1", "resources": resources}],
-            "resourceClaims": [{"name": each, "resourceClaimName": each} for each in claims],
-        }
-        | spec,
-    }
+    spec.setdefault("containers", [{"name": "c1", "resources": resources}])
+    spec.setdefault("resourceClaims", [{"name": each, "resourceClaimName": each} for each in claims])
+    return workloads.pod(**spec)
 
 
 def attempt(

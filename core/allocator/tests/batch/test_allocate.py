@@ -7,6 +7,7 @@ from typing import Any
 
 from dragoman_allocator.batch import timeout
 from dragoman_allocator.batch.loop import answer
+from tests.objects import workloads
 
 SLICE = {
     "metadata": {"name": "s1"},
@@ -21,13 +22,9 @@ CLASS = {"metadata": {"name": "c"}}
 
 
 def claim(name: str, device: str | None = None, uid: str = "") -> dict[str, Any]:
-    body: dict[str, Any] = {
-        "metadata": {"name": name, "namespace": "ns", "uid": uid or name},
-        "spec": {"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": "c"}}]}},
-    }
-    if device is not None:
-        result = {"request": "r", "driver": "driver-a", "pool": "p", "device": device}
-        body["status"] = {"allocation": {"devices": {"results": [result]}}}
+    result = {"request": "r", "driver": "driver-a", "pool": "p", "device": device}
+    body = workloads.claim(name) if device is None else workloads.allocated_claim(name, result)
+    body["metadata"]["uid"] = uid or name
     return body
 
 

@@ -12,6 +12,7 @@ from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceTaintRule, PoolStatus, PoolStatusRequest, ResourceClaim, ResourceSlice
 from dragoman_allocator.objects.requests import PoolStatusRequestStatus
 from dragoman_allocator.pool_status import pool_status
+from tests.objects import workloads
 
 DRIVER = "gpu.example.com"
 NOW = "2026-03-01T10:00:00Z"
@@ -72,9 +73,7 @@ def result(name: str, *, pool: str = "p", driver: str = DRIVER, **members: Any) 
 
 def claim(*results: str | Mapping[str, Any], name: str = "c") -> ResourceClaim:
     all_ = [result(each) if isinstance(each, str) else each for each in results]
-    body = {"metadata": {"name": name, "namespace": "ns"}, "status": {"allocation": {"devices": {"results": all_}}}}
-    found: ResourceClaim = as_struct(body, ResourceClaim)
-    return found
+    return as_struct(workloads.allocated_claim(name, *all_), ResourceClaim)
 
 
 def rule(selector: Mapping[str, str] | None, effect: str = "NoSchedule") -> DeviceTaintRule:

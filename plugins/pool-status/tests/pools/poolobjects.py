@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from tests.objects import workloads
+
 DRIVER = "gpu.example.com"
 
 
@@ -16,12 +18,7 @@ def slice_(name: str = "s", *, pool: str = "p", count: int = 1, devices: int = 2
 
 def claim(name: str, *devices: str, pool: str = "p", **result: Any) -> dict[str, Any]:
     results = [{"request": "r", "driver": DRIVER, "pool": pool, "device": device, **result} for device in devices]
-    status = {
-        "allocation": {"devices": {"results": results}},
-        "reservedFor": [{"resource": "pods", "name": f"w-{name}"}],
-    }
-    metadata = {"name": name, "namespace": "ns"}
-    return {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceClaim", "metadata": metadata, "status": status}
+    return workloads.allocated_claim(name, *results, reservedFor=[{"resource": "pods", "name": f"w-{name}"}])
 
 
 def rule(name: str = "t", **selector: str) -> dict[str, Any]:
