@@ -30,11 +30,15 @@ _LOG_IN = "log in again or use an exec plugin"
 
 @dataclass(frozen=True, slots=True, kw_only=True, repr=False)
 class Credentials:
-    """``authorization``: the header's value. ``certificate``: PEM, to notice a new one. ``expires``: epoch seconds."""
+    """``authorization``: the header's value. ``expires``: epoch seconds.
+
+    ``certificate`` and ``authority`` are kept to notice new ones.
+    """
 
     configuration: Any
     authorization: str
     certificate: bytes
+    authority: str | None
     expires: float
 
 
@@ -66,7 +70,11 @@ def load(context: Context) -> Credentials:
     certificate = Path(configuration.cert_file).read_bytes() if configuration.cert_file else b""
     authorization = _authorization(configuration.api_key.get("BearerToken", ""), user)
     return Credentials(
-        configuration=configuration, authorization=authorization, certificate=certificate, expires=expires
+        configuration=configuration,
+        authorization=authorization,
+        certificate=certificate,
+        authority=authority,
+        expires=expires,
     )
 
 

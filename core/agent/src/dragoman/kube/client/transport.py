@@ -18,9 +18,9 @@ from kubernetes.client import ApiClient
 from loguru import logger
 from urllib3 import HTTPHeaderDict, Timeout
 from urllib3.connection import HTTPConnection
-from urllib3.exceptions import InsecureRequestWarning
+from urllib3.exceptions import InsecureRequestWarning, SSLError
 
-from dragoman.kube.client import proxy, unix
+from dragoman.kube.client import proxy, tls, unix
 from dragoman.kube.client.credentials import RELOAD_SECONDS, Credentials, impersonation_headers
 from dragoman.kube.client.errors import AccessError, failure, redact
 from dragoman.kube.client.kubeconfig import Context
@@ -38,10 +38,10 @@ _SOCKET_OPTIONS = [
 
 
 class Transport:
-    """Thread-safe. ``reload`` returns fresh credentials; it is called when they expire and after a 401.
+    """Thread-safe. ``reload`` returns fresh credentials; it is called when they expire or TLS fails, and after a 401.
 
     ``peer`` is the host and port that connections go to: the server, or its proxy. ``namespace`` is the context's.
-    Raises ``AccessError`` for an unusable server, proxy or impersonation.
+    Raises ``AccessError`` for an unusable server, certificate, proxy or impersonation.
     """
 
     def __init__(
@@ -63,7 +63,7 @@ class Transport:
         warnings.filterwarnings("once", category=InsecureRequestWarning)
 
     def close(self) -> None:
-        """Close idle connections."""
+        """Give up the idle connections. A later request opens a new one."""
         self._client.close()
 
     def send(self, method: str, target: str, headers: Mapping[str, str], body: bytes | None, timeout: Timeouts) -> Any:
@@ -88,8 +88,16 @@ class Transport:
 
         used = self._credentials
         if used.expires <= time.time():
-            used = self._renew_expired(used)
-        response = attempt(used)
+            used = self._renew_or_keep(used)
+        try:
+            response = attempt(used)
+        except SSLError:
+            # The authority may have been rotated, and an exec plugin's credentials may never expire.
+            distrusted = used.authority
+            used = self._renew_or_keep(used)
+            if used.authority == distrusted or method != "GET":
+                raise
+            response = attempt(used)
         if response.status == HTTPStatus.UNAUTHORIZED:
             response.read(cache_content=True)  # Frees the connection.
             rejected, used = used, self._renew(used)
@@ -102,7 +110,7 @@ class Transport:
         text = redact(response.data or b"", (secret.partition(" ")[2] for secret in secrets))
         raise failure(f"{method} {target.partition('?')[0]}", response.status, response.headers, text)
 
-    def _renew_expired(self, old: Credentials) -> Credentials:
+    def _renew_or_keep(self, old: Credentials) -> Credentials:
         try:
             return self._renew(old)
         except AccessError as error:
@@ -118,13 +126,19 @@ class Transport:
         with self._lock:
             if self._credentials is old:
                 new = self._reload()
-                if new.certificate != old.certificate:
+                if (new.certificate, new.authority) != (old.certificate, old.authority):
+                    client = self._open(new.configuration)
                     self.close()
-                    self._client = self._open(new.configuration)
+                    self._client = client
                 self._credentials = new
             return self._credentials
 
     def _open(self, configuration: Any) -> Any:
+        uses_tls = self._server.startswith("https:") or self._proxy.startswith("https:")
+        context = tls.create_context(configuration) if uses_tls else None
+        # urllib3 would load them into the context again for each connection, while other threads use it.
+        configuration.ca_cert_data = configuration.cert_file = configuration.key_file = None
+        configuration.proxy_ssl_context = context
         configuration.host = self._server
         configuration.proxy, configuration.proxy_headers = self._proxy, self._proxy_headers
         # Callers retry. urllib3 would follow redirects, and sleep in a worker thread for as long as the server asks.
@@ -135,6 +149,8 @@ class Transport:
             client = ApiClient(configuration)
         except ImportError:
             raise AccessError("a SOCKS proxy needs the package PySocks; install it") from None
+        if self._server.startswith("https:"):  # The official client has no setting for it.
+            client.rest_client.pool_manager.connection_pool_kw["ssl_context"] = context
         if self._socket:
             unix.redirect(client.rest_client.pool_manager, self._socket)
         return client
