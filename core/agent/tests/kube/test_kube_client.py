@@ -53,10 +53,10 @@ async def test_a_missing_object_and_a_path_that_is_not_served_are_distinguished(
 async def test_a_temporary_error_is_unavailable_and_keeps_retry_after(
     server: ApiServer, client: KubeClient, status: int
 ) -> None:
-    server.faults.fail(status, message="overloaded", retry_after=7)
+    server.faults.fail(status, message="overloaded", retry_after=70)
     with pytest.raises(ServerUnavailable, match="overloaded") as caught:
         await client.get("/version")
-    assert (caught.value.status, caught.value.retry_after) == (status, 7.0)
+    assert (caught.value.status, caught.value.retry_after) == (status, 70.0)
     assert client.requests == 1
 
 

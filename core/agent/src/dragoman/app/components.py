@@ -161,8 +161,9 @@ class Components:
         return engine
 
     def own_problems(self) -> list[Problem]:
-        """Return what is wrong with the ledger check, the pod reports and each built-in."""
-        of_core = filter(None, (self.ledger_check.problem(), self.pod_reports.problem()))
+        """Return what is wrong with the ledger check, the pod reports, the watches and each built-in."""
+        watches = self.side_client.continuity.watch_failures
+        of_core = filter(None, (self.ledger_check.problem(), self.pod_reports.problem(), watches.problem()))
         return [*of_core, *self.builtins.call(builtin_hooks.own_problem)]
 
     def enqueue(self, event: Event) -> None:

@@ -91,6 +91,8 @@ class LeaderElection:
             async with asyncio.timeout(seconds):
                 leading = await self._acquire_or_renew()
         except (DragomanError, TimeoutError) as error:
+            if isinstance(error, TimeoutError):  # The client's own timeout is much longer.
+                self._client.drop_idle_connections()
             return self._failed(error, started)
         self.error, self._forbidden, self._denied_since = "", False, None
         if leading:

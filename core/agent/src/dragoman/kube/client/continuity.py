@@ -6,7 +6,8 @@ A watch that was interrupted therefore resumes only after a spot check (``known_
 by name. If any check or list contradicts what the server showed before, all watches of the process list at once.
 
 A spot check misses a restore that undid nothing which it looks at, if the server has also passed the old version. So
-an interrupted watch lists in any case, at a random time within five minutes (``reflector``).
+an interrupted watch lists in any case, at a random time within five minutes (``reflector``), unless a load
+balancer's idle timeout explains the interruption (``balancer``).
 
 After an ordinary restart the spot check passes, but the server may still refuse to resume, because its watch cache
 begins at its own start. All agents would then list in the same seconds. So each waits for a random time that grows with
@@ -29,6 +30,8 @@ from typing import Final
 from loguru import logger
 
 from dragoman.aio.clock import Clock, wait_for
+from dragoman.kube.client.balancer import Balancer
+from dragoman.kube.client.watch_failures import WatchFailures
 
 SETTLE_SECONDS: Final = 15.0
 """Time for every node to reconnect, list, and get an address back from the node that had it in the backup."""
@@ -44,6 +47,8 @@ class Continuity:
 
     def __init__(self, clock: Clock, *, runs_on_every_node: bool = False) -> None:
         self.restores = 0
+        self.balancer = Balancer(clock)
+        self.watch_failures = WatchFailures(clock)
         self._runs_on_every_node = runs_on_every_node
         self._clock = clock
         self._unreachable_since = math.inf

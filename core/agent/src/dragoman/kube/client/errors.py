@@ -117,6 +117,10 @@ class ServerUnavailable(Unavailable):
         self.retry_after = retry_after
 
 
+class WatchSilent(ServerUnavailable):
+    """A watch that the server had accepted got no data for its idle timeout."""
+
+
 def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> ApiError | ServerUnavailable:
     """Convert an error response into an exception. ``what`` names the request."""
     parsed = _parse(body)
@@ -126,8 +130,7 @@ def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> 
         from_gateway = status in _GATEWAY and parsed.kind != "Status"
         who = "a proxy in front of the API server" if from_gateway else "the API server"
         text = ": ".join(filter(None, [what, f"{who} answered {status}", message]))
-        retry_after = _retry_after(headers) or details.retry_after_seconds  # A watch's error has no headers.
-        return ServerUnavailable(text, status=None if from_gateway else status, retry_after=retry_after)
+        return ServerUnavailable(text, status=None if from_gateway else status, retry_after=_retry_after(headers))
     if status == HTTPStatus.UNAUTHORIZED:
         message = f"{message} ({_UNAUTHORIZED})".lstrip()
     kind = details.kind or ""
@@ -138,7 +141,9 @@ def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> 
 
 def event_failure(what: str, body: bytes) -> ApiError | ServerUnavailable:
     """Turn the object of an ERROR event of a watch into an error."""
-    return failure(what, _parse(body).code or 500, {}, body)
+    parsed = _parse(body)
+    details = parsed.details or _Details()
+    return failure(what, parsed.code or 500, {"Retry-After": details.retry_after_seconds}, body)
 
 
 def _parse(body: bytes) -> _Status:
@@ -150,4 +155,4 @@ def _parse(body: bytes) -> _Status:
 
 def _retry_after(headers: Mapping[str, Any]) -> float | None:
     text = str(headers.get("Retry-After") or "")
-    return float(text) if text.isdigit() else None
+    return float(text) if text.isdecimal() else None

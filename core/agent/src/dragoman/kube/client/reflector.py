@@ -4,7 +4,9 @@ A watch resumes from its last event or bookmark, and waits for ``Retry-After``. 
 again after a 410, another server error, or a watch that ends at once. ``continuity`` explains what an interrupted watch
 checks first.
 
-TCP keepalive finds a dead connection within a minute, and a silent one is replaced after ``IDLE_TIMEOUT``.
+A proxy answers TCP keepalives itself, and so does the kernel of a server that hangs. So a silent watch ends after
+``IDLE_TIMEOUT``. A sound server is silent too while its cache of a kind stays at the version where the watch began.
+Such a watch goes on as a series of short requests, and so do all watches behind a ``balancer`` with an idle timeout.
 """
 
 from __future__ import annotations
@@ -20,9 +22,10 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.kube.client.decoding import read
-from dragoman.kube.client.errors import ApiError, ServerUnavailable
+from dragoman.kube.client.errors import ApiError, ServerUnavailable, WatchSilent
 from dragoman.kube.client.rest import KubeClient
-from dragoman.kube.client.watch import IDLE_TIMEOUT, WatchEvent, watch_query
+from dragoman.kube.client.watch import IDLE_TIMEOUT, PERIOD, WatchEvent
+from dragoman.kube.client.watch_timing import END_TOLERANCE, WatchTiming
 from dragoman_hookspecs import DragomanError
 
 _FIRST_DELAY: Final = 1.0
@@ -31,8 +34,8 @@ _MAX_DELAY: Final = 30.0
 MAX_DELAY_UNREACHABLE: Final = 5.0
 """The longest delay while no API server is reachable. It bounds how late its return is noticed."""
 _SHORTEST_WATCH: Final = 1.0
-_END_TOLERANCE: Final = 5.0
-"""Seconds by which a watch may miss the duration that it asked for, and still count as uninterrupted."""
+_WITHOUT_BOOKMARKS: Final = IDLE_TIMEOUT - 10.0
+"""Seconds that a request lasts if only its end shows that the server is alive."""
 _SERVER_START: Final = 20.0
 """Seconds after an outage in which a refusal says little: a server that is starting lacks its roles and caches."""
 RELIST_WINDOW: Final = (30, 300)
@@ -94,17 +97,30 @@ class Reflector:
         self._was_resume_refused = False
         self._relist_at = math.inf
         self._unreachable_at = -math.inf
+        self._interruptions: set[float] = set()
+        """The ``silence_before_cut`` of each one since the last list."""
+        self._previous_silence = 0.0
+        self._longest_request = math.inf
+        self._silent_requests = 0
 
     async def run(self) -> None:
         """Run until cancelled. Raises ``ApiError`` for a status in ``final``."""
         self._next = None
+        try:
+            await self._list_and_watch()
+        finally:
+            self._continuity.watch_failures.discard(self)
+
+    async def _list_and_watch(self) -> None:
         while True:
             shortest, resumable, began = 0.0, False, self._clock.monotonic()
             try:
-                resumable = await self._watch(*await self._start())
+                await self._list_if_needed()
+                resumable = await self._watch()
                 self._backoff.reset()
             except ServerUnavailable as error:
-                self._handle_unavailable(error, began)
+                self._note_interruption(began)
+                self._report_unavailable(error)
                 shortest, resumable = error.retry_after or 0.0, _is_resumable(error)
             except (DragomanError, msgspec.DecodeError) as error:
                 resumable = self._handle_error(error)
@@ -116,8 +132,8 @@ class Reflector:
             delay = min(self._backoff.next(), MAX_DELAY_UNREACHABLE if self._was_just_unreachable() else _MAX_DELAY)
             await self._clock.sleep(max(shortest, delay * random.uniform(0.5, 1.0)))  # noqa: S311 - jitter
 
-    async def _start(self) -> Position:
-        """Return where the next watch begins, after a list if that is necessary."""
+    async def _list_if_needed(self) -> None:
+        """Find where the next watch begins."""
         if self._was_resume_refused and self._restores == self._continuity.restores:
             await self._continuity.wait_to_list(self._size())
         self._was_resume_refused = False
@@ -125,12 +141,8 @@ class Reflector:
             self._next = None  # A list that fails half way must be repeated.
             self._next = await self._position()
             self._restores, self._relist_at = self._continuity.restores, math.inf
+            self._interruptions.clear()
         self._was_interrupted = False
-        path, query = self._next
-        remaining = self._relist_at - self._clock.monotonic()
-        if remaining < math.inf:
-            query = {**query, "timeoutSeconds": str(max(math.ceil(remaining), 1))}
-        return path, query
 
     async def _must_list(self, version: str) -> bool:
         if self._was_interrupted and self._can_resume:
@@ -138,30 +150,84 @@ class Reflector:
                 return True
             delay = random.uniform(*RELIST_WINDOW)  # noqa: S311 - jitter
             self._relist_at = min(self._relist_at, self._clock.monotonic() + delay)
-        is_due = self._clock.monotonic() >= self._relist_at - _END_TOLERANCE
+        if all(map(self._continuity.balancer.explains, self._interruptions)):
+            self._interruptions.clear()
+            self._relist_at = math.inf
+        is_due = self._clock.monotonic() >= self._relist_at - END_TOLERANCE
         return is_due or self._restores != self._continuity.restores
 
-    async def _watch(self, path: str, query: Mapping[str, str]) -> bool:
+    async def _watch(self) -> bool:
         """Return whether the watch worked. One that ends at once and without an event may do so for ever."""
-        began, worked = self._clock.monotonic(), False
-        async with self._client.watch(path, query, idle_timeout=self._idle_timeout) as events:
+        ends_at = min(self._clock.monotonic() + random.uniform(*PERIOD), self._relist_at)  # noqa: S311 - jitter
+        while True:
+            longest = min(self._longest_request, self._continuity.balancer.longest_watch)
+            timing = WatchTiming(self._clock, max(round(min(ends_at - self._clock.monotonic(), longest)), 1))
+            try:
+                await self._request(timing)
+            except WatchSilent as error:
+                self._handle_silence(timing, error)
+                return True
+            except ServerUnavailable as error:
+                if error.status is not None or timing.silence_before_cut < _SHORTEST_WATCH:
+                    raise
+                self._handle_cut(timing, error)
+                return True
+            if not timing.is_on_time:
+                self._handle_cut(timing)
+                return timing.has_events or timing.duration >= _SHORTEST_WATCH
+            self._previous_silence = 0.0
+            self._confirm()
+            if self._clock.monotonic() >= ends_at - END_TOLERANCE or self._restores != self._continuity.restores:
+                return True
+
+    async def _request(self, timing: WatchTiming) -> None:
+        def on_open() -> None:
+            timing.note_open()
+            if self._silent_requests <= 1:  # After more, a proxy may be passing on nothing but the headers.
+                self._continuity.watch_failures.discard(self)
+
+        assert self._next is not None
+        path, query = self._next
+        query = {**query, "timeoutSeconds": str(timing.seconds)}
+        # A watch without a version begins with the existing objects, whose versions are old and in no order.
+        has_version = query["resourceVersion"] not in ("", "0")
+        async with self._client.watch(path, query, idle_timeout=self._idle_timeout, on_open=on_open) as events:
             with self._continuity.on_restore(events.stop):
                 async for event in events:
-                    self._backoff.reset()
-                    worked = True
+                    timing.note_event(event.type)
+                    self._confirm()
                     if event.type != "BOOKMARK":
                         self._on_event(event)
-                    if self._can_resume and (version := read(event.object, _Versioned).metadata.resource_version):
-                        self._next = path, {**query, **watch_query(version)}
-        duration = self._clock.monotonic() - began
-        # A server that shuts down ends its watches cleanly, and a process that was frozen sees that late.
-        if abs(duration - float(query.get("timeoutSeconds", math.inf))) > _END_TOLERANCE:
-            self._note_interruption(began)
-        return worked or duration >= _SHORTEST_WATCH
+                    version = read(event.object, _Versioned).metadata.resource_version
+                    if version and (has_version or timing.has_bookmarks):
+                        self._next = path, {**query, "resourceVersion": version}
 
-    def _handle_unavailable(self, error: ServerUnavailable, began: float) -> None:
+    def _confirm(self) -> None:
+        self._backoff.reset()
+        self._silent_requests = 0
+        self._continuity.watch_failures.discard(self)
+
+    def _handle_silence(self, timing: WatchTiming, error: WatchSilent) -> None:
+        if timing.has_bookmarks or timing.seconds <= _WITHOUT_BOOKMARKS:
+            logger.warning("the watch of {} was interrupted: {}", self._what, error)
+        else:
+            logger.info("the watch of {} got no bookmark; renewing it every {:g} s", self._what, _WITHOUT_BOOKMARKS)
+            self._longest_request = _WITHOUT_BOOKMARKS
+        self._silent_requests += 1
+        self._client.drop_idle_connections()
+        self._note_interruption(timing.began)
+        self._continuity.watch_failures.add(self, self._what, str(error), seconds_ago=self._idle_timeout)
+
+    def _handle_cut(self, timing: WatchTiming, error: ServerUnavailable | None = None) -> None:
+        silence = timing.silence_before_cut
+        self._continuity.balancer.note_cut(silence, self._previous_silence)
+        self._note_interruption(timing.began, silence)
+        if error and not self._continuity.balancer.explains(silence):
+            self._report_unavailable(error)
+
+    def _report_unavailable(self, error: ServerUnavailable) -> None:
         logger.warning("the watch of {} was interrupted: {}", self._what, error)
-        self._note_interruption(began)
+        self._continuity.watch_failures.add(self, self._what, str(error))
         if error.status is None:
             self._unreachable_at = self._clock.monotonic()
             self._continuity.note_unreachable()
@@ -172,6 +238,8 @@ class Reflector:
         may_be_starting = bool(self._can_resume and self._next) and self._was_just_unreachable()
         if status in self._final and not may_be_starting:
             raise error
+        if status == 403:  # Older RBAC rules lack some watches, and ``position`` then polls.
+            self._continuity.watch_failures.discard(self)
         if status == 410:
             self._backoff.reset()  # An expired resourceVersion is routine.
             has_passed_spot_check = self._next is not None and self._relist_at < math.inf
@@ -179,9 +247,12 @@ class Reflector:
         logger.log("DEBUG" if status == 410 else "WARNING", "the watch of {} was interrupted: {}", self._what, error)
         return status in self._final
 
-    def _note_interruption(self, began: float) -> None:
+    def _note_interruption(self, began: float, silence: float = 0.0) -> None:
         self._was_interrupted = True
-        self._continuity.note_interruption(began)
+        self._previous_silence = silence
+        self._interruptions.add(silence)
+        if not self._continuity.balancer.explains(silence):
+            self._continuity.note_interruption(began)
 
     def _was_just_unreachable(self) -> bool:
         return self._clock.monotonic() - self._unreachable_at < _SERVER_START

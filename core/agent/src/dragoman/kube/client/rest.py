@@ -6,7 +6,8 @@ import asyncio
 import json
 import re
 import threading
-from collections.abc import Mapping
+import time
+from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
 from functools import partial
@@ -36,6 +37,8 @@ APPLY_PATCH = "application/apply-patch+yaml"
 _OBJECT_REPR = re.compile(r"<[^<>]* at 0x[0-9a-f]+>[,:] ")
 """urllib3 quotes its connection object, whose address would make each repetition of an error look new."""
 _CONNECT_SECONDS = 5.0
+_REPEATS = 10
+"""How often a request is repeated after Retry-After, as in client-go."""
 _WATCHES = 32
 """Room in the connection pool for watches. Beyond it, urllib3 warns about each connection that it discards."""
 _DISCOVERY = re.compile(r"/(?:version/|api/(?:[^/.]+/)?|apis/(?:\w[^/]*/){0,2})?")
@@ -101,6 +104,10 @@ class KubeClient:
         for stream in tuple(self._streams):
             stream.stop()
         self._threads.close()
+        self.drop_idle_connections()
+
+    def drop_idle_connections(self) -> None:
+        """Call it when a server has not answered. Each connection to that server would cost another timeout."""
         if self._transport is not None:
             self._transport.close()
 
@@ -118,7 +125,10 @@ class KubeClient:
         content_type: str = JSON,
         accept: str = JSON,
     ) -> bytes:
-        """Send one request and return the response body. ``body`` is bytes only if it is not JSON."""
+        """Send one request and return the response body. ``body`` is bytes only if it is not JSON.
+
+        It is repeated after a 429 or 5xx with Retry-After, if that wait fits into the timeout.
+        """
         if self._closed:
             raise ServerUnavailable(f"{method} {path}: the connection to the API server was closed")
         timeout = min(_CONNECT_SECONDS, self._timeout), self._timeout
@@ -133,16 +143,31 @@ class KubeClient:
 
         try:
             async with asyncio.timeout(self._timeout + _CONNECT_SECONDS):
-                answer = await self._threads.run(call)
+                answer = await self._repeat_as_asked(call)
         except TimeoutError as error:
             raise ServerUnavailable(f"{what}: no answer within {self._timeout:g} s") from error
         self.continuity.note_answer()
         return answer
 
-    def watch(self, path: str, query: Mapping[str, str], *, idle_timeout: float) -> WatchStream:
+    async def _repeat_as_asked(self, call: Callable[[], bytes]) -> bytes:
+        deadline = time.monotonic() + self._timeout
+        for _ in range(_REPEATS):
+            try:
+                return await self._threads.run(call)
+            except ServerUnavailable as error:
+                if error.retry_after is None or time.monotonic() + error.retry_after > deadline:
+                    raise
+                await asyncio.sleep(error.retry_after)
+                if self._closed:
+                    raise
+        return await self._threads.run(call)
+
+    def watch(
+        self, path: str, query: Mapping[str, str], *, idle_timeout: float, on_open: Callable[[], None] = lambda: None
+    ) -> WatchStream:
         """Return a watch to iterate over within ``async with``. It fails after ``idle_timeout`` idle seconds."""
         connect = partial(self._send, "GET", path, query, {"Accept": JSON}, None, (_CONNECT_SECONDS, idle_timeout))
-        return WatchStream(f"watch {path}", connect, self._streams)
+        return WatchStream(f"watch {path}", connect, self._streams, on_open)
 
     def _send(
         self,
@@ -165,9 +190,11 @@ class KubeClient:
             try:
                 return self._transport.send(method, target, headers, body, timeout)
             except ProtocolError as error:
+                self.drop_idle_connections()
                 if not tries:
                     raise ServerUnavailable(f"{method} {path}: the connection broke: {error}") from error
             except (HTTPError, OSError) as error:
+                self.drop_idle_connections()
                 why = _OBJECT_REPR.sub("", str(error))
                 raise ServerUnavailable(f"{method} {path}: the API server cannot be reached: {why}") from error
             except AccessError as error:

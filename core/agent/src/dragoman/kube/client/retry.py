@@ -15,7 +15,7 @@ _TIMEOUT = 5.0
 
 
 async def with_retries(clock: Clock, send: Callable[[], Awaitable[T]], retry_statuses: Container[int] = ()) -> T:
-    """Retry on ``ServerUnavailable`` after 0.2, 0.5 and 1 s, or after Retry-After, for at most 5 s.
+    """Retry on ``ServerUnavailable`` after 0.2, 0.5 and 1 s, for at most 5 s.
 
     ``retry_statuses`` are ``ApiError`` statuses to retry as well. Raises the last error.
     """
@@ -24,12 +24,11 @@ async def with_retries(clock: Clock, send: Callable[[], Awaitable[T]], retry_sta
         try:
             return await send()
         except ServerUnavailable as error:
-            wait = max(delay, error.retry_after or 0)
-            if clock.monotonic() + wait > deadline:
+            # The client has already followed Retry-After for as long as it may.
+            if error.retry_after is not None or clock.monotonic() + delay > deadline:
                 raise
         except ApiError as error:
             if error.status not in retry_statuses:
                 raise
-            wait = delay
-        await clock.sleep(wait)
+        await clock.sleep(delay)
     return await send()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import random
 import threading
 from collections.abc import AsyncIterator, Callable, Iterator
 from http import HTTPStatus
@@ -12,17 +11,16 @@ from types import TracebackType
 from typing import Any, Self
 
 import msgspec
-from urllib3.exceptions import HTTPError
+from urllib3.exceptions import HTTPError, ReadTimeoutError
 
 from dragoman.kube.client.decoding import read
-from dragoman.kube.client.errors import ServerUnavailable, event_failure
+from dragoman.kube.client.errors import ServerUnavailable, WatchSilent, event_failure
 from dragoman_hookspecs import DragomanError
 
 PERIOD = (300, 600)
 """Range of seconds after which the server ends a watch."""
-IDLE_TIMEOUT = PERIOD[1] + 60.0
-"""Seconds without data before a watch counts as dead. It exceeds the period because bookmarks are optional; TCP
-keepalive finds a dead peer much sooner."""
+IDLE_TIMEOUT = 90.0
+"""Seconds without data before a watch is replaced. Bookmarks come every minute, if they come at all."""
 
 
 def watch_query(version: str) -> dict[str, str]:
@@ -31,7 +29,6 @@ def watch_query(version: str) -> dict[str, str]:
         "watch": "true",
         "resourceVersion": version,
         "allowWatchBookmarks": "true",
-        "timeoutSeconds": str(random.randint(*PERIOD)),  # noqa: S311 - jitter
     }
 
 
@@ -45,13 +42,17 @@ class WatchEvent(msgspec.Struct, frozen=True):
 class WatchStream:
     """The events of one watch request, until the server ends it or ``stop`` is called.
 
-    Iterating raises ``ApiError`` (including 410) or ``ServerUnavailable``.
+    Iterating raises ``ApiError`` (including 410) or ``ServerUnavailable``. ``on_open`` is called in the event loop
+    once the server has accepted the request.
     """
 
-    def __init__(self, what: str, connect: Callable[[], Any], running: set[WatchStream]) -> None:
+    def __init__(
+        self, what: str, connect: Callable[[], Any], running: set[WatchStream], on_open: Callable[[], None]
+    ) -> None:
         self._what = what
         self._connect = connect
         self._running = running
+        self._on_open = on_open
         self._items: asyncio.Queue[WatchEvent | DragomanError | None] = asyncio.Queue()
         self._loop = asyncio.get_running_loop()
         self._lock = threading.Lock()
@@ -94,6 +95,8 @@ class WatchStream:
             end = None
         except DragomanError as error:
             end = error
+        except ReadTimeoutError:
+            end = WatchSilent(f"{self._what}: the API server has fallen silent")
         except (HTTPError, OSError) as error:
             end = ServerUnavailable(f"{self._what}: the stream broke: {error}")
         except msgspec.DecodeError as error:
@@ -108,6 +111,7 @@ class WatchStream:
             with self._lock:
                 self._response = response
                 stopped = self._stopped
+            self._call_in_loop(self._on_open)
             for line in () if stopped else _lines(response):
                 event = read(line, WatchEvent)
                 if event.type == "ERROR":
@@ -116,13 +120,16 @@ class WatchStream:
         finally:
             with self._lock:
                 self._stopped = True
-                # Not released to the pool: the stream may be unread, and another request must not wait behind it.
+                # urllib3 has taken the connection back if the stream has ended. Otherwise it is of no more use.
                 response.close()
 
     def _deliver(self, item: WatchEvent | DragomanError | None) -> None:
+        self._call_in_loop(lambda: self._items.put_nowait(item))
+
+    def _call_in_loop(self, callback: Callable[[], None]) -> None:
         # The event loop may be closed already.
         with contextlib.suppress(RuntimeError):
-            self._loop.call_soon_threadsafe(self._items.put_nowait, item)
+            self._loop.call_soon_threadsafe(callback)
 
 
 def _lines(response: Any) -> Iterator[bytes]:

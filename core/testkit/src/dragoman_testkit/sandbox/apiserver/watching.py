@@ -31,7 +31,7 @@ async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[Js
     """Return events until the time-out or a cut; objects are in stored shape."""
     loop = asyncio.get_running_loop()
     deadline = loop.time() + _or_never(watch.timeout)
-    due = loop.time() + _or_never(watch.bookmarks)
+    due = _next_bookmark(watch, loop.time(), deadline)
     position, cuts, sent = watch.version, faults.cuts, 0
     if position is None:
         position = store.version
@@ -47,10 +47,10 @@ async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[Js
             return
         # A watch from a future version is accepted, and is silent until the store has passed it.
         if faults.frozen or position > store.version:
-            due = loop.time() + _or_never(watch.bookmarks)
+            due = _next_bookmark(watch, loop.time(), deadline)
             continue
         if loop.time() >= due:
-            due = loop.time() + _or_never(watch.bookmarks)
+            due = _next_bookmark(watch, loop.time(), deadline)
             yield _bookmark(watch.resource, position)
         events, position = _events_since(store, watch, position), store.version
         for event in events:
@@ -58,6 +58,14 @@ async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[Js
             if event["type"] == "ERROR":
                 return
         sent += len(events)
+
+
+def _next_bookmark(watch: Watch, now: float, deadline: float) -> float:
+    """As in kube-apiserver, the last one comes 2 s before the end."""
+    if watch.bookmarks is None:
+        return math.inf
+    last = deadline - 2
+    return min(now + watch.bookmarks, last if last > now else math.inf)
 
 
 def _present(store: Store, watch: Watch) -> list[JsonObject]:

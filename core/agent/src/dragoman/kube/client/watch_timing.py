@@ -1,0 +1,58 @@
+"""When one watch request got data and when it ended, which is all that shows why it ended."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from dragoman.aio.clock import Clock
+from dragoman.kube.client.balancer import are_alike
+
+END_TOLERANCE: Final = 5.0
+"""Seconds by which a watch may outlast the duration that it asked for, and still count as uninterrupted."""
+_CLOCK_RATE: Final = 0.99
+"""A server never ends a watch early, except that its clock may run faster."""
+
+
+class WatchTiming:
+    """Of a request that begins now and asks for ``seconds``. Read the properties as soon as it has ended."""
+
+    def __init__(self, clock: Clock, seconds: int) -> None:
+        self.seconds = seconds
+        self.began = clock.monotonic()
+        self.has_events = False
+        self.has_bookmarks = False
+        self._clock = clock
+        self._heard_at: float | None = None
+        self._longest_silence = 0.0
+
+    def note_open(self) -> None:
+        """Note that the server has accepted the request."""
+        self._heard_at = self._clock.monotonic()
+
+    def note_event(self, type_: str) -> None:
+        """Note an event or a bookmark."""
+        self.has_events = True
+        self.has_bookmarks |= type_ == "BOOKMARK"
+        self._longest_silence = max(self._longest_silence, self._silence)
+        self._heard_at = self._clock.monotonic()
+
+    @property
+    def duration(self) -> float:
+        """In seconds."""
+        return self._clock.monotonic() - self.began
+
+    @property
+    def is_on_time(self) -> bool:
+        """A server that shuts down ends its watches cleanly but early, and a process that was frozen sees that late."""
+        return self.seconds * _CLOCK_RATE <= self.duration <= self.seconds + END_TOLERANCE
+
+    @property
+    def silence_before_cut(self) -> float:
+        """The idle timeout that would explain its end, in seconds, or 0 if none would."""
+        silence = self._silence
+        has_survived_more = self._longest_silence > silence and not are_alike(self._longest_silence, silence)
+        return 0.0 if has_survived_more or self.duration >= self.seconds else silence
+
+    @property
+    def _silence(self) -> float:
+        return 0.0 if self._heard_at is None else self._clock.monotonic() - self._heard_at
