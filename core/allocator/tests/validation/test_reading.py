@@ -17,6 +17,9 @@ from dragoman_allocator.validation import DecodeError, check
 
 from .apiobjects import Json, allocated, claim, class_, device, pool_request, request, result, rule, shareable, slice_
 
+TOO_DEEP = 1_000_000
+"""From Python 3.14 on, only the size of the stack limits the depth, and 8 MB hold over 100,000 levels."""
+
 TAINTED = device("t", attributes={"a": {"int": 1}}, taints=[{"key": "k", "effect": "None"}])
 GOOD = [
     slice_(TAINTED, shareable("1", {"default": "1"})),
@@ -105,7 +108,7 @@ def test_what_is_no_text_is_read_as_a_replacement(written: bytes) -> None:
 def test_no_depth_ends_in_a_traceback(where: str) -> None:
     text = json.dumps(class_(config=[{"opaque": {"driver": "a.b", "parameters": {}, where: "DEEP"}}]))
     told = set()
-    for depth in (*range(sys.getrecursionlimit() - 120, sys.getrecursionlimit() + 10), 100_000):
+    for depth in (*range(sys.getrecursionlimit() - 120, sys.getrecursionlimit() + 10), TOO_DEEP):
         try:
             check(text.replace('"DEEP"', "[" * depth + "]" * depth).encode())
         except DecodeError as error:
@@ -116,7 +119,7 @@ def test_no_depth_ends_in_a_traceback(where: str) -> None:
 def test_an_object_given_as_a_dict_is_read_as_its_text_would_be() -> None:
     assert check(slice_(driver="\ud800")).errors == check(json.dumps(slice_(driver="\ud800")).encode()).errors
     deep: Any = []
-    for _ in range(100_000):
+    for _ in range(TOO_DEEP):
         deep = [deep]
     with pytest.raises(DecodeError, match="nested too deeply"):
         check(slice_(bogus=deep))
