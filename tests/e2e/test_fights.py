@@ -6,6 +6,8 @@ import itertools
 import json
 from collections import Counter
 
+import pytest
+
 import dragoman_addresses
 import dragoman_cluster_config
 import dragoman_endpoints
@@ -119,8 +121,20 @@ def delayed(api):
     return {each["involvedObject"]["kind"] for each in events if each["involvedObject"]["name"] in each["message"]}
 
 
-async def gives_way(folder, undo, *plurals):
-    async with controllers(folder) as api:
+# No template is written while its class is missing. A fight over both would wait out the class's growing pauses.
+@pytest.mark.parametrize(
+    ("undo", "plurals"),
+    [
+        (prune, ["deviceclasses", SLICES]),
+        (prune, [TEMPLATES]),
+        (rewrite, ["configfragments", TEMPLATES, "nodeconfigs", SLICES]),
+        (remove_labels, ["deviceclasses", SLICES]),
+        (remove_labels, [TEMPLATES]),
+        (remove_status, ["addresspools", "clusterconfigs"]),
+    ],
+)
+async def test_a_controller_repairs_a_few_times_and_then_gives_way(tmp_path, undo, plurals):
+    async with controllers(tmp_path) as api:
         undone = Counter()
         kinds = {api.list(plural)[0]["kind"] for plural in plurals}
         fights = [asyncio.create_task(fight(api, undo, plural, undone)) for plural in plurals]
@@ -128,15 +142,6 @@ async def gives_way(folder, undo, *plurals):
         for each in fights:
             each.cancel()
         assert {plural: count for plural, count in undone.items() if not 3 <= count <= 10} == {}
-
-
-async def test_a_controller_repairs_a_few_times_and_then_gives_way(tmp_path):
-    await asyncio.gather(
-        gives_way(tmp_path, prune, "deviceclasses", TEMPLATES, SLICES),
-        gives_way(tmp_path, rewrite, "configfragments", TEMPLATES, "nodeconfigs", SLICES),
-        gives_way(tmp_path, remove_labels, "deviceclasses", TEMPLATES, SLICES),
-        gives_way(tmp_path, remove_status, "addresspools", "clusterconfigs"),
-    )
 
 
 async def test_changes_that_go_back_and_forth_are_not_delayed(tmp_path):

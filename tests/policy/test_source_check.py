@@ -20,6 +20,7 @@ from dragoman_testkit import netns as namespaces
 from dragoman_testkit.bench import context
 from dragoman_testkit.contract import LinkBench, LinkPluginContract
 from dragoman_testkit.contract._link_bench import add_host_link, describe, move_in
+from tests.cluster.harness.waiting import until
 from tests.lab.features import EGRESS_HOOK, needs, since
 from tests.policy import frames, packets
 from tests.policy.frames import Frame, arrivals, packet_socket, passing, qdisc_bypass, xdp_socket
@@ -133,7 +134,14 @@ class Rig:
         packets.run(self.wire[0], "ip", "-batch", "-", text=f"{commands}link set far up\nlink set eth1-wire master br0")
         self.wire = self.wire[0], "far"
 
+    def is_forwarding(self):
+        """A bridge enables a port a moment after its carrier has come."""
+        ports = packets.run(self.wire[0], "ip", "-details", "link", "show", "master", "br0")
+        return ports.count("state forwarding") == 2
+
     def arrivals(self, sent=FRAMES, send=packet_socket):
+        if self.wire[1] == "far":
+            until(self.is_forwarding, "the bridge forwards")
         return arrivals(sent, (self.path, self.link.interface), self.wire, send)
 
 
