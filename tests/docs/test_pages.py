@@ -15,9 +15,18 @@ from loguru import logger
 from dragoman.cli.main import main
 
 WORKSPACE = Path(__file__).resolve().parents[2]
+PAGES = (
+    "*.md",
+    "docs/*.md",
+    "docs/development/*.md",
+    "hookspecs/*.md",
+    "tests/README.md",
+    "core/*/*.md",
+    "plugins/*/*.md",
+)
 TEXT = {
     str(path.relative_to(WORKSPACE)): path.read_text("utf-8")
-    for pattern in ("*.md", "docs/*.md", "docs/development/*.md", "hookspecs/*.md", "core/*/*.md", "plugins/*/*.md")
+    for pattern in PAGES
     for path in sorted(WORKSPACE.glob(pattern))
 }
 LINK_PLUGIN = "docs/writing-a-link-plugin.md"
