@@ -166,3 +166,53 @@ def test_a_claim_of_another_network_driver_is_named_beside_a_vf(convert, name, n
         user=pod("blue", resourceClaims=[{"name": "old", "resourceClaimTemplateName": "vf"}]),
     )
     assert (f"claim old already gets a device from {name}" in result.stderr) == named
+
+
+def flux(path, **spec):
+    head = {"apiVersion": "kustomize.toolkit.fluxcd.io/v1", "kind": "Kustomization"}
+    return head | {"metadata": {"name": "any", "namespace": "flux-system"}, "spec": {"path": path, **spec}}
+
+
+@pytest.fixture
+def folders(tmp_path):
+    """Two definitions in one folder, and a workload in another. None has a namespace."""
+    for name in ("nets", "camera"):
+        (tmp_path / "apps" / name).mkdir(parents=True)
+    spare = definition(MACVLAN | {"master": "eth2"}, name="spare", namespace=None)
+    write(tmp_path / "apps/nets", blue=definition(MACVLAN, namespace=None), spare=spare)
+    write(tmp_path / "apps/camera", user=release("network/blue", None))
+    return tmp_path / "apps"
+
+
+@pytest.mark.parametrize("path", ["./apps/nets", "apps/nets/", "/apps/nets"])
+def test_a_folder_has_the_namespace_of_the_innermost_kustomization_that_names_it(report, folders, path):
+    write(folders, nets=flux(path, targetNamespace="network"), rest=flux("./apps", targetNamespace="home"))
+    assert report()["values"]["multus"] == {
+        "coexist": True,
+        "namespaces": ["home"],
+        "rules": {"network": {"parents": ["eth1", "eth2"], "usableBy": ["home"]}},
+    }
+
+
+@pytest.mark.parametrize("namespaces", [[], ["staging", "production"]])
+def test_folders_of_unknown_namespaces_have_different_placeholders(report, folders, namespaces):
+    write(folders, **{name: flux("./apps/nets", targetNamespace=name) for name in namespaces})
+    found = report()
+    assert found["values"]["multus"]["rules"] == {
+        "network": {"parents": ["eth1"], "usableBy": ["NAMESPACE(camera)"]},
+        "NAMESPACE(nets)": {"parents": ["eth2"]},
+    }
+    assert "merge their lists" in str(found["notes"])
+
+
+@pytest.mark.parametrize(
+    "pointer",
+    [
+        flux("./elsewhere"),
+        {"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "spec": {"source": {"path": "elsewhere"}}},
+        {"resources": ["../elsewhere"]},
+    ],
+)
+def test_input_that_only_points_to_other_folders_gets_no_all_clear(convert, pointer):
+    result = convert("--report", kustomization=pointer)
+    assert (result.exit_code, "elsewhere" in result.stdout, "No Multus" in result.stdout) == (1, True, False)

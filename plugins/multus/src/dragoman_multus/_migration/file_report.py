@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os.path
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -38,18 +39,20 @@ def report_on(files: Sequence[Path], options: Options, form: str | None, namespa
         found = Assessment(given, options)
         programs = list(_program_notes(given, options.namespace))
         prerequisites = [_KUEUE] if kueue.of_files(found.results, options.namespace) else []
-    verdicts, values = found.verdicts, _chart_values(found.verdicts)
-    caveats = [*prerequisites, *_caveats(found, given)]  # unlike the notes, these are never cut
-    if not verdicts and not given.objects:
+    verdicts = found.verdicts
+    values = _chart_values(found)
+    caveats = [*prerequisites, *_caveats(found, given, values)]  # unlike the notes, these are never cut
+    if not verdicts and not given.objects and not found.layout.unread:
         raise manifests.none_of(files, ("NetworkAttachmentDefinition", "annotated workload"), ())
     if form:
         report = {"objects": list(map(_to_json, verdicts)), "values": {"multus": values}, "notes": programs + caveats}
         text = json.dumps(report, indent=2) if form == "json" else to_yaml(report)
     else:
-        sections = [_table(verdicts), _notes(verdicts, programs), _values_file(values) if verdicts else [], caveats]
+        sections = [_table(found), _notes(verdicts, programs), _values_file(values) if verdicts else [], caveats]
         text = "\n\n".join("\n".join(map(printable, lines)) for lines in sections if lines)
     text = text.replace(f"{UNSET}/", "").replace(UNSET, _PLACEHOLDER)
-    return Output(text=text, messages=(), complete=all(verdict.can_move for verdict in verdicts))
+    complete = all(verdict.can_move for verdict in verdicts) if verdicts else not found.layout.unread
+    return Output(text=text, messages=(), complete=complete)
 
 
 def _program_notes(given: repository.Repository, namespace: str) -> Iterator[str]:
@@ -57,22 +60,46 @@ def _program_notes(given: repository.Repository, namespace: str) -> Iterator[str
         yield f"{manifests.title(manifest.body)}: {note}"
 
 
-def _chart_values(verdicts: Sequence[Verdict]) -> JsonObject:
+def _placeholders(found: Assessment) -> dict[Path, str]:
+    """Return a word for each folder whose namespace is unknown. Two folders need not have the same."""
+    folders = {found.layout.folder(verdict.manifest) for verdict in found.verdicts if verdict.namespace == UNSET}
+    if len(folders) <= 1:
+        return dict.fromkeys(folders, _PLACEHOLDER)
+    top = os.path.commonpath(list(folders))
+    return {folder: f"{_PLACEHOLDER}({folder.relative_to(top)})" for folder in folders}
+
+
+def _chart_values(found: Assessment) -> JsonObject:
     """Return the values under ``multus`` with which all that can move does, and the rest keeps running."""
-    left = {verdict.defines.name for verdict in verdicts if verdict.defines and verdict.errors}
+    placeholders = _placeholders(found)
+
+    def shown(namespace: str, verdict: Verdict) -> str:
+        if namespace != UNSET:
+            return namespace
+        return placeholders.get(found.layout.folder(verdict.manifest), _PLACEHOLDER)
+
+    def name_of(definition: Verdict) -> NetworkName:
+        assert definition.defines
+        return NetworkName(shown(definition.namespace, definition), definition.defines.name)
+
+    left = {verdict.defines.name for verdict in found.verdicts if verdict.defines and verdict.errors}
     users: dict[NetworkName, set[str]] = defaultdict(set)
-    ready, blocked = set(), set()
-    for verdict in verdicts:
-        if verdict.defines or any(network.name in left for network, _ in verdict.uses):
+    ready: set[str] = set()
+    blocked: set[str] = set()
+    for verdict in found.verdicts:
+        if verdict.defines or any(name_of(use.definition).name in left for use in verdict.uses):
             continue
-        for network, namespace in verdict.uses:
+        namespaces = set()
+        for use in verdict.uses:
+            network = name_of(use.definition)
+            namespace = shown(use.namespace, verdict) if use.namespace else network.namespace
             users[network].add(namespace)
-        namespaces = {namespace for _, namespace in verdict.uses}
+            namespaces.add(namespace)
         if verdict.can_move:
             ready |= namespaces
         else:
-            blocked |= (namespaces | {verdict.namespace}) - {UNSET}
-    networks = [verdict.network for verdict in verdicts if verdict.network]
+            blocked |= (namespaces | {verdict.namespace}) - set(placeholders.values())
+    networks = [replace(verdict.network, name=name_of(verdict)) for verdict in found.verdicts if verdict.network]
     optional = {
         "resources": sorted({network.link.resource_name for network in networks} - {""}),
         "leftToMultus": sorted(left),
@@ -93,10 +120,12 @@ def _values_file(values: JsonObject) -> list[str]:
     return lines
 
 
-def _caveats(found: Assessment, given: repository.Repository) -> Iterator[str]:
+def _caveats(found: Assessment, given: repository.Repository, values: JsonObject) -> Iterator[str]:
     open_points = []
     if any(verdict.namespace == UNSET for verdict in found.verdicts):
-        open_points.append(f"Kustomize or Helm sets the namespaces shown as ?. {_PLACEHOLDER} stands for each of them.")
+        open_points.append(f"Kustomize or Helm sets the namespaces shown as ?. Fill them in for each {_PLACEHOLDER}.")
+    if len(owners := values.get("rules", ())) > 1 and any(owner.startswith(_PLACEHOLDER) for owner in owners):
+        open_points.append("If two rules are then for one namespace, merge their lists: Helm keeps only the last.")
     if inferred := sorted(set(map(str, found.inferred))):
         open_points.append(f"The namespace of {some(inferred)} is taken from the workloads that name it.")
     if repeated := [str(name) for name, versions in found.definitions.items() if len(versions) > 1]:
@@ -106,6 +135,8 @@ def _caveats(found: Assessment, given: repository.Repository) -> Iterator[str]:
     yield from open_points
     if open_points or any(verdict.doubts for verdict in found.verdicts):
         yield f"For an exact answer, {RENDER_FIRST}."
+    if unread := list(dict.fromkeys(found.layout.unread)):
+        yield f"Not checked, because the input only points to them: {some(unread)}. Add them with -f."
     if given.unread:
         yield f"Only searched as text, as templates or invalid: {some([file.source for file in given.unread], 1)}."
     yield "Files do not show all that a chart or an operator adds. Before you move, run this without -f too."
@@ -135,7 +166,10 @@ def _to_json(verdict: Verdict) -> JsonObject:
     }
 
 
-def _table(verdicts: Sequence[Verdict]) -> list[str]:
+def _table(found: Assessment) -> list[str]:
+    verdicts = found.verdicts
+    if not verdicts and found.layout.unread:
+        return ["These files do not show what can move: they only point to others."]
     if not verdicts:
         return ["No Multus network or annotated workload was found."]
     counts = Counter(verdict.can_move for verdict in verdicts)

@@ -1,8 +1,9 @@
 """Decides what in a repository can move, with its definitions and annotations as they are.
 
 Files say less than a cluster. Kustomize or Helm may set a namespace, fill in a variable, or choose one of several
-versions of a definition. So a verdict can be open. A definition without a namespace gets the one in which its users
-look for it, or else ``UNSET``. Each version of a definition is judged by itself, and a workload against all of them.
+versions of a definition. So a verdict can be open. A folder has the namespace that Flux gives it. Elsewhere, a
+definition without a namespace gets the one in which its users look for it, or else ``UNSET``. Each version of a
+definition is judged by itself, and a workload against all of them.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Final
+from typing import Final, NamedTuple
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_kit.commands.manifests import Manifest
@@ -25,6 +26,7 @@ from dragoman_multus._json.syntax_faults import unrendered
 from dragoman_multus._json.walk import nested_objects
 from dragoman_multus._migration import convert, pod_notes
 from dragoman_multus._migration.convert import DEFINITION, Options, Result
+from dragoman_multus._migration.layout import Layout
 from dragoman_multus._migration.repository import Repository, text_of
 from dragoman_multus._pod import doubled, mentions
 from dragoman_multus._pod.annotation import Attachment, parse_annotation
@@ -40,12 +42,18 @@ _NEEDS_RENDERING: Final = "is a template, or invalid YAML"
 _KUBEVIRT: Final = "a virtual machine gets no hot-plugged interfaces after the move"
 
 
+class Use(NamedTuple):
+    """A version of a definition, and the namespace of the pods that use it; None if it is that of the definition."""
+
+    definition: Verdict
+    namespace: str | None
+
+
 @dataclass(slots=True)
 class Verdict:
     """``errors`` keep a document from moving. ``doubts`` are what the files leave open.
 
-    A definition has ``defines`` and, if it can move, ``network``. ``uses`` has each network of a workload, with the
-    namespace of the pods.
+    A definition has ``defines`` and, if it can move, ``network``. A workload has ``uses``.
     """
 
     manifest: Manifest
@@ -55,7 +63,7 @@ class Verdict:
     notes: list[Fault] = field(default_factory=list)
     defines: NetworkName | None = None
     network: Network | None = None
-    uses: list[tuple[NetworkName, str]] = field(default_factory=list)
+    uses: list[Use] = field(default_factory=list)
 
     @property
     def can_move(self) -> bool | None:
@@ -71,10 +79,12 @@ class Assessment:
         self._other_drivers = doubled.OtherDrivers([manifest.body for manifest in repository.objects])
         self.definitions: dict[NetworkName, list[Verdict]] = defaultdict(list)
         self.inferred: list[NetworkName] = []
-        documents = [*repository.objects, *repository.others, *repository.unread]
+        self.layout = Layout(repository)
+        applied = [*map(self._as_applied, repository.objects), *repository.others]
+        documents = [*applied, *repository.unread]
         requests = [list(mentions.find(manifest.body)) for manifest in documents]
-        self._sought = self._sought_namespaces(list(itertools.chain(*requests)))
-        parsed = [self._placed(manifest) for manifest in (*repository.objects, *repository.others)]
+        self._sought = self._sought_namespaces(documents, requests)
+        parsed = [self._placed(manifest) for manifest in applied]
         self.results = convert.convert(parsed, options)
         self.verdicts = [self._definition(result) for result in self.results if _is_definition(result)]
         for result, own in zip(self.results, requests, strict=False):
@@ -82,14 +92,23 @@ class Assessment:
                 self.verdicts.append(verdict)
         for manifest, own in zip(repository.unread, requests[len(parsed) :], strict=True):
             if own or _is_definition_text(text_of(manifest)):
-                self.verdicts.append(Verdict(manifest, options.namespace, doubts=[_NEEDS_RENDERING]))
+                self.verdicts.append(Verdict(manifest, self._default_namespace(manifest), doubts=[_NEEDS_RENDERING]))
 
-    def _sought_namespaces(self, requests: Sequence[Mention]) -> dict[str, set[str]]:
+    def _as_applied(self, manifest: Manifest) -> Manifest:
+        """Flux's ``targetNamespace`` overrides an object's own."""
+        namespace = self.layout.namespace(manifest)
+        return _in_namespace(manifest, namespace) if namespace else manifest
+
+    def _sought_namespaces(
+        self, documents: Sequence[Manifest], requests: Sequence[Sequence[Mention]]
+    ) -> dict[str, set[str]]:
         sought: dict[str, set[str]] = defaultdict(set)
-        for mention in requests:
-            with contextlib.suppress(InvalidConfig):
-                for attachment in parse_annotation(str(mention.value), mention.namespace or UNSET):
-                    sought[attachment.network.name].add(attachment.network.namespace)
+        for manifest, own in zip(documents, requests, strict=True):
+            for mention in own:
+                namespace = mention.namespace or self._default_namespace(manifest)
+                with contextlib.suppress(InvalidConfig):
+                    for attachment in parse_annotation(str(mention.value), namespace):
+                        sought[attachment.network.name].add(attachment.network.namespace)
         return sought
 
     def _placed(self, manifest: Manifest) -> Manifest:
@@ -100,7 +119,10 @@ class Assessment:
             return manifest
         (namespace,) = namespaces
         self.inferred.append(NetworkName(namespace, name))
-        return replace(manifest, body=body | {"metadata": body["metadata"] | {"namespace": namespace}})
+        return _in_namespace(manifest, namespace)
+
+    def _default_namespace(self, manifest: Manifest) -> str:
+        return self.layout.namespace(manifest) or self._options.namespace
 
     def _namespace(self, body: JsonObject) -> str:
         return text_at(body, "metadata", "namespace") or self._options.namespace
@@ -133,7 +155,7 @@ class Assessment:
             return None
         for mention in requests:
             if not _is_ignored(mention, body):
-                verdict.namespace = mention.namespace or self._options.namespace
+                verdict.namespace = mention.namespace or self._default_namespace(result.manifest)
                 self._request(mention, verdict)
         return verdict
 
@@ -168,9 +190,9 @@ class Assessment:
     def _versions(self, name: NetworkName, user: Verdict) -> list[Network]:
         """Return the translations that a name may mean, and add to the user's verdict what it inherits from them."""
         meant = [name] if name in self.definitions else list(self._namesakes(name))
-        # Without a namespace in the annotation, the pods are wherever the definition is.
-        user.uses += ((own, own.namespace if name.namespace == UNSET else user.namespace) for own in meant)
         versions = [verdict for own in meant for verdict in self.definitions[own]]
+        # Without a namespace in the annotation, the pods are wherever the definition is.
+        user.uses += (Use(version, None if name.namespace == UNSET else user.namespace) for version in versions)
         if not versions:
             user.doubts.append(f"{name} is not among the definitions")
         elif all(verdict.errors for verdict in versions):
@@ -181,6 +203,11 @@ class Assessment:
 
     def _namesakes(self, name: NetworkName) -> Iterator[NetworkName]:
         return (own for own in self.definitions if own.name == name.name and UNSET in (own.namespace, name.namespace))
+
+
+def _in_namespace(manifest: Manifest, namespace: str) -> Manifest:
+    metadata = object_at(manifest.body, "metadata") | {"namespace": namespace}
+    return replace(manifest, body=manifest.body | {"metadata": metadata})
 
 
 def _is_definition(result: Result) -> bool:

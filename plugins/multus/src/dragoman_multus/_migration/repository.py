@@ -17,11 +17,15 @@ _TEMPLATE_SUFFIXES = (".tpl", ".tmpl", ".gotmpl", ".j2", ".jsonnet", ".libsonnet
 
 @dataclass(frozen=True, slots=True)
 class Repository:
-    """``others`` are the documents that are not objects. Each of ``unread`` has a file's text as its only value."""
+    """``others`` are the documents that are not objects. Each of ``unread`` has a file's text as its only value.
+
+    ``files`` has the file of each, by its ``source``.
+    """
 
     objects: list[Manifest] = field(default_factory=list)
     others: list[Manifest] = field(default_factory=list)
     unread: list[Manifest] = field(default_factory=list)
+    files: dict[str, Path] = field(default_factory=dict)
 
 
 def read(paths: Sequence[Path], *, quiet: bool) -> Repository:
@@ -32,11 +36,14 @@ def read(paths: Sequence[Path], *, quiet: bool) -> Repository:
         contents = file.contents(() if quiet else (*KINDS, "ConfigMap", *workloads.KINDS))
         found.objects.extend(contents.objects)
         found.others.extend(contents.others)
+        found.files[file.name] = file.path
+        found.files.update((manifest.source, file.path) for manifest in (*contents.objects, *contents.others))
         if contents.error:
             found.unread.append(Manifest(file.name, {_TEXT: file.text}))
         skipped.append(contents)
     for file in manifests.files(filter(Path.is_dir, paths), _TEMPLATE_SUFFIXES):
         if any(mentions.find(file.text)):
+            found.files[file.name] = file.path
             found.unread.append(Manifest(file.name, {_TEXT: file.text}))
     if not quiet:
         manifests.note_skipped(skipped)
