@@ -17,6 +17,7 @@ from typing import Any, Literal, get_args, get_origin
 from dragoman.cli import descriptors
 from dragoman.config import Settings
 from dragoman.config.host_only import host_only_keys
+from dragoman.config.layers import MERGE
 from dragoman.config.model import LIVE
 from dragoman.model.installed import section_schemas
 from dragoman_hookspecs import Commands, JsonObject, json_key, values
@@ -142,6 +143,9 @@ def _with_spellings(entry: JsonObject) -> JsonObject:
     for key in ("items", "additionalProperties"):
         if isinstance(entry.get(key), dict):
             result[key] = _with_spellings(entry[key])
+    if "items" in entry:
+        # With anyOf, editors would show two errors for each wrong item.
+        result["items"] = {"if": {"const": MERGE}, "else": result["items"]}
     if "properties" in entry:
         result["properties"] = {key: _with_spellings(each) for key, each in entry["properties"].items()}
     return result

@@ -182,6 +182,9 @@ spec:
                               cause: {type: string}
                               advice: {type: string}
                               values: {type: array, items: {type: string}}
+                    inPod:
+                      description: The agent runs from an image, which decides how a plugin is installed.
+                      type: boolean
                     stops:
                       description: What stops every manager.
                       type: array

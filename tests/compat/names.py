@@ -26,7 +26,7 @@ def _keys(schema, path=""):
     for key, below in schema.get("properties", {}).items():
         yield f"{path}.{key}"
         yield from _keys(below, f"{path}.{key}")
-    for key, mark in (("items", "[]"), ("additionalProperties", ".*")):
+    for key, mark in (("items", "[]"), ("additionalProperties", ".*"), ("else", "")):
         if isinstance(schema.get(key), dict):
             yield from _keys(schema[key], path + mark)
     for other in (*schema.get("anyOf", ()), *schema.get("oneOf", ())):

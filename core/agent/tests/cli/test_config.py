@@ -46,6 +46,21 @@ def test_show_prints_every_value_with_its_layer(folder: Path) -> None:
     assert "nri" not in rows
 
 
+def test_show_has_the_fragments_that_apply_to_any_node(folder: Path) -> None:
+    for name, selector in (("all", {}), ("some", {"matchLabels": {"rack": "a"}})):
+        sections = {"macvlan": {"ifaces": [{"name": name, "parentIfName": "eth2", "count": 2}]}}
+        spec = {"nodeSelector": selector, "spec": {"deviceManagerConfigs": sections, "pools": [{"name": "backup"}]}}
+        (folder / f"conf.d/{name}.yaml").write_text(json.dumps({"kind": "ConfigFragment", "spec": spec}))
+
+    result = show(folder, "-o", "json")
+
+    [row] = (row for row in json.loads(result.stdout) if row["path"] == "deviceManagerConfigs.macvlan.ifaces")
+    assert [entry["name"] for entry in row["value"]] == ["all"]
+    assert row["origin"].endswith("conf.d/all.yaml")
+    assert "backup" in result.stderr
+    assert "some.yaml: not shown" in result.stderr
+
+
 def test_show_as_table_has_a_line_for_each_value(folder: Path) -> None:
     lines = show(folder).stdout.splitlines()
     assert lines[0].split() == ["PATH", "ORIGIN", "VALUE"]

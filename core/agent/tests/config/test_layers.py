@@ -61,11 +61,11 @@ def test_no_token_executes(token: str) -> None:
 @pytest.mark.parametrize(
     "key", ["dynaconf_merge", "dynaconf_merge_unique", "dynaconf_include", "dynaconf_dotted_lookup"]
 )
-def test_magic_words_are_plain_keys_and_values(key: str) -> None:
+def test_magic_words_are_plain_keys_and_only_one_is_no_plain_item(key: str) -> None:
     base: dict[str, Any] = {"a": {"x": 1}, "l": [1]}
-    assert merged(base, {key: False, "a": {key: True, "y": 2}, "l": [key]}) == {
+    assert merged(base, {key: False, "a": {key: True, "y": 2}, "l": [2, key]}) == {
         "a": {"x": 1, key: True, "y": 2},
-        "l": [key],
+        "l": [1, 2] if key == "dynaconf_merge" else [2, key],
         key: False,
     }
 
@@ -148,7 +148,7 @@ def test_variables_of_the_loader_itself_run_nothing(tmp_path: Path) -> None:
 
 
 KEYS = st.sampled_from(["a", "A", "a.b", "dynaconf_merge", "keys", "x_y", "@int"])
-VALUES = st.none() | st.booleans() | st.integers() | st.sampled_from(["@int 1", "@del", "dynaconf_merge", "x"])
+VALUES = st.none() | st.booleans() | st.integers() | st.sampled_from(["@int 1", "@del", "dynaconf_merge_unique", "x"])
 TREES = st.recursive(
     st.dictionaries(KEYS, VALUES | st.lists(VALUES, max_size=2), max_size=3),
     lambda inner: st.dictionaries(KEYS, VALUES | inner, max_size=3),

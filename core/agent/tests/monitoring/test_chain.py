@@ -203,3 +203,27 @@ def test_removed_and_replaced_packages_are_told_apart():
     removed, replaced = changed_packages(running)
     assert removed.message.endswith("uninstalled: dragoman-absent 3")
     assert replaced.message.endswith(f": pluggy 0.1 (now {importlib.metadata.version('pluggy')})")
+
+
+@pytest.mark.parametrize(
+    ("manager", "of_node", "words"),
+    [
+        ("lte", facts(in_pod=True), "plugins.NAME.image"),
+        ("lte", facts(sections=["lte"], in_pod=True), "plugins.NAME.image"),
+        ("ipvlan", facts(in_pod=True), "an image of Dragoman with dragoman-ipvlan"),
+        ("ipvlan", facts(plugin("ipvlan", state="blocked"), in_pod=True), "plugins.ipvlan.enabled"),
+    ],
+)
+def test_an_agent_in_a_pod_gets_its_plugins_from_the_chart(explain, manager, of_node, words):
+    answer = "".join(explain(objects.manager_is(manager), a=of_node))
+    assert (words in answer, "SIGHUP" in answer) == (True, False)
+
+
+def test_a_right_filter_is_not_blamed_if_only_its_pool_or_its_device_is_of_a_fragment():
+    of_node = facts()
+    pool = Pools(configs=[PoolConfig(name="lan", filter=PoolFilter(parent_if_names=("eth1",)))])
+    device = Pools(devices=of_node.decisions)
+    (problem,) = diagnose(of_node, own=pool, of_fragments=device).pool_problems
+    assert "eth1-mv fits its filter, but comes from a ConfigFragment" in problem.message
+    problem = diagnose(of_node, own=device, of_fragments=pool).chain.first_failure((), pools=["lan"])
+    assert "eth1-mv fits its filter, but comes from the node's settings" in problem.message

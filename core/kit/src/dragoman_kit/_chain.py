@@ -27,6 +27,7 @@ class Step(enum.StrEnum):
     LOADED = "NotLoaded"
     ENABLED = "Disabled"
     SETTINGS_VALID = "SettingsRejected"
+    """Also fails for settings that a later layer replaces. A released reader takes no chain with a further step."""
     CONFIGURED = "NotConfigured"
     FOUND = "NotFound"
     IN_POOL = "NoPool"
@@ -89,12 +90,14 @@ class NodeChain(_Record, frozen=True, kw_only=True):
     """How far each device manager of a node got on the way from its package to a published device.
 
     The fields are those of ``status.chain`` in a NodeReport. ``stops`` concern all managers.
+    ``in_pod``: the agent runs from an image, so its plugins are not installed with pip.
     """
 
     plugins: tuple[PluginGroup, ...] = ()
     managers: tuple[Manager, ...] = ()
     pools: tuple[Pool, ...] | None = None
     stops: tuple[Stop, ...] = ()
+    in_pod: bool = False
 
     @classmethod
     def of(cls, status: JsonObject) -> NodeChain | None:
@@ -116,7 +119,7 @@ class NodeChain(_Record, frozen=True, kw_only=True):
         devices are published. In order, the reasons are ``NotInstalled``, ``NotLoaded``, ``Disabled``,
         ``SettingsRejected``, ``NotConfigured``, ``NotFound``, ``NoPool`` and ``NotPublished``.
         """
-        of_managers = _stop_of([self._manager(type_) for type_ in managers], values)
+        of_managers = _stop_of([self._manager(type_) for type_ in managers], values, in_pod=self.in_pod)
         if of_managers and of_managers.step is Step.CONFIGURED:
             of_managers = self._with_unread_sections(of_managers)
         stops = [stop for stop in (*self.stops, self._stop_of_pools(pools), of_managers) if stop]
@@ -156,26 +159,42 @@ class NodeChain(_Record, frozen=True, kw_only=True):
         return Stop(Step.IN_POOL, f"the settings have no pool {' or '.join(names)}{others}", advice)
 
 
-def not_installed(name: str, package: str) -> Stop:
-    """Return the stop of a manager without a plugin. ``package`` is known only for a standard one."""
+def how_to_install(package: str, *, in_pod: bool) -> str:
+    """Return the advice for a missing plugin. ``package`` is known only for a standard one."""
+    if in_pod and package:
+        return f"set the chart value image to an image of Dragoman with {package}, such as the standard one"
+    if in_pod:
+        return "name the plugin's image in the chart value plugins.NAME.image"
     what = f"{package} from a checkout of Dragoman" if package else "its package"
-    advice = f"install {what} where the agent runs, and send the agent SIGHUP"
+    return f"install {what} where the agent runs, and send the agent SIGHUP"
+
+
+def not_installed(name: str, package: str, *, in_pod: bool = False) -> Stop:
+    """Return the stop of a manager without a plugin."""
     note = f" (it is in the package {package})" if package else ""
+    advice = how_to_install(package, in_pod=in_pod)
     return Stop(Step.INSTALLED, f"the plugin for the device manager {name} is not installed{note}", advice)
 
 
-def _stop_of(alternatives: Sequence[Manager], values: Collection[str]) -> Stop | None:
-    """One device of any of them would do, so the stop nearest to success counts."""
-    if asked_for := [stop for each in alternatives for stop in each.stops if not set(values).isdisjoint(stop.values)]:
+def _stop_of(alternatives: Sequence[Manager], values: Collection[str], *, in_pod: bool) -> Stop | None:
+    """One device of any of them would do, so among equals the stop nearest to success counts."""
+    stops = [stop for manager in alternatives for stop in manager.stops]
+    # A stop that lost the very devices that are asked for is the cause, whatever else is published.
+    if asked_for := [stop for stop in stops if not set(values).isdisjoint(stop.values)]:
         return max(asked_for, key=_position)
+    # Devices got through, so a later step fails.
     if not alternatives or any(manager.publishes for manager in alternatives):
         return None
-    if stops := [stop for manager in alternatives if manager.used for stop in manager.stops]:
-        return max(stops, key=_position)
+    # A manager with settings is the one that the user meant.
+    if of_used := [stop for manager in alternatives if manager.used for stop in manager.stops]:
+        return max(of_used, key=_position)
+    # Configuring a loaded manager takes less than repairing or installing another.
     if idle := [manager for manager in alternatives if manager.settings_key and not manager.stops]:
         return _not_configured(idle)
-    stops = [stop for manager in alternatives for stop in manager.stops]
-    return max(stops, key=_position, default=not_installed(alternatives[0].type, alternatives[0].package))
+    if stops:
+        return max(stops, key=_position)
+    # Agents report no stop for a manager that is neither installed nor configured.
+    return not_installed(alternatives[0].type, alternatives[0].package, in_pod=in_pod)
 
 
 def _not_configured(idle: Sequence[Manager]) -> Stop:

@@ -13,7 +13,7 @@ from dragoman.app.kept_sections import KeptSections
 from dragoman.app.settings_extension import DevicePlacement, SettingsExtension
 from dragoman.config import Settings, SettingsError, last_good
 from dragoman.config.environment import PREFIX
-from dragoman.config.kinds import NODE_CONFIG
+from dragoman.config.kinds import NODE_CONFIG, SOURCE_ANNOTATION
 from dragoman.config.last_good import LastGood, LocalLayers
 from dragoman.config.layers import Layer, Stack
 from dragoman.config.loading import Source, check, merged
@@ -22,6 +22,7 @@ from dragoman.config.verdict import evaluate, misspellings, sections_of
 from dragoman.config.watching import FileWatcher
 from dragoman.model.installed import Installed, is_unconfigured
 from dragoman_hookspecs import DragomanError, InvalidConfig, JsonObject, json_key
+from dragoman_kit.json_access import text_at
 from dragoman_kit.schema import below
 
 KEPT_LAYER = "prepared claims"
@@ -194,6 +195,8 @@ def _essentials(node_config: JsonObject | None) -> JsonObject | None:
     if node_config is None:
         return None
     metadata = {key: node_config["metadata"].get(key) for key in ("name", "uid", "generation")}
+    if source := text_at(node_config, "metadata", "annotations", SOURCE_ANNOTATION):
+        metadata["annotations"] = {SOURCE_ANNOTATION: source}
     return {"kind": NODE_CONFIG, "metadata": metadata, "spec": node_config.get("spec") or {}}
 
 

@@ -8,7 +8,8 @@ from dataclasses import dataclass, replace
 
 from dragoman.app.components import Components
 from dragoman.builtin import peers
-from dragoman.config.kinds import NODE_CONFIG
+from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG, SOURCE_ANNOTATION
+from dragoman.config.layers import Loss
 from dragoman.config.loading import layer_name
 from dragoman.control.server import Call, Handler
 from dragoman.handover.state import State
@@ -24,6 +25,7 @@ from dragoman.reporting.rows import allocation_views, device_views, failures, pl
 from dragoman.reporting.usage import pool_usage
 from dragoman.reporting.views import AllocationView, DeviceView, PoolUsage
 from dragoman_kit.entries import ATTRIBUTE
+from dragoman_kit.json_access import text_at
 
 
 def query(read: Callable[[], object]) -> Handler:
@@ -117,6 +119,9 @@ class Inspector:
             decisions=self.agent.devices.advertised.publication().decisions,
             warnings=inventory.warnings_by_manager(),
             links=inventory.link_names(),
+            losses=list(self._losses()),
+            unlisted={known.device.name for known in inventory.merged().devices if not known.seen},
+            in_pod=bool(live.now.pod_uid),
         )
         placement, own, added = live.placement(), list[Decision](), list[Decision]()
         for decision in facts.decisions:
@@ -124,10 +129,16 @@ class Inspector:
             (added if is_added else own).append(decision)
         added_pools = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.pools()) or ()
         found = diagnose(facts, Pools(live.now.pools, own), Pools(added_pools, added), self._warnings())
-        # Without the NodeConfig's name, the cluster's status shows the note once for all nodes.
-        of_node = layer_name(live.node_config or {})
-        losses = (replace(loss, layer=NODE_CONFIG) if loss.layer == of_node else loss for loss in live.loaded.losses)
-        return replace(found, notes=(*found.notes, *map(str, losses)))
+        return replace(found, notes=(*found.notes, *map(str, facts.losses)))
+
+    def _losses(self) -> Iterator[Loss]:
+        """Name what the user wrote. Without the NodeConfig's name, one message also stands for all nodes."""
+        node_config = self.agent.live.node_config or {}
+        source = text_at(node_config, "metadata", "annotations", SOURCE_ANNOTATION)
+        name = f"{CLUSTER_CONFIG} {source}" if source else NODE_CONFIG
+        for loss in self.agent.live.loaded.losses:
+            is_of_node_config = loss.layer.name == layer_name(node_config)
+            yield replace(loss, layer=replace(loss.layer, name=name)) if is_of_node_config else loss
 
     def claim_problems(self) -> list[Problem]:
         """Return what is wrong with claims. Raises as ``ledger``."""

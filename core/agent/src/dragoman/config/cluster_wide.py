@@ -29,7 +29,9 @@ def load(source: Source) -> Settings:
     files = source.read_files()
     environ = {name: value for name, value in source.environ.items() if _keeps_variable(source, name)}
     stack = replace(source, environ=environ).stack(files)
-    needed = [Layer(each.name, {key: each.data[key] for key in each.data if _is_needed(key)}) for each in stack.layers]
+    needed = []
+    for layer in stack.layers:
+        needed.append(replace(layer, data={key: value for key, value in layer.data.items() if _is_needed(key)}))
     loaded = check(Stack([*filter(_is_valid, _parts(merged(stack))), *needed]))
     logger.warning("ignoring errors in settings that are not needed here: {}", ignored)
     return loaded.settings

@@ -70,7 +70,7 @@ class Environment:
                 continue
             if (first := seen.setdefault(path, name)) != name:
                 self._refuse(name, "", InvalidConfig.at("", f"names the same key as {first}"))
-            self.layers.append(Layer(_layer(name), _nested(path, value)))
+            self.layers.append(Layer(_layer(name), _nested(path, value), is_file=False))
 
     def _refuse(self, name: str, value: str, error: InvalidConfig) -> None:
         if _SERVICE_LINK.fullmatch(f"{name}={value}"):

@@ -10,3 +10,5 @@ CLUSTER_CONFIGS = ObjectKind(API_VERSION, CLUSTER_CONFIG, "clusterconfigs")
 
 FRAGMENTS_POOL = "dragoman.dev/fragments"
 """The pool of the devices that ConfigFragments add and no other pool matches."""
+SOURCE_ANNOTATION = "dragoman.dev/cluster-config"
+"""On a NodeConfig: the ClusterConfig from which it was written."""

@@ -1,24 +1,30 @@
 """Merges layers of settings: later wins key by key, lists are replaced, null resets a key to its default.
 
+A file's list with the item ``dynaconf_merge`` extends the list below it instead.
+
 A ``Dynaconf`` object holds the values and their history. Each path is one flat key there, because dynaconf's nested
-keys ignore case and split at dots, and their history does not name the layer that set them.
+keys ignore case and split at dots, and their history does not name the layer that set them. A list is stored
+as opaque items, which remember their layer and are not taken for dynaconf's other markers.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Final
 
 from dragoman.config import list_items
 from dragoman.config.errors import LayeredFault
-from dragoman_hookspecs import JsonObject
+from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.schema import dotted
 from dragoman_kit.wording import some
 
 Path = tuple[str, ...]
 """Keys from the top to a value."""
+MERGE: Final = "dynaconf_merge"
+DEFAULTS: Final = "defaults"
+"""Name of the layer of built-in defaults."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +33,46 @@ class Layer:
 
     name: str
     data: Mapping[str, Any]
+    is_file: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class Loss:
+    """The pools or entries of the layer ``lower`` that are gone because ``layer`` replaces their list."""
+
+    path: Path
+    layer: Layer
+    lower: str
+    items: Sequence[Any]
+
+    @property
+    def labels(self) -> str:
+        """What the items are known by."""
+        return some([list_items.label(item) for item in self.items], 5)
+
+    @property
+    def advice(self) -> str:
+        """How to keep them."""
+        if self.layer.is_file:
+            return f"to keep both, add the item {MERGE} to the later list"
+        return "to keep both, list them together or use a ConfigFragment"
+
+    @property
+    def message(self) -> str:
+        """The warning, without its place."""
+        return f"replaces the list of {self.lower}, which drops {self.labels}; {self.advice}"
+
+    def __str__(self) -> str:
+        return f"{self.layer.name}: {dotted(self.path)}: {self.message}"
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class _Item:
+    """An item of a list, with its place in the layer that gave it."""
+
+    value: Any
+    layer: str
+    index: int
 
 
 class Stack:
@@ -45,7 +91,7 @@ class Stack:
         self._names: dict[str, str] = {}
         self.layers: list[Layer] = []
         self.warnings: list[str] = []
-        self.losses: list[LayeredFault] = []
+        self.losses: list[Loss] = []
         for layer in layers:
             self.add(layer)
 
@@ -53,15 +99,35 @@ class Stack:
         """Return the merged values. Nulls are kept, for ``without_nulls``."""
         nested: dict[Path, Any] = {(): {}}
         for path, value in self._items():
-            nested[path] = nested[path[:-1]][path[-1]] = value
+            nested[path] = nested[path[:-1]][path[-1]] = _values(value) if isinstance(value, list) else value
         return dict(nested[()])
 
     def origins(self) -> dict[str, str]:
-        """Return the last layer that mentions each path. A list has one origin, that of the whole."""
+        """Return the last layer that mentions each path. A list from several layers has all, and each item its own."""
         from dynaconf import get_history  # noqa: PLC0415 - as above
 
         history = get_history(self._settings, filter_callable=lambda source: source.identifier in self._names)
-        return {dotted(self._paths[key]): self._names[each["identifier"]] for each in history for key in each["value"]}
+        found = {}
+        for change in history:
+            for key in change["value"]:
+                found[dotted(self._paths[key])] = self._names[change["identifier"]]
+        for path, items in self._lists():
+            layers = dict.fromkeys(item.layer for item in items)
+            found[path] = ", ".join(layers) or found[path]
+            if len(layers) > 1:
+                found |= {f"{path}[{index}]": item.layer for index, item in enumerate(items)}
+        return found
+
+    def located(self, faults: Iterable[Fault]) -> Iterator[LayeredFault]:
+        """Add its layer to each error in the merged values. An item of a list gets its index in that layer."""
+        known = self.origins()
+        as_written = {}
+        for path, items in self._lists():
+            as_written |= {f"{path}[{index}]": f"{path}[{item.index}]" for index, item in enumerate(items)}
+        for fault in faults:
+            item_path = _nearest(as_written, fault.path)
+            path = as_written.get(item_path, "") + fault.path.removeprefix(item_path)
+            yield LayeredFault(path, fault.message, origin(known, fault.path, DEFAULTS))
 
     def add(self, layer: Layer) -> None:
         """Put a layer on top."""
@@ -70,31 +136,43 @@ class Stack:
         self._names[identifier] = layer.name
         self.layers.append(layer)
         for path, value in walk(layer.data):
-            key, is_object = _flat_key(path), isinstance(value, Mapping)
+            key = _flat_key(path)
             self._paths[key] = path
             lower = self._settings.get(key)
-            if isinstance(lower, list) and isinstance(value, list) and list_items.offers_devices(path):
-                self._record_loss(layer, path, list_items.dropped(lower, value))
-            if isinstance(lower, dict | list) and not is_object:
-                dropped = [each for each, _ in self._items() if each[: len(path)] == path]
-                if value is None and (shown := [path] if lower else [each for each in dropped if each[:-1] == path]):
-                    self._warn(layer, path, shown)
-                # A list too: dynaconf would append to it if the new one has the item "dynaconf_merge".
-                for each in dropped:
-                    self._settings.unset(_flat_key(each))
-            self._settings.set(key, {} if is_object else value, loader_identifier=identifier)
+            if isinstance(value, Mapping):
+                self._settings.set(key, {}, loader_identifier=identifier)
+            elif isinstance(value, list) and isinstance(lower, list):
+                items = _list_of(layer, value)
+                extends = layer.is_file and MERGE in value
+                if not extends and list_items.offers_devices(path):
+                    self._record_loss(layer, path, list_items.dropped(_values(lower), _values(items)))
+                self._settings.set(key, items, loader_identifier=identifier, merge=extends)
+            else:
+                if isinstance(lower, dict | list):
+                    self._drop(layer, path, is_reset=value is None)
+                stored = _list_of(layer, value) if isinstance(value, list) else value
+                self._settings.set(key, stored, loader_identifier=identifier)
+
+    def _drop(self, layer: Layer, path: Path, *, is_reset: bool) -> None:
+        """Remove an object with all its keys, or a list."""
+        dropped = [below for below, _ in self._items() if below[: len(path)] == path]
+        has_items = bool(self._settings.get(_flat_key(path)))
+        shown = [path] if has_items else [below for below in dropped if below[:-1] == path]
+        if is_reset and shown:
+            self._warn(layer, path, shown)
+        for below in dropped:
+            self._settings.unset(_flat_key(below))
+
+    def _lists(self) -> list[tuple[str, list[_Item]]]:
+        return [(dotted(path), value) for path, value in self._items() if isinstance(value, list)]
 
     def _items(self) -> list[tuple[Path, Any]]:
         """Return all paths, parents first, with their values. That of an object is empty."""
         return [(self._paths[key], value) for key, value in self._settings.as_dict().items() if key in self._paths]
 
-    def _record_loss(self, layer: Layer, path: Path, lost: Sequence[str]) -> None:
+    def _record_loss(self, layer: Layer, path: Path, lost: Sequence[Any]) -> None:
         if lost:
-            message = (
-                f"replaces the list of {self.origins()[dotted(path)]}, which drops {some(lost, 5)}; "
-                "to keep both, list them together or use a ConfigFragment"
-            )
-            self.losses.append(LayeredFault(dotted(path), message, layer.name))
+            self.losses.append(Loss(path, layer, self.origins()[dotted(path)], lost))
 
     def _warn(self, layer: Layer, null: Path, dropped: Sequence[Path]) -> None:
         origins = self.origins()
@@ -114,11 +192,37 @@ def without_nulls(data: Mapping[str, Any], known: Callable[[Path], object], base
 
 def origin(known: Mapping[str, str], path: str, default: str) -> str:
     """Return the layer of a path, or of the nearest object around it that a layer mentions."""
-    while path:
-        if path in known:
-            return known[path]
+    nearest = _nearest(known, path)
+    return known[nearest] if nearest else default
+
+
+def _nearest(known: Mapping[str, str], path: str) -> str:
+    while path and path not in known:
         path = path[: max(path.rfind("."), path.rfind("["), 0)]
-    return default
+    return path
+
+
+def _values(items: Iterable[_Item]) -> list[Any]:
+    return [item.value for item in items]
+
+
+def _list_of(layer: Layer, values: Sequence[Any]) -> list[_Item]:
+    items = []
+    for index, value in enumerate(values):
+        if not layer.is_file:
+            items.append(_Item(value, layer.name, index))
+        elif value != MERGE:
+            items.append(_Item(_without_marker(value), layer.name, index))
+    return items
+
+
+def _without_marker(value: Any) -> Any:
+    """No list precedes one that is inside an item."""
+    if isinstance(value, list):
+        return [_without_marker(item) for item in value if item != MERGE]
+    if isinstance(value, Mapping):
+        return {key: _without_marker(inner) for key, inner in value.items()}
+    return value
 
 
 def walk(data: Mapping[str, Any], base: Path = ()) -> Iterator[tuple[Path, Any]]:

@@ -30,10 +30,10 @@ def label(item: Any) -> str:
     return ",".join(f"{key}={_text(value)}" for key, value in sorted(redact(links or texts or item).items())) or "{}"
 
 
-def dropped(lower: Sequence[Any], upper: Sequence[Any]) -> list[str]:
-    """Return the labels of the items that are lost when ``upper`` replaces ``lower``."""
+def dropped(lower: Sequence[Any], upper: Sequence[Any]) -> list[Any]:
+    """Return the items that are lost when ``upper`` replaces ``lower``."""
     kept = set(map(label, upper))
-    return [name for name in map(label, lower) if name not in kept]
+    return [item for item in lower if label(item) not in kept]
 
 
 def _text(value: Any) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,14 +13,11 @@ from dragoman.config import files
 from dragoman.config.environment import Environment, SectionSchemas
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.kinds import NODE_CONFIG
-from dragoman.config.layers import Layer, Stack, origin, walk, without_nulls
+from dragoman.config.layers import DEFAULTS, Layer, Loss, Stack, origin, walk, without_nulls
 from dragoman.config.model import Paths, Settings
 from dragoman_hookspecs import InvalidConfig, JsonObject, json_key
 from dragoman_kit import schema
 from dragoman_kit.schema import dotted, types_at
-
-DEFAULTS = "defaults"
-"""Name of the layer of built-in defaults."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,7 +33,7 @@ class Loaded:
     origins: Mapping[str, str]
     raw: JsonObject
     warnings: tuple[str, ...] = ()
-    losses: tuple[LayeredFault, ...] = ()
+    losses: tuple[Loss, ...] = ()
 
     def origin(self, path: str) -> str:
         """Return the layer that set a path, or else its nearest parent."""
@@ -51,8 +49,8 @@ class Loaded:
 
         def mixed(new: Mapping[str, Any], kept: Mapping[str, Any]) -> JsonObject:
             return {
-                **{path: value for path, value in new.items() if path.partition(".")[0] not in keys},
-                **{path: value for path, value in kept.items() if path.partition(".")[0] in keys},
+                **{path: value for path, value in new.items() if _top_key(path) not in keys},
+                **{path: value for path, value in kept.items() if _top_key(path) in keys},
             }
 
         settings = dataclasses.replace(self.settings, **{name: getattr(old.settings, name) for name in names})
@@ -121,7 +119,8 @@ class Source:
         """Merge the files, the NodeConfig (or its spec) and the environment, with the warnings of all three."""
         stack = Stack(found.layers)
         if node_config is not None:
-            stack.add(Layer(layer_name(node_config), files.spec(node_config, layer_name(node_config))))
+            name = layer_name(node_config)
+            stack.add(Layer(name, files.spec(node_config, name), is_file=False))
         environment = self._environment(stack.values())
         if environment.faults:
             raise SettingsError(environment.faults)
@@ -162,10 +161,9 @@ def check(stack: Stack) -> Loaded:
     try:
         settings = schema.decode(Settings, raw)
     except InvalidConfig as error:
-        raise SettingsError(
-            LayeredFault(fault.path, fault.message, origin(known, fault.path, DEFAULTS)) for fault in error.faults
-        ) from None
-    origins_of_set = {dotted(path): known[dotted(path)] for path, _ in walk(raw)}
+        raise SettingsError(stack.located(error.faults)) from None
+    are_set = {dotted(path) for path, _ in walk(raw)}
+    origins_of_set = {path: layer for path, layer in known.items() if re.sub(r"\[\d+\]$", "", path) in are_set}
     return Loaded(
         settings=settings, origins=origins_of_set, raw=raw, warnings=tuple(stack.warnings), losses=tuple(stack.losses)
     )
@@ -181,6 +179,10 @@ def layer_name(node_config: Mapping[str, Any]) -> str:
     metadata = node_config.get("metadata")
     name = metadata.get("name") if isinstance(metadata, Mapping) else None
     return f"{NODE_CONFIG} {name}" if name else NODE_CONFIG
+
+
+def _top_key(path: str) -> str:
+    return re.split(r"[.\[]", path)[0]
 
 
 def _complete(instance: Any) -> JsonObject:

@@ -9,8 +9,8 @@ from typing import Any
 from dragoman.config import spelling
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.host_only import host_only_paths
-from dragoman.config.layers import Layer, Stack, origin
-from dragoman.config.loading import DEFAULTS, Files, Loaded, Source, check, layer_name, merged
+from dragoman.config.layers import Layer, Stack
+from dragoman.config.loading import Files, Loaded, Source, check, layer_name, merged
 from dragoman.config.model import Settings
 from dragoman.model.embedded_parameters import check_embedded
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, is_unconfigured, section_part
@@ -51,7 +51,8 @@ def evaluate(
     verdict, faults = Verdict(), list[LayeredFault]()
     try:
         if node_config is not None:
-            faults += _layered(host_only_errors(node_config["spec"], installed), {}, layer_name(node_config))
+            for fault in host_only_errors(node_config["spec"], installed):
+                faults.append(LayeredFault(fault.path, fault.message, layer_name(node_config)))
             # The NodeConfig can be deleted at any time, so it must not hide an error in the files.
             source.combine(files)
     except SettingsError as error:
@@ -61,7 +62,7 @@ def evaluate(
         verdict.raw, verdict.warnings = merged(stack), tuple(stack.warnings)
         found = [*misspellings(verdict.raw, installed, in_force), *_section_errors(verdict.raw, installed, in_force)]
         verdict.unchecked = [str(fault) for fault in found if isinstance(fault, ConfigWarning)]
-        faults += _layered([fault for fault in found if not isinstance(fault, ConfigWarning)], stack.origins())
+        faults += stack.located(fault for fault in found if not isinstance(fault, ConfigWarning))
         verdict.loaded = check(stack)
     except SettingsError as error:
         faults += error.faults
@@ -130,7 +131,3 @@ def host_only_errors(spec: Any, installed: Installed) -> list[Fault]:
         section = sections.get(key, {}) if isinstance(sections, Mapping) else sections
         paths += host_only_paths(each.settings, section, (part, key))
     return [Fault(dotted(path), "can only be set in the node's settings files or environment") for path in paths]
-
-
-def _layered(faults: Sequence[Fault], known: Mapping[str, str], default: str = DEFAULTS) -> list[LayeredFault]:
-    return [LayeredFault(fault.path, fault.message, origin(known, fault.path, default)) for fault in faults]

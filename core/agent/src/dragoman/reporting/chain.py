@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
 from typing import Final, NamedTuple
 
 import msgspec
@@ -16,9 +16,10 @@ from dragoman.model.spelling import near_miss
 from dragoman.plugins import PluginState
 from dragoman.reporting import manager_progress
 from dragoman.reporting.diagnosis import overlapping_pools
-from dragoman.reporting.manager_progress import ManagerFacts, bounded_stop, withheld_stop
+from dragoman.reporting.manager_progress import ManagerFacts, bounded_stop, loss_stop, withheld_stop
 from dragoman_kit import schema
 from dragoman_kit._chain import NodeChain, Pool, Step, Stop
+from dragoman_kit.json_access import text_at
 from dragoman_kit.wording import some
 
 _MAX_POOLS: Final = 64
@@ -28,6 +29,16 @@ _STEPS_OF_ALL: Final = {
     "PublishFailed": (Step.PUBLISHED, ""),
 }
 """The agent's own problems that stop every manager, with the words that make a message stand alone."""
+_OF_A_FRAGMENT: Final = Stop(
+    Step.IN_POOL,
+    "comes from a ConfigFragment, whose devices are in that fragment's pools only",
+    "move the pool into the fragment, or add an entry for it to the node's settings",
+)
+_OF_THE_NODE: Final = Stop(
+    Step.IN_POOL,
+    "comes from the node's settings, and a ConfigFragment's pools take only that fragment's devices",
+    "move the pool into the node's settings, or add an entry for it to the fragment",
+)
 
 
 class Pools(NamedTuple):
@@ -35,6 +46,14 @@ class Pools(NamedTuple):
 
     configs: Sequence[PoolConfig] = ()
     devices: Sequence[Decision] = ()
+
+
+class _Candidates(NamedTuple):
+    """The ``devices`` that a pool can take, the ``others``, and ``why_not`` those."""
+
+    devices: Sequence[Decision]
+    others: Sequence[Decision]
+    why_not: Stop
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,16 +67,38 @@ class Diagnosis:
 
 def diagnose(facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Iterable[Problem] = ()) -> Diagnosis:
     """Return the chain of a node. ``of_agent`` are the problems with its settings as a whole and with publishing."""
-    chain = NodeChain(plugins=manager_progress.plugin_groups(facts.plugins), managers=manager_progress.managers(facts))
+    leaving = manager_progress.leaving(facts)
+    facts = replace(facts, decisions=_without(leaving, facts.decisions))
+    own = Pools(own.configs, _without(leaving, own.devices))
+    of_fragments = Pools(of_fragments.configs, _without(leaving, of_fragments.devices))
+    plugins = manager_progress.plugin_groups(facts.plugins)
+    chain = NodeChain(plugins=plugins, managers=manager_progress.managers(facts), in_pod=facts.in_pod)
+
     publishing = {manager.type for manager in chain.managers if manager.publishes}
     served = {decision.pool for decision in facts.decisions if not decision.refusal and decision.manager in publishing}
     stops: dict[str, Stop | None] = dict.fromkeys(filter(None, served))
-    for configs, devices in (own, of_fragments):
-        stops |= {pool.name: _pool_stop(pool, devices, chain) for pool in configs if pool.name not in stops}
-    empty = [_empty_pool(pool, own.devices, chain) for pool in own.configs if not _matching(pool.filter, own.devices)]
+    of_node = _Candidates(own.devices, of_fragments.devices, _OF_A_FRAGMENT)
+    added = _Candidates(of_fragments.devices, own.devices, _OF_THE_NODE)
+    for configs, candidates in ((own.configs, of_node), (of_fragments.configs, added)):
+        stops |= {pool.name: _pool_stop(pool, candidates, chain) for pool in configs if pool.name not in stops}
+    stops |= _replaced_pools(facts, [*own.configs, *of_fragments.configs])
+    empty = [_empty_pool(pool, of_node, chain) for pool in own.configs if not _matching(pool.filter, own.devices)]
     pools = tuple(Pool(name, stops[name]) for name in sorted(stops)) if len(stops) <= _MAX_POOLS else None
     complete = msgspec.structs.replace(chain, pools=pools, stops=tuple(_stops_of_all(of_agent)))
     return Diagnosis(complete, [*empty, *overlapping_pools(*own)], tuple(_notes(chain, facts, stops.values())))
+
+
+def _without(names: Collection[str], decisions: Sequence[Decision]) -> list[Decision]:
+    return [decision for decision in decisions if decision.device.name not in names]
+
+
+def _replaced_pools(facts: ManagerFacts, in_force: Sequence[PoolConfig]) -> dict[str, Stop]:
+    stops = {}
+    for loss in facts.losses:
+        if loss.path == ("pools",):
+            names = {text_at(item, "name") for item in loss.items} - {pool.name for pool in in_force}
+            stops |= dict.fromkeys(names, loss_stop(loss))
+    return stops
 
 
 def _stops_of_all(problems: Iterable[Problem]) -> Iterator[Stop]:
@@ -88,8 +129,9 @@ def _types(pool: PoolConfig, chain: NodeChain) -> Sequence[str]:
     return (pool.filter.device_managers or [manager.type for manager in chain.managers]) if pool.filter else ()
 
 
-def _empty_pool(pool: PoolConfig, devices: Sequence[Decision], chain: NodeChain) -> Problem:
-    stop, types = _why_empty(pool, devices, chain), _types(pool, chain)
+def _empty_pool(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> Problem:
+    stop = _why_empty(pool, candidates, chain)
+    types = _types(pool, chain)
     # An explain of 0.1.3 finds the problem by these.
     missing = [each.type for each in chain.managers if each.used and not each.settings_key and each.type in types]
     return Problem(
@@ -100,11 +142,11 @@ def _empty_pool(pool: PoolConfig, devices: Sequence[Decision], chain: NodeChain)
     )
 
 
-def _pool_stop(pool: PoolConfig, devices: Sequence[Decision], chain: NodeChain) -> Stop:
+def _pool_stop(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> Stop:
     """Return why a pool has no device for a new pod."""
-    match = _matching(pool.filter, devices)
+    match = _matching(pool.filter, candidates.devices)
     if match is None:
-        stop = _why_empty(pool, devices, chain)
+        stop = _why_empty(pool, candidates, chain)
         lead = f"pool {pool.name} matches no device: " if stop.step is Step.IN_POOL else ""
         return bounded_stop(stop.step, lead + stop.cause, stop.advice)
     if earlier := _before_pools(chain, [match.manager]):
@@ -122,7 +164,7 @@ def _before_pools(chain: NodeChain, types: Sequence[str], values: Sequence[str] 
     return None
 
 
-def _why_empty(pool: PoolConfig, devices: Sequence[Decision], chain: NodeChain) -> Stop:
+def _why_empty(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> Stop:
     """Blame the filter only if its managers have come as far as the pools."""
     advice = "compare its filter with dragoman devices"
     if pool.filter is None:
@@ -130,10 +172,13 @@ def _why_empty(pool: PoolConfig, devices: Sequence[Decision], chain: NodeChain) 
     types = _types(pool, chain)
     if misspelt := _misspelt_manager(types, chain):
         return misspelt
-    mismatch = _mismatch(pool.filter, [decision for decision in devices if decision.manager in types])
+    mismatch = _mismatch(pool.filter, [decision for decision in candidates.devices if decision.manager in types])
     if earlier := _before_pools(chain, types, mismatch.wanted):
         return earlier
     others = chain.other_failures(types)
+    if match := _matching(pool.filter, candidates.others):
+        cause = f"{match.device.name} fits its filter, but {candidates.why_not.cause}"
+        return Stop(Step.IN_POOL, f"{others[0].message}; {cause}" if others else cause, candidates.why_not.advice)
     if others and not mismatch.looks_misspelt:
         advice += f"; if it is meant for those devices, {others[0].advice}"
         return Stop(Step.IN_POOL, f"{mismatch.text}, and {others[0].message}", advice)

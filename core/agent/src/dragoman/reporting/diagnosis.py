@@ -16,11 +16,12 @@ from dragoman.model.packages import package_note
 from dragoman.model.problems import Problem
 from dragoman.model.sections import is_disabled
 from dragoman.model.slices.limits import SliceWarning, WarningKind
-from dragoman.model.standard_plugins import MANAGER_TYPES
+from dragoman.model.standard_plugins import MANAGER_TYPES, PACKAGES
 from dragoman.plugins import LoadedPlugin, PluginState, PluginStatus
 from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import Health
 from dragoman_kit import schema
+from dragoman_kit._chain import how_to_install
 from dragoman_kit.redaction import redact_text, secrets_in
 from dragoman_kit.wording import some
 
@@ -82,21 +83,22 @@ def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iter
     unimported = [each.name for each in installed if not each.settings_key and each.state is not PluginState.DUPLICATE]
     manager_keys = [each.settings_key for each in installed if each.type]
     other_keys = [each.settings_key for each in installed if not each.type]
-    yield from _unread_sections(MANAGER_PART, settings.device_manager_configs, manager_keys, unimported)
-    yield from _unread_sections(PLUGIN_PART, settings.plugin_configs, other_keys, unimported)
+    yield from _unread_sections(MANAGER_PART, settings, manager_keys, unimported)
+    yield from _unread_sections(PLUGIN_PART, settings, other_keys, unimported)
 
 
 def _unread_sections(
-    part: str, sections: Mapping[str, Mapping[str, object]], read: Sequence[str], unimported: Sequence[str]
+    part: str, settings: Settings, read: Sequence[str], unimported: Sequence[str]
 ) -> Iterator[Problem]:
+    sections = settings.device_manager_configs if part == MANAGER_PART else settings.plugin_configs
     # A plugin that was not imported has no known settings key. Most are named like their key.
     of_unimported = {name.replace("-", "").replace("_", "").lower() for name in unimported}
     for key, section in sections.items():
         if key in read or key.lower() in of_unimported or is_disabled(section):
             continue
         package = package_note(part, key)
-        source = " from a checkout of Dragoman" if package else ""
-        advice = f"install the plugin{source} and send the agent SIGHUP, or correct the key"
+        advice = how_to_install(PACKAGES.get(f"{part}.{key}", ""), in_pod=bool(settings.pod_uid))
+        advice += ", or correct the key"
         is_standard_manager = package and part == MANAGER_PART
         if unimported and not is_standard_manager:
             advice += f", unless it belongs to a plugin that is blocked or failed: {some(unimported)}"

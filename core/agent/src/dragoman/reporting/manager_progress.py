@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
+from dragoman.config.layers import Loss
 from dragoman.model.causes import Explanation
 from dragoman.model.devices.publication import Decision, Intended
 from dragoman.model.installed import MANAGER_PART
@@ -18,9 +19,11 @@ from dragoman.model.spelling import letters, near_miss
 from dragoman.model.standard_plugins import MANAGER_TYPES, PACKAGES
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman.reporting.diagnosis import PLUGIN_PROBLEMS, WITHHELD_ADVICE, inventory_problems
-from dragoman_hookspecs import Descriptor, DeviceManager
+from dragoman_hookspecs import Descriptor, DeviceManager, LinkSource
 from dragoman_kit._chain import Manager, PluginGroup, Step, Stop, not_installed
+from dragoman_kit.json_access import text_at
 from dragoman_kit.redaction import redact_text
+from dragoman_kit.schema import dotted
 from dragoman_kit.wording import some
 
 _MAX_STOPS, _MAX_VALUES, _MAX_TEXT = 3, 16, 512
@@ -30,7 +33,10 @@ _NOT_LOADED: Final = (PluginState.BLOCKED, PluginState.FAILED, PluginState.INCOM
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ManagerFacts:
-    """``sections`` are by settings key, and ``warnings`` by the type of their manager. ``links`` are the host's."""
+    """``sections`` are by settings key, and ``warnings`` by the type of their manager. ``links`` are the host's.
+
+    ``unlisted`` are the names of the devices in use that their manager does not list.
+    """
 
     plugins: Sequence[PluginStatus]
     sections: Mapping[str, Mapping[str, object]]
@@ -38,6 +44,9 @@ class ManagerFacts:
     decisions: Sequence[Decision] = ()
     warnings: Mapping[str, Sequence[Explanation]] = field(default_factory=dict)
     links: Collection[str] = ()
+    losses: Sequence[Loss] = ()
+    unlisted: Collection[str] = ()
+    in_pod: bool = False
 
 
 def bounded_stop(step: Step, cause: str, advice: str, values: Iterable[str] = ()) -> Stop:
@@ -74,7 +83,7 @@ def _not_imported(facts: ManagerFacts, imported: Sequence[Manager]) -> Iterator[
 
     def stopped(type_: str, key: str, package: str, plugin: PluginStatus | None) -> Manager:
         used = key in facts.sections and not is_disabled(facts.sections[key])
-        stop = _not_loaded(plugin) if plugin else not_installed(type_, package)
+        stop = _not_loaded(plugin, facts) if plugin else not_installed(type_, package, in_pod=facts.in_pod)
         stops = (_for_section(stop, key, facts),) if plugin or used else ()
         return Manager(type=type_, package=package, type_unknown=key not in MANAGER_TYPES, used=used, stops=stops)
 
@@ -94,12 +103,12 @@ def _not_imported(facts: ManagerFacts, imported: Sequence[Manager]) -> Iterator[
 def _imported(plugin: PluginStatus, facts: ManagerFacts) -> Manager:
     decisions = [decision for decision in facts.decisions if decision.manager == plugin.type]
     has_section = plugin.settings_key in facts.sections
-    if stop := _plugin_stop(plugin, has_section=has_section):
+    if stop := _plugin_stop(plugin, facts):
         # Devices in use stay published, but no further pod gets them.
         publishes, stops = False, [_for_section(stop, plugin.settings_key, facts)]
     else:
         publishes = any(not decision.refusal for decision in decisions)
-        stops = [*_not_found(plugin, facts), *_not_published(plugin.type, decisions)]
+        stops = [*_replaced(plugin, facts), *_not_found(plugin, facts), *_not_published(plugin.type, decisions)]
     if has_section and not publishes and not stops:
         advice = f"list devices that the node has in {MANAGER_PART}.{plugin.settings_key}"
         stops = [Stop(Step.FOUND, f"the device manager {plugin.type} finds no device with its settings", advice)]
@@ -116,11 +125,11 @@ def _imported(plugin: PluginStatus, facts: ManagerFacts) -> Manager:
     )
 
 
-def _plugin_stop(plugin: PluginStatus, *, has_section: bool) -> Stop | None:
+def _plugin_stop(plugin: PluginStatus, facts: ManagerFacts) -> Stop | None:
     section = f"{MANAGER_PART}.{plugin.settings_key}"
     if plugin.state in _NOT_LOADED:
-        return _not_loaded(plugin)
-    if plugin.state is PluginState.DISABLED and has_section:
+        return _not_loaded(plugin, facts)
+    if plugin.state is PluginState.DISABLED and plugin.settings_key in facts.sections:
         return Stop(Step.ENABLED, f"the device manager {plugin.type} is disabled", f"set {section}.enabled to true")
     if plugin.state is PluginState.INVALID_SETTINGS:
         cause = f"the settings of the device manager {plugin.type} are rejected: {plugin.reason}"
@@ -128,9 +137,13 @@ def _plugin_stop(plugin: PluginStatus, *, has_section: bool) -> Stop | None:
     return None
 
 
-def _not_loaded(plugin: PluginStatus) -> Stop:
+def _not_loaded(plugin: PluginStatus, facts: ManagerFacts) -> Stop:
     if plugin.state is PluginState.BLOCKED:
-        return Stop(Step.LOADED, f"{plugin} is blocked", "remove it from blockedPlugins, and restart the agent")
+        advice = "remove it from blockedPlugins, and restart the agent"
+        if facts.in_pod:
+            entry = plugin.distribution.removeprefix("dragoman-")
+            advice = f"set the chart value plugins.{entry}.enabled to true, or {advice}"
+        return Stop(Step.LOADED, f"{plugin} is blocked", advice)
     advice = f"repair or upgrade {plugin.distribution} where the agent runs, and restart the agent"
     return Stop(Step.LOADED, f"{plugin} cannot be loaded: {plugin.reason}", advice)
 
@@ -147,6 +160,35 @@ def _strings(value: object) -> Iterator[str]:
     elif isinstance(value, Mapping | list | tuple):
         for inner in value.values() if isinstance(value, Mapping) else value:
             yield from _strings(inner)
+
+
+def leaving(facts: ManagerFacts) -> set[str]:
+    """Return the devices that are published only for their holders, and so must not hide why no pod gets them."""
+    names = set()
+    for plugin in facts.plugins:
+        stops = [*_replaced(plugin, facts), *_not_found(plugin, facts)] if plugin.type else []
+        lost = {value for stop in stops for value in stop.values}
+        for decision in facts.decisions if stops else ():
+            if decision.manager != plugin.type or decision.device.name not in facts.unlisted:
+                continue
+            # A manager cannot see hardware that is in a pod, so that counts only if a stop names it.
+            if decision.device.effective_link_source is LinkSource.CREATED or not lost.isdisjoint(_values([decision])):
+                names.add(decision.device.name)
+    return names
+
+
+def loss_stop(loss: Loss, values: Iterable[str] = ()) -> Stop:
+    """Return the stop of pools or entries whose list a later layer replaces."""
+    cause = f"{loss.layer.name} replaces the list {dotted(loss.path)} of {loss.lower}, which drops {loss.labels}"
+    return bounded_stop(Step.SETTINGS_VALID, cause, loss.advice, values)
+
+
+def _replaced(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
+    losses = [loss for loss in facts.losses if loss.path[:2] == (MANAGER_PART, plugin.settings_key)]
+    for loss in losses[:_MAX_STOPS]:
+        links = [text for text in _strings(loss.items) if text in facts.links]
+        entries = [text_at(item, "name") for item in loss.items]
+        yield loss_stop(loss, [*links, *filter(None, entries)])
 
 
 def _not_found(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:

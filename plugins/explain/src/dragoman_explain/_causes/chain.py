@@ -2,7 +2,8 @@
 
 The selectors give the managers and pools that could serve the request: by name, or through an attribute that only some
 managers declare. The node's report gives the first step at which those fail. If no step fails, devices are published,
-and the cause is a later one: the selector, a device in use, or the parameters.
+and the cause is a later one: the selector, a device in use, or the parameters. Before all these steps comes a
+ClusterConfig that has such devices, and never reached the node.
 """
 
 from __future__ import annotations
@@ -12,8 +13,11 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple
 
+import msgspec
+
 from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.reasons import RequestReasons
+from dragoman_explain._causes.cluster_configs import RejectedConfig
 from dragoman_explain._causes.node_facts import ENTRY, MANAGER, POOL, ClusterFacts, NodeFacts
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.report import NodeReport, Report, State
@@ -30,6 +34,8 @@ _OF_BYSTANDERS: Final = ("NotInstalled", "NotConfigured", _UNKNOWN)
 """A node that was never meant to have such devices fails for these reasons too."""
 _OF_THE_PLUGIN: Final = ("NotInstalled", "NotLoaded", "Disabled")
 """With these, a device that becomes free is withdrawn, so waiting for it does not help."""
+_OF_THE_SETTINGS: Final = ("SettingsRejected", "NotFound")
+"""So it is with these, if they stop a whole pool or manager."""
 
 
 @dataclass(slots=True)
@@ -103,7 +109,7 @@ def _searches(cluster: ClusterState, report: Report, node: NodeReport, facts: Cl
             selectors = selectors_of(cluster, report.claims, request)
             selection = Selection((selector.expression for selector in selectors), facts.driver)
             if selection.names_driver:
-                yield _Search(request, selection, facts.node(node.node), facts)
+                yield _Search(request, selection, facts.node(node.node), facts, facts.rejected_configs(node.node))
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,13 +120,16 @@ class _Search:
     selection: Selection
     node: NodeFacts
     cluster: ClusterFacts
+    rejected: Sequence[RejectedConfig] | None
 
     def failure(self) -> _Failure | None:
+        if config := self._rejected_config():
+            return _Failure(self._need(), config.problem)
         problem = self._reported() if self.node.chain else self._without_chain()
         if problem is None or problem.reason in _OF_BYSTANDERS:
             # A fragment's entry is not in the node's own settings, and may never reach its manager.
             problem = self._among_problems(ENTRY) or problem
-        if problem is None or (self._selects_some and problem.reason not in _OF_THE_PLUGIN):
+        if problem is None or (self._selects_some and not self._withdraws(problem)):
             return None
         if problem.reason != "SettingsRejected" and (misspelt := self._misspelt_name()):
             return misspelt
@@ -128,10 +137,16 @@ class _Search:
 
     def doubts(self, *, is_explained: bool) -> Iterator[str]:
         """Yield what was not checked, and what may be the cause."""
+        for config in () if is_explained else self.rejected or ():
+            yield f"this may be related: {config.problem.message}"
         if self._selects_some:
+            if not is_explained and (lost := self._about_wanted_values()):
+                yield f"this may be related: {lost.message}"
             return
         if self.node.why_unchecked:
             yield f"plugins and settings are not checked: {self.node.why_unchecked}"
+        elif self.rejected is None:
+            yield "it is not checked whether a ClusterConfig was rejected: clusterconfigs cannot be listed"
         is_inferred = self._missing_attributes() and not any(map(self.selection.required, (MANAGER, POOL)))
         for type_ in self._undeclared() if is_inferred else ():
             yield f"it is not checked whether {type_} devices have that attribute: the manager declares none"
@@ -150,6 +165,31 @@ class _Search:
     @property
     def _selects_some(self) -> bool:
         return not self.request.error and not self.request.causes.keys() <= SELECTOR_CHECKS
+
+    def _rejected_config(self) -> RejectedConfig | None:
+        """Return one that names what is asked for, and what the node does not publish."""
+        if self._selects_some or not self.rejected:
+            return None
+        pools = {name for attributes in self.node.published.values() for name in attributes.get(POOL, ())}
+        missing = {*self.selection.required(POOL)} - pools | {*self._unmatched_values()}
+        managers = self._managers()
+        if not missing and self.node.chain and self.node.published.keys().isdisjoint(managers):
+            missing = {manager.settings_key for manager in self.node.chain.managers if manager.type in managers}
+        return next((config for config in self.rejected if not missing.isdisjoint(config.words)), None)
+
+    def _withdraws(self, problem: Problem) -> bool:
+        """Return whether the selected devices go once they are free."""
+        if self.node.chain and problem.reason in _OF_THE_SETTINGS:
+            # When the settings are rejected as a whole, the earlier ones stay in force.
+            in_force = msgspec.structs.replace(self.node.chain, stops=())
+            return in_force.first_failure(self._managers(), (), self.selection.required(POOL)) is not None
+        return problem.reason in _OF_THE_PLUGIN
+
+    def _about_wanted_values(self) -> Problem | None:
+        """Return why the node lacks devices with a value that those in use have too, such as their parent."""
+        names = set(self.selection.attributes) - {MANAGER, POOL}
+        lost = self.node.lost_values & {str(value) for name in names for value in self.selection.wanted(name)}
+        return self.node.chain.first_failure(self._managers(), lost) if self.node.chain and lost else None
 
     def _reported(self) -> Problem | None:
         assert self.node.chain

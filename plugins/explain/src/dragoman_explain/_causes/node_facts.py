@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import Final
 
 from dragoman_allocator.objects import Device
+from dragoman_explain._causes.cluster_configs import CLUSTER_CONFIGS, RejectedConfig, rejected
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.node_reports import clock_caveat, has_expired
 from dragoman_explain._waiting.selectors import attribute_values
@@ -55,6 +56,23 @@ class ClusterFacts:
     def node(self, name: str) -> NodeFacts:
         """Return the facts of one node."""
         return self._nodes[name]
+
+    def rejected_configs(self, node: str) -> list[RejectedConfig] | None:
+        """Return those that were meant for a node, or None if they cannot be listed."""
+        if self._rejected is None:
+            return None
+        labels = self._cluster.node(node).metadata.labels or {}
+        return [config for config in self._rejected if config.selector.matches(labels)]
+
+    @cached_property
+    def _rejected(self) -> list[RejectedConfig] | None:
+        try:
+            configs = self._objects.list(CLUSTER_CONFIGS)
+        except DragomanError:
+            return None
+        if configs is None and not self._cluster.store.from_files:
+            return None
+        return list(rejected(configs or ()))
 
     @cached_property
     def attributes(self) -> Mapping[str, Collection[str] | None]:

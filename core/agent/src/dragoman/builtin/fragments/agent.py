@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 
 from packaging.utils import canonicalize_name
 
@@ -71,12 +70,7 @@ class Fragments:
     def extended_settings(self) -> Loaded:
         """Return the settings as the plugins get them, with the origins of what was added."""
         loaded = self._agent.live.loaded
-        composition, origins = self._in_force.compose(loaded.settings), dict(loaded.origins)
-        for added in composition.added.values():
-            path = f"{MANAGER_PART}.{added.entry.manager.settings_key}.{added.entry.key}"
-            source = f"{added.entry.name} of {KIND} {added.fragments[0].name}"
-            origins[path] = f"{origins[path]}, {source}" if path in origins else source
-        return replace(loaded, settings=composition.settings, origins=origins)
+        return self._in_force.compose(loaded.settings).on_top_of(loaded)
 
     def entry_origins(self) -> Mapping[str, str]:
         """Return what the user wrote, by the name of each entry that was generated from it."""

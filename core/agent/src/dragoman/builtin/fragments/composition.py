@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from dragoman.builtin.fragments.fragment import KIND, Entry, Fragment, as_added, entry_classes
-from dragoman.config import Settings
+from dragoman.config import Loaded, Settings
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.installed import MANAGER_PART
 from dragoman.model.sections import decode_section, is_disabled
@@ -48,6 +48,15 @@ class Composition:
     settings: Settings
     added: Mapping[EntryKey, Added] = field(default_factory=dict)
     left_out: Mapping[Fragment, Sequence[Fault]] = field(default_factory=dict)
+
+    def on_top_of(self, loaded: Loaded) -> Loaded:
+        """Return the extended settings, with the origins of what was added."""
+        origins = dict(loaded.origins)
+        for added in self.added.values():
+            path = f"{MANAGER_PART}.{added.entry.manager.settings_key}.{added.entry.key}"
+            source = f"{added.entry.name} of {KIND} {added.fragments[0].name}"
+            origins[path] = f"{origins[path]}, {source}" if path in origins else source
+        return replace(loaded, settings=self.settings, origins=origins)
 
 
 def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:

@@ -127,7 +127,8 @@ class SettingsInputs:
             self._results.notes += block_effects(loaded.settings.blocked_plugins)
             self._results.warnings += ineffective_blocks(loaded.settings.blocked_plugins, self._installed)
             warnings = [(loaded.origin(found.path), found) for found in values.invisible_characters(loaded.raw)]
-            warnings += [(loss.layer, ConfigWarning(loss.path, loss.message)) for loss in loaded.losses]
+            for loss in loaded.losses:
+                warnings.append((loss.layer.name, ConfigWarning(schema.dotted(loss.path), loss.message)))
             for origin, warning in warnings:
                 self._results.add(place if origin == layer_name({"kind": NODE_CONFIG}) else origin, [warning])
             self._found.drivers.add(loaded.settings.driver_name)

@@ -4,22 +4,25 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 import click
 
+from dragoman.builtin.fragments.composition import compose
+from dragoman.builtin.fragments.fragment import of_drop_in, parse
+from dragoman.cli import descriptors
 from dragoman.cli.agent_client import ask, on_a_node
 from dragoman.cli.formats import output_option, show
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.options import Options
-from dragoman.config import SettingsError
+from dragoman.config import Loaded, SettingsError
 from dragoman.config.environment import LAYER_PREFIX
-from dragoman.config.layers import Path, walk
-from dragoman.config.loading import DEFAULTS
+from dragoman.config.layers import DEFAULTS, Layer, Path, walk
 from dragoman_hookspecs import DragomanError
 from dragoman_kit.commands.terminal import printable, table
-from dragoman_kit.schema import dotted
+from dragoman_kit.labels import LabelSelector
+from dragoman_kit.schema import dotted, encode
 
 _COLUMNS = ("path", "origin", "value")
 _MAX_COLUMN = 56
@@ -60,12 +63,15 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
         running = None
     try:
         loaded = options.source.load()
+        drop_ins = options.source.read_files().fragments
     except SettingsError as error:
         if running is None:
             raise
         raise DragomanError(f"{error} (config show --in-force shows what the running agent uses)") from error
     for warning in (*loaded.warnings, *map(str, loaded.losses)):
         click.echo(f"Warning: {printable(warning)}", err=True)
+    if drop_ins:
+        loaded = _with_fragments(loaded, drop_ins)
     on_disk = _leaves(loaded.effective(), loaded.origins)
     _print(on_disk, output)
     if running is not None:
@@ -77,6 +83,25 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
             f"See the settings of a node {on_a_node('config show --in-force')}",
             err=True,
         )
+
+
+def _with_fragments(loaded: Loaded, drop_ins: Sequence[Layer]) -> Loaded:
+    """Add the entries of the fragments in ``conf.d``, and note what the settings cannot show."""
+    installed = descriptors.find(blocked=loaded.settings.blocked_plugins)
+    fragments = [parse(of_drop_in(file), installed) for file in drop_ins]
+    for_all_nodes = [fragment for fragment in fragments if fragment.selector == LabelSelector()]
+    composition = compose(loaded.settings, for_all_nodes)
+    for fragment in fragments:
+        if fragment not in for_all_nodes:
+            remarks = ["not shown, because the node's labels decide whether it applies; see config show --in-force"]
+        elif fragment in composition.left_out:
+            remarks = [f"left out: {fault}" for fault in composition.left_out[fragment]]
+        else:
+            remarks = [f"its devices have a pool of their own: {_quoted(encode(pool))}" for pool in fragment.pools]
+            remarks += (f"no installed manager reads its entries for {key}" for key in fragment.unknown)
+        for remark in remarks:
+            click.echo(printable(f"Note: {fragment.name}: {remark}"), err=True)
+    return composition.on_top_of(loaded)
 
 
 def _leaves(values: Mapping[str, Any], origins: Mapping[str, str]) -> _Leaves:

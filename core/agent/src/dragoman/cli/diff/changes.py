@@ -10,8 +10,8 @@ from dragoman.cli.diff.report import Group, Overridden, Setting
 from dragoman.config import list_items
 from dragoman.config.environment import LAYER_PREFIX
 from dragoman.config.kinds import NODE_CONFIG
-from dragoman.config.layers import Path, Stack
-from dragoman.config.loading import DEFAULTS, merged
+from dragoman.config.layers import DEFAULTS, Path, Stack
+from dragoman.config.loading import merged
 from dragoman.model.installed import MANAGER_PART
 from dragoman_hookspecs import JsonObject, json_key
 from dragoman_kit import schema
