@@ -80,7 +80,7 @@ def _versions() -> Iterator[tuple[Path, str, str]]:
     version = distributions.version()
     # Only distributions of one release are tested together, so each requires the others from that release on.
     for each in distributions.members():
-        yield WORKSPACE / each.folder / "pyproject.toml", r'("dragoman[a-z-]*>=)[^,"]+', rf"\g<1>{version}"
+        yield WORKSPACE / each.folder / "pyproject.toml", r'("dragoman[a-z-]*[>=]=)[^,"]+', rf"\g<1>{version}"
     yield WORKSPACE / "deploy" / "chart" / "Chart.yaml", r"^(version|appVersion): .*", rf"\1: {version}"
     for pattern in _WITH_IMAGE_TAG:
         yield from ((path, r"\bdragoman:\d+\.\d+\.\d+", f"dragoman:{version}") for path in WORKSPACE.glob(pattern))

@@ -74,6 +74,19 @@ def test_the_allocators_inner_names_work_as_in_the_releases_that_did_not_mark_th
     assert accepts(parameters(resolve(f"dragoman_allocator.{path}")), old)
 
 
+@pytest.mark.parametrize(
+    ("module", "names"),
+    [
+        ("_chain", "Manager NodeChain PluginGroup Pool Step Stop not_installed"),
+        ("controllers._repair_backoff", "RepairBackoff timeless"),
+        ("controllers._schedule", "Schedule"),
+        ("managers._occupancy", "Occupancy"),
+    ],
+)
+def test_the_kit_keeps_the_private_names_of_agents_that_accept_any_later_kit(module, names):
+    assert all(resolve(f"dragoman_kit.{module}:{name}") for name in names.split())
+
+
 @pytest.mark.parametrize("release", ["14ee1fc", "cd141498", "f5d1af59", "0a05fd91", "1fecc2ae"])
 def test_every_released_setting_parameter_field_metric_chart_value_command_and_flag_exists(release):
     assert set((RELEASED / release / "names.txt").read_text().splitlines()) - listing() == set()

@@ -34,8 +34,9 @@ class TestDistribution:
         assert (WORKSPACE / member.folder / "LICENSE").read_bytes() == (WORKSPACE / "LICENSE").read_bytes()
 
     def test_bounds_every_dependency_from_below_and_ours_from_above(self, member):
-        assert [text for text in member.dependencies if ">=" not in text] == []
-        assert [text for text in member.dependencies if re.fullmatch("dragoman[^<]*", text)] == []
+        ranges = [text for text in member.dependencies if not text.endswith(f"=={distributions.version()}")]
+        assert [text for text in ranges if ">=" not in text] == []
+        assert [text for text in ranges if re.fullmatch("dragoman[^<]*", text)] == []
 
 
 @pytest.mark.parametrize(("name", "plugin"), distributions.plugins().items(), ids=distributions.plugins())
@@ -44,3 +45,9 @@ def test_a_plugin_has_one_name_for_folder_distribution_package_and_entry_point(n
 
     assert (plugin.name, entry_point) == (f"dragoman-{name}", name)
     assert re.split("[.:]", target)[0] == plugin.package
+
+
+def test_a_distribution_whose_private_modules_are_imported_is_pinned():
+    version = distributions.version()
+    assert f"dragoman-kit=={version}" in project("core/agent")["dependencies"]
+    assert f"dragoman=={version}" in project("core/testkit")["optional-dependencies"]["sandbox"]
