@@ -16,6 +16,7 @@ from dragoman.model.packages import package_note
 from dragoman.model.problems import Problem
 from dragoman.model.sections import is_disabled
 from dragoman.model.slices.limits import SliceWarning, WarningKind
+from dragoman.model.spelling import letters
 from dragoman.model.standard_plugins import MANAGER_TYPES, PACKAGES
 from dragoman.plugins import LoadedPlugin, PluginState, PluginStatus
 from dragoman.reporting.views import DeviceView
@@ -92,7 +93,7 @@ def _unread_sections(
 ) -> Iterator[Problem]:
     sections = settings.device_manager_configs if part == MANAGER_PART else settings.plugin_configs
     # A plugin that was not imported has no known settings key. Most are named like their key.
-    of_unimported = {name.replace("-", "").replace("_", "").lower() for name in unimported}
+    of_unimported = set(map(letters, unimported))
     for key, section in sections.items():
         if key in read or key.lower() in of_unimported or is_disabled(section):
             continue

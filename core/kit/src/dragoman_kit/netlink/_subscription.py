@@ -3,21 +3,34 @@
 from __future__ import annotations
 
 import contextlib
-import ctypes
 import errno
 import socket
-import struct
 import sys
 from collections.abc import Iterator
 from typing import NamedTuple
+
+from dragoman_kit.netlink._socket_filters import ACCEPT, DROP, JUMP_IF_EQUAL, LOAD_BYTE, LOAD_SHORT, Program, attach
 
 # rtnetlink.h
 LINKS, ADDRESSES, ROUTES, NAMESPACE_IDS, NEXTHOPS = 0x1, 0x10 | 0x100, 0x40 | 0x400, 1 << 27, 1 << 31
 NEWLINK, DELLINK, NEWADDR, DELADDR, NEWROUTE, DELROUTE, DELNSID = 16, 17, 20, 21, 24, 25, 89
 
-_SOL_NETLINK, _NETLINK_LISTEN_ALL_NSID, _SO_ATTACH_FILTER, _SO_RCVBUFFORCE = 270, 8, 26, 33
+_SOL_NETLINK, _NETLINK_LISTEN_ALL_NSID, _SO_RCVBUFFORCE = 270, 8, 33
 _QUEUE_BYTES = 1 << 20
 _RECEIVE_BYTES = 1 << 16
+
+_LOAD_TYPE = (LOAD_SHORT, 0, 0, 4)  # in network byte order
+REMOVED_LINKS: Program = (_LOAD_TYPE, (JUMP_IF_EQUAL, 0, 1, socket.htons(DELLINK)), ACCEPT, DROP)
+NO_SPECIFIC_ROUTES: Program = (
+    _LOAD_TYPE,
+    (JUMP_IF_EQUAL, 1, 0, socket.htons(NEWROUTE)),
+    (JUMP_IF_EQUAL, 0, 2, socket.htons(DELROUTE)),
+    (LOAD_BYTE, 0, 0, 17),  # rtm_dst_len
+    (JUMP_IF_EQUAL, 0, 1, 0),
+    ACCEPT,
+    DROP,
+)
+"""A routing daemon changes those by the thousand."""
 
 
 class Event(NamedTuple):
@@ -34,7 +47,7 @@ class Subscription:
     ``all_namespaces`` adds those of every namespace that has an id in this one, and needs CAP_NET_BROADCAST.
     """
 
-    def __init__(self, groups: int, *, all_namespaces: bool = False, only_default_routes: bool = False) -> None:
+    def __init__(self, groups: int, *, all_namespaces: bool = False, accepts: Program = ()) -> None:
         self._socket = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW | socket.SOCK_NONBLOCK, socket.NETLINK_ROUTE)
         try:
             self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, _QUEUE_BYTES)
@@ -42,12 +55,16 @@ class Subscription:
                 self._socket.setsockopt(socket.SOL_SOCKET, _SO_RCVBUFFORCE, _QUEUE_BYTES)
             if all_namespaces:
                 self._socket.setsockopt(_SOL_NETLINK, _NETLINK_LISTEN_ALL_NSID, 1)
-            if only_default_routes:
-                _drop_other_routes(self._socket)
+            if accepts:
+                attach(self._socket, accepts)
             self._socket.bind((0, groups))
         except BaseException:
             self._socket.close()
             raise
+
+    def fileno(self) -> int:
+        """Return the descriptor, for an event loop."""
+        return self._socket.fileno()
 
     def close(self) -> None:
         """Close the socket."""
@@ -68,18 +85,3 @@ class Subscription:
             namespace = int.from_bytes(ancillary[0][2], sys.byteorder) if ancillary else None
             type_ = int.from_bytes(message[4:6], sys.byteorder)
             yield None if flags & socket.MSG_TRUNC else Event(type_, message, namespace)
-
-
-def _drop_other_routes(events: socket.socket) -> None:
-    """Have the kernel drop the events of all but default routes, which a routing daemon sends by the thousand."""
-    program = (
-        (0x28, 0, 0, 4),  # load nlmsg_type, in network byte order
-        (0x15, 1, 0, socket.htons(NEWROUTE)),
-        (0x15, 0, 2, socket.htons(DELROUTE)),  # neither: accept
-        (0x30, 0, 0, 17),  # load rtm_dst_len
-        (0x15, 0, 1, 0),
-        (0x06, 0, 0, 0xFFFFFFFF),  # accept
-        (0x06, 0, 0, 0),  # drop
-    )
-    code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *instruction) for instruction in program))
-    events.setsockopt(socket.SOL_SOCKET, _SO_ATTACH_FILTER, struct.pack("HP", len(program), ctypes.addressof(code)))

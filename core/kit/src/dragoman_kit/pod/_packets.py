@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import array
 import errno
 import select
 import socket
@@ -11,11 +10,12 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import Self
 
+from dragoman_kit.netlink._socket_filters import ACCEPT, DROP, JUMP_IF_EQUAL, LOAD_BYTE, attach
+
 IPV4, ARP, IPV6 = 0x0800, 0x0806, 0x86DD
 BROADCAST = b"\xff" * 6
 
-_SO_ATTACH_FILTER, _SOL_PACKET, _ADD_MEMBERSHIP = 26, 263, 1
-_LOAD_BYTE, _JUMP_IF_EQUAL, _RETURN = 0x30, 0x15, 0x06
+_SOL_PACKET, _ADD_MEMBERSHIP = 263, 1
 _MAX_BYTES = 4096
 
 
@@ -71,11 +71,8 @@ class PacketSocket:
     def _filter(self, match: dict[int, int]) -> None:
         program = []
         for offset, value in match.items():
-            program += [(_LOAD_BYTE, 0, 0, offset), (_JUMP_IF_EQUAL, 1, 0, value), (_RETURN, 0, 0, 0)]
-        program.append((_RETURN, 0, 0, _MAX_BYTES))
-        code = array.array("B", b"".join(struct.pack("=HBBI", *instruction) for instruction in program))
-        reference = struct.pack("HP", len(program), code.buffer_info()[0])
-        self._socket.setsockopt(socket.SOL_SOCKET, _SO_ATTACH_FILTER, reference)
+            program += [(LOAD_BYTE, 0, 0, offset), (JUMP_IF_EQUAL, 1, 0, value), DROP]
+        attach(self._socket, [*program, ACCEPT])
 
 
 def receive(sockets: Sequence[PacketSocket], seconds: float) -> Iterator[tuple[int, bytes, bytes]]:

@@ -18,12 +18,12 @@ from typing import Final
 
 from dragoman_connectivity._messages import LOOKUPS_PER_SECOND, PORT, UDP, Link
 from dragoman_connectivity._probe.sockets import open_socket
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.netlink import Netlink, nlattr
 
 _INCOMPLETE, _REACHABLE, _DELAY, _PROBE, _FAILED = 0x01, 0x02, 0x08, 0x10, 0x20
 _RTMGRP_NEIGH: Final = 4
 _NDA_DST, _NDA_LLADDR = 1, 2
-_EVENT, _ATTRIBUTE = struct.Struct("=20xi4x"), struct.Struct("=HH")
+_EVENT = struct.Struct("=20xi4x")
 
 
 class MacHistory:
@@ -49,11 +49,7 @@ class MacHistory:
                 self._record(self._events.recv(4096))
 
     def _record(self, event: bytes) -> None:
-        attributes, offset = {}, _EVENT.size
-        while offset < len(event):
-            length, kind = _ATTRIBUTE.unpack_from(event, offset)
-            attributes[kind] = event[offset + _ATTRIBUTE.size : offset + length]
-            offset += (length + 3) & ~3
+        attributes = dict(nlattr.split(event, _EVENT.size))
         if _EVENT.unpack_from(event) == (self._index,) and _NDA_DST in attributes:
             macs = self.macs.setdefault(str(ipaddress.ip_address(attributes[_NDA_DST])), set())
             if mac := attributes.get(_NDA_LLADDR):

@@ -39,7 +39,7 @@ class DefaultRoutes(Part):
 
     def _subscribe(self) -> Subscription:
         groups = events.LINKS | events.ADDRESSES | events.ROUTES | events.NEXTHOPS
-        return Subscription(groups, only_default_routes=True)
+        return Subscription(groups, accepts=events.NO_SPECIFIC_ROUTES)
 
     def _load(self, netlink: Netlink) -> None:
         # The kernel sends an event before it removes the routes. Unlike a dump of routes, this waits for its lock.
