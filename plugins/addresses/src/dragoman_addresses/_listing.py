@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
@@ -104,19 +104,37 @@ def report(query: Query, connect: Connect) -> Report:
     """Read the objects and list the addresses in ascending order. Raises ``DragomanError``."""
     objects, incomplete = (_read_files(query.files), "") if query.files else _read_cluster(query, connect)
     pools = {name: pool for name, pool in read_pools(objects["AddressPool"]).items() if isinstance(pool, Pool)}
-    networks = {name: pool.network for name, pool in pools.items()}
-    found = [usage for claim in objects["ResourceClaim"] for usage in usages(claim, lambda n: networks.get(n, ""))]
-    nodes = {each["metadata"]["name"]: node_addresses(each) for each in objects["Node"]}
-    states = {each.usage: "Duplicate" for each in Conflicts(found, nodes).duplicates()}
-    held = {each.address for each in found if each.pool}
-    kept = [each for body in objects["AddressReservation"] for each in _kept(body) if each.address not in held]
-    found, states = found + kept, states | dict.fromkeys(kept, "Kept")
+    held = _held(objects["ResourceClaim"], pools)
+    kept = _kept_without_holder(objects["AddressReservation"], held)
+    nodes = {node["metadata"]["name"]: node_addresses(node) for node in objects["Node"]}
+
+    states = dict.fromkeys(kept, "Kept")
+    for duplicate in Conflicts(held, nodes).duplicates():
+        states[duplicate.usage] = "Duplicate"
+    found = held + kept
     if query.address:
-        found += (Usage(address=each, source="node", node=name) for name, own in nodes.items() for each in own)
-    selected = sorted(filter(query.selects, found), key=_order)
-    rows = [_row(each, states.get(each, "InUse" if each.live else "Assigned")) for each in selected]
+        for name, addresses in nodes.items():
+            found += (Usage(address=address, source="node", node=name) for address in addresses)
+    rows = []
+    for usage in sorted(filter(query.selects, found), key=_order):
+        rows.append(_row(usage, states.get(usage, "InUse" if usage.live else "Assigned")))
     why_empty = "" if rows else printable(_note(query, pools.values()))
     return Report(rows, "; ".join(filter(None, (why_empty, incomplete))))
+
+
+def _held(claims: Iterable[JsonObject], pools: Mapping[str, Pool]) -> list[Usage]:
+    held: list[Usage] = []
+    for claim in claims:
+        held += usages(claim, lambda pool: pools[pool].network if pool in pools else "")
+    return held
+
+
+def _kept_without_holder(reservations: Iterable[JsonObject], held: Iterable[Usage]) -> list[Usage]:
+    in_use = {usage.address for usage in held if usage.pool}
+    kept: list[Usage] = []
+    for reservation in reservations:
+        kept += (usage for usage in _kept(reservation) if usage.address not in in_use)
+    return kept
 
 
 def _order(usage: Usage) -> tuple[object, ...]:

@@ -29,34 +29,39 @@ def _nodes(_ctx: click.Context, _parameter: click.Parameter, values: Sequence[st
     return [name.strip() for value in values for name in value.split(",")]
 
 
+_namespace_option = click.option(
+    "-n",
+    "--namespace",
+    metavar="NAME",
+    callback=options.namespace,
+    help="Namespace of the probe pods, and of a definition that names none. [default: NETWORK's, or the context's]",
+)
+_timeout_option = click.option(
+    "--timeout",
+    callback=_timeout,
+    metavar="TIME",
+    help="When the probe pods expire. They have half of it to start. [default: 4m, more on large clusters]",
+)
+_scan_option = click.option(
+    "--scan",
+    type=click.IntRange(1, 1024),
+    metavar="COUNT",
+    help="Also look for other hosts on up to COUNT free addresses of the network, 20 a second.",
+)
+
+
 def command(connect: Connect) -> click.Command:
     """Build the command; ``connect`` connects to a cluster."""
 
     @click.command("connectivity")
     @click.argument("network", nargs=-1, required=True, metavar="NETWORK", callback=_network)
-    @click.option(
-        "-n",
-        "--namespace",
-        metavar="NAME",
-        callback=options.namespace,
-        help="Namespace of the probe pods, and of a definition that names none. [default: NETWORK's, or the context's]",
-    )
+    @_namespace_option
     @click.option(
         "--node", "nodes", multiple=True, metavar="NAME", callback=_nodes, help="Test only this node. May be repeated."
     )
     @click.option("--image", help="An image of Dragoman for the probe pods. [default: the agent's]")
-    @click.option(
-        "--timeout",
-        callback=_timeout,
-        metavar="TIME",
-        help="When the probe pods expire. They have half of it to start. [default: 4m, more on large clusters]",
-    )
-    @click.option(
-        "--scan",
-        type=click.IntRange(1, 1024),
-        metavar="COUNT",
-        help="Also look for other hosts on up to COUNT free addresses of the network, 20 a second.",
-    )
+    @_timeout_option
+    @_scan_option
     @click.option("--dry-run", is_flag=True, help="Show what the test would take, and create nothing.")
     @click.option(
         "--driver", default="net.dragoman.dev", show_default=True, envvar="DRAGOMAN_DRIVER_NAME", help="Driver name."

@@ -28,6 +28,35 @@ def _complete_subject(ctx: click.Context, _parameter: click.Parameter, incomplet
     return [CompletionItem(kind) for kind in kinds] or [CompletionItem(incomplete, type="file")]
 
 
+_namespace = click.option(
+    "-n",
+    "--namespace",
+    callback=options.namespace,
+    help="Namespace of the subjects. [default: the context's; with -f, default]",
+)
+_what_if = click.option(
+    "--what-if",
+    multiple=True,
+    type=options.MANIFESTS,
+    metavar="FILE",
+    help="Add or replace these objects first. May be repeated.",
+)
+_without = click.option(
+    "--without",
+    multiple=True,
+    metavar="KIND/NAME",
+    help="Leave out an object, such as pod/NAME with its claims. May be repeated.",
+)
+_driver = click.option(
+    "--driver",
+    default="net.dragoman.dev",
+    show_default=True,
+    envvar="DRAGOMAN_DRIVER_NAME",
+    metavar="NAME",
+    help="Driver whose parameters are checked.",
+)
+
+
 def command(
     connect: Connect,
     check: CheckParameters = lambda *_, **__: ParameterFindings(),
@@ -38,38 +67,15 @@ def command(
 
     @click.command("explain", help=_HELP, short_help="Show what would be allocated for claims, or why they are stuck.")
     @click.argument("subjects", nargs=-1, metavar="[SUBJECT]...", shell_complete=_complete_subject)
-    @click.option(
-        "-n",
-        "--namespace",
-        callback=options.namespace,
-        help="Namespace of the subjects. [default: the context's; with -f, default]",
-    )
+    @_namespace
     @click.option("-A", "--all-namespaces", is_flag=True, help="Without a subject: all namespaces, even with -n.")
     @options.files
     @options.kubeconfig
     @options.context
     @options.request_timeout
-    @click.option(
-        "--what-if",
-        multiple=True,
-        type=options.MANIFESTS,
-        metavar="FILE",
-        help="Add or replace these objects first. May be repeated.",
-    )
-    @click.option(
-        "--without",
-        multiple=True,
-        metavar="KIND/NAME",
-        help="Leave out an object, such as pod/NAME with its claims. May be repeated.",
-    )
-    @click.option(
-        "--driver",
-        default="net.dragoman.dev",
-        show_default=True,
-        envvar="DRAGOMAN_DRIVER_NAME",
-        metavar="NAME",
-        help="Driver whose parameters are checked.",
-    )
+    @_what_if
+    @_without
+    @_driver
     @click.option("--release", metavar="1.N", help="Rules and default gates of a release. [default: the server's]")
     @click.option("--features", "gates", metavar="GATE=BOOL,...", help="Feature gates that differ from the release's.")
     @click.option(

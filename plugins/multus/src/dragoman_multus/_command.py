@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -101,21 +101,16 @@ def _convert_command(connect: Connect) -> click.Command:
     @options.kubeconfig
     @options.context
     @click.option("-o", "--output", type=click.Choice(["yaml", "json"]), help="[default: yaml; a table for a report]")
-    def convert(  # noqa: PLR0913 - one for each option
+    def convert(
         *,
         files: Sequence[Path],
         namespace: str | None,
-        driver: str,
-        resource_prefix: str | None,
-        keep_cluster_routes: bool,
-        numa_aligned: Sequence[str],
-        trunks: dict[str, list[str]],
-        count_vfs: bool,
         report: bool,
         quotas: bool,
         kubeconfig: Path | None,
         context: str | None,
         output: str | None,
+        **translation: Any,
     ) -> None:
         """Print native manifests for Multus networks, annotated workloads and SR-IOV objects.
 
@@ -129,16 +124,7 @@ def _convert_command(connect: Connect) -> click.Command:
         from dragoman_multus._migration.file_report import report_on  # noqa: PLC0415 - as above
         from dragoman_multus._migration.output import of_cluster, of_files, of_quotas  # noqa: PLC0415 - as above
 
-        chosen = Options(
-            driver=driver,
-            namespace=namespace or "default",
-            resource_prefix=resource_prefix,
-            keep_cluster_routes=keep_cluster_routes,
-            numa_aligned=numa_aligned,
-            trunks=trunks,
-            count_vfs=count_vfs,
-            in_cluster=not files,
-        )
+        chosen = Options(namespace=namespace or "default", in_cluster=not files, **translation)
         if files:
             printed = report_on(files, chosen, output, namespace) if report else of_files(files, chosen, output)
         else:

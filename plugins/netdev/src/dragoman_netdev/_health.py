@@ -18,6 +18,19 @@ _PORT_SECONDS = 2.0
 _RENEW_SECONDS = 30.0
 
 
+class _Interval:
+    def __init__(self, seconds: float) -> None:
+        self._seconds = seconds
+        self._ends_at = 0.0
+
+    def has_passed(self, now: float) -> bool:
+        """If so, the next one begins."""
+        if now < self._ends_at:
+            return False
+        self._ends_at = now + self._seconds
+        return True
+
+
 class HealthWatch:
     """Hooks add and remove devices from any thread. Only the thread of ``run`` reads and updates them."""
 
@@ -50,22 +63,23 @@ class HealthWatch:
 
     def run(self, request: WatchHealth) -> None:
         """Report changes, and renew all reports from a new reading, until stopped."""
-        devices: dict[str, ClaimedDevice] = {}
-        ports_at = renew_at = 0.0
+        before: dict[str, ClaimedDevice] = {}
+        renewal = _Interval(_RENEW_SECONDS)
+        port_poll = _Interval(_PORT_SECONDS)
         with contextlib.closing(LinkWatcher()) as links:
             while not request.stopped.wait(_TICK_SECONDS):
                 now = time.monotonic()
                 with self._lock:
-                    before, devices = devices, dict(self._devices)
-                due = {name for name, each in devices.items() if now >= renew_at or before.get(name) is not each}
-                if now >= renew_at:
-                    renew_at = now + _RENEW_SECONDS
-                if due or now >= ports_at:
-                    ports_at = now + _PORT_SECONDS
+                    devices = dict(self._devices)
+                added = {name for name, device in devices.items() if before.get(name) is not device}
+                removed = [device for name, device in before.items() if name not in devices]
+                before = devices
+
+                due = set(devices) if renewal.has_passed(now) else added
+                if port_poll.has_passed(now) or due:
                     # A port goes down before the event that the pod has set its link down, so that link is read too.
                     due |= self._update_ports(devices, due)
-                reports = [before[name].final_report() for name in before.keys() - devices.keys()]
-                reports += _reports(links, devices, due, now)
+                reports = [device.final_report() for device in removed] + _reports(links, devices, due, now)
                 if reports:
                     request.report(reports)
 

@@ -7,7 +7,7 @@ Attachments need none, because they end with the boot.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -19,7 +19,7 @@ from dragoman.ledger import files, schema
 from dragoman.ledger.database import CommitHook, Database
 from dragoman.ledger.errors import LedgerDamaged, LedgerError, LedgerTooNew
 from dragoman.ledger.group_commit import GroupCommit
-from dragoman.ledger.rows import ALLOCATIONS, ATTACHMENTS, Damaged, as_bytes, drop
+from dragoman.ledger.rows import ALLOCATIONS, ATTACHMENTS, Damaged, as_bytes, drop, read_meta
 from dragoman.ledger.tables import Table
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.allocations.states import (
@@ -121,7 +121,7 @@ class Ledger:
         version = schema.upgrade(self._database, self._path)
         schema.verify(self._database, self._path)
         try:
-            self._meta = dict(_meta_of(self._database))
+            self._meta = dict(read_meta(self._database))
             damaged = self._allocations.load(self._database)
             self._enter_boot(boot_id)
             damaged += self._attachments.load(self._database)
@@ -374,16 +374,6 @@ def _create(path: Path, on_commit: CommitHook, *, lost: bool) -> None:
         database.close()
     new.rename(path)
     files.sync_folder(path.parent)
-
-
-def _meta_of(database: Database) -> Iterator[tuple[str, str]]:
-    for pair in database.query("SELECT CAST(key AS BLOB), CAST(value AS BLOB) FROM meta"):
-        try:
-            key, value = (text.decode() for text in pair)
-        except UnicodeDecodeError:
-            logger.warning("a fact in the ledger is damaged and is left out: {}", pair)
-        else:
-            yield key, value
 
 
 def _claims_in(rebuilding: str) -> set[str]:

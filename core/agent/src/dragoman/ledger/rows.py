@@ -1,11 +1,13 @@
-"""SQL statements of the two tables."""
+"""SQL statements of the tables."""
 
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable, Hashable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, Protocol, TypeVar
+
+from loguru import logger
 
 from dragoman.ledger import checksum
 from dragoman.ledger.database import Database
@@ -142,3 +144,14 @@ ALLOCATIONS: Layout[AllocationKey, AllocationRow] = Layout(
 ATTACHMENTS: Layout[AttachmentKey, AttachmentRow] = Layout(
     "attachments", ATTACHMENT_KEY, "sequence", _attachment_columns, _attachment_key, AttachmentRow, AttachmentState
 )
+
+
+def read_meta(database: Database) -> Iterator[tuple[str, str]]:
+    """Yield the keys and values of the table ``meta``."""
+    for pair in database.query("SELECT CAST(key AS BLOB), CAST(value AS BLOB) FROM meta"):
+        try:
+            key, value = (text.decode() for text in pair)
+        except UnicodeDecodeError:
+            logger.warning("a fact in the ledger is damaged and is left out: {}", pair)
+        else:
+            yield key, value

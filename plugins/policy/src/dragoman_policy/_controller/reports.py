@@ -9,6 +9,7 @@ from typing import Final
 
 from dragoman_hookspecs import Cluster, Context, Problem
 from dragoman_kit.controllers import Notice, Notices
+from dragoman_kit.wording import some
 from dragoman_policy._findings import ADVICE, NOT_SERVED, PolicyFinding
 from dragoman_policy._names import API_VERSION, KIND
 from dragoman_policy._policy import Policy
@@ -43,10 +44,10 @@ class Reports:
 
     def _problems(self) -> Iterator[Problem]:
         for reason in ADVICE:
-            if keys := [key for key, summaries in self._summaries.items() if reason in summaries]:
-                first, more = min(keys), f" (and {len(keys) - 1} more)" if len(keys) > 1 else ""
-                summary = self._summaries[first][reason]
-                message = f"{KIND} {first}{more}: {summary.message}"
+            policies = sorted(key for key, summaries in self._summaries.items() if reason in summaries)
+            if policies:
+                summary = self._summaries[policies[0]][reason]
+                message = f"{KIND} {some(policies, 1)}: {summary.message}"
                 yield Problem(reason=reason, message=message.encode(errors="replace").decode(), advice=summary.advice)
 
 
