@@ -50,7 +50,7 @@ async def test_a_cluster_config_that_replaces_the_lists_or_is_rejected(make_tria
         await expect(trial, "ClusterConfig rack replaces the list")
 
         trial.apply(cluster_config("storage", network(colour="red")))
-        await expect(trial, "colour: unknown")
+        await expect(trial, "ifaces[0].colour")
     finally:
         controller.kill()
         await controller.wait()
