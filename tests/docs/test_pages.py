@@ -138,10 +138,16 @@ def test_config_check_would_find_a_misspelt_parameter_in_a_manifest_or_fragment(
     assert "podIfname" in done.stdout
 
 
-def test_the_readmes_example_is_the_one_that_runs_on_real_nodes():
+def test_the_readmes_claim_is_the_one_that_runs_in_the_sandbox():
+    (claim,) = blocks("README.md", "yaml")
+
+    assert f"{claim}---" in (WORKSPACE / "deploy/examples/claim.yaml").read_text("utf-8")
+
+
+def test_the_example_for_kind_is_the_one_that_runs_on_real_nodes():
     _comment, _, example = (WORKSPACE / "deploy/examples/multus.yaml").read_text("utf-8").partition("\n")
 
-    assert blocks("README.md", "yaml") == [example]
+    assert blocks("docs/kind.md", "yaml") == [example]
 
 
 def test_every_command_and_option_on_a_page_exists(program):

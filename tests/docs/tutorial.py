@@ -31,8 +31,8 @@ def commands(block):
 
 
 def readme_commands():
-    """Return what the README has a reader type into a running sandbox before the tutorial."""
-    return re.findall(r"(?m)^\$ (dragoman sandbox \w.*)", (WORKSPACE / "README.md").read_text("utf-8"))
+    """Return what the README has a reader type into a running sandbox before the tutorial, with its output."""
+    return re.findall(r"(?m)^\$ (dragoman sandbox \w.*)\n(.*)", (WORKSPACE / "README.md").read_text("utf-8"))
 
 
 def matches(shown, printed):

@@ -26,8 +26,8 @@ RELEASE = "0a05fd91"
 IMAGE = "dragoman-serial"
 
 
-def readme_command(start):
-    (line,) = re.findall(rf"(?m)^\$ ({start} .*)", (agent_image.WORKSPACE / "README.md").read_text())
+def documented_command(start):
+    (line,) = re.findall(rf"(?m)^\$ ({start} .*)", (agent_image.WORKSPACE / "docs/kind.md").read_text())
     return shlex.split(line, comments=True)
 
 
@@ -67,9 +67,9 @@ class Release:
 
 @pytest.fixture(scope="module")
 def project(session_cluster):
-    """The README's project. The nodes have its image as generated (0.1.0), upgraded (0.2.0) and broken (0.3.0)."""
+    """The manual's project. The nodes have its image as generated (0.1.0), upgraded (0.2.0) and broken (0.3.0)."""
     (folder := session_cluster.control_plane.disk / "plugin").mkdir()
-    run([sys.executable, "-m", *readme_command("dragoman new-plugin")], cwd=folder)
+    run([sys.executable, "-m", *documented_command("dragoman new-plugin")], cwd=folder)
     for version, more_code in {"0.1.0": "", "0.2.0": "", "0.3.0": "import libgone\n"}.items():
         copy = shutil.copytree(folder / IMAGE, folder / version)
         metadata, code = copy / "pyproject.toml", copy / "src" / "dragoman_serial" / "__init__.py"
@@ -130,7 +130,7 @@ def example_pod(cluster, case, project):
 
 
 def reads_zeros(case):
-    _, _, pod, _, *command = readme_command("kubectl exec serial")
+    _, _, pod, _, *command = documented_command("kubectl exec serial")
     return "000000 000000 000000 000000" in case.exec(pod, "busybox", *command)
 
 
