@@ -142,6 +142,7 @@ controller:
     requests: {cpu: 100m, memory: 256Mi}
   nodeSelector:
     kubernetes.io/os: linux
+  # The controller leaves a node that is not ready or unreachable after 10 s, unless an entry here covers that taint.
   tolerations: []
   affinity: {}
   podAnnotations: {}

@@ -5,6 +5,19 @@ because one runs when the quota that admits it is gone. */}}
 {{- $ofAgent := .Values.agent.priorityClassName | default "" }}
 {{- $_ := set $controller "priorityClassName" (eq $ofAgent "system-node-critical" | ternary "system-cluster-critical" $ofAgent) }}
 {{- end }}
+{{- /* Kubernetes would add these two with 300 s. The Lease stops a controller whose node is only cut off. */}}
+{{- range $taint := list "node.kubernetes.io/not-ready" "node.kubernetes.io/unreachable" }}
+{{- $isSet := false }}
+{{- range $controller.tolerations }}
+{{- if and (eq (.key | default $taint) $taint) (eq (.effect | default "NoExecute") "NoExecute") }}
+{{- $isSet = true }}
+{{- end }}
+{{- end }}
+{{- if not $isSet }}
+{{- $short := dict "key" $taint "operator" "Exists" "effect" "NoExecute" "tolerationSeconds" 10 }}
+{{- $_ := set $controller "tolerations" (append ($controller.tolerations | default list) $short) }}
+{{- end }}
+{{- end }}
 {{- $imagePlugins := include "dragoman.imagePlugins" . | fromJsonArray }}
 {{- if $controller.enabled -}}
 apiVersion: apps/v1

@@ -96,6 +96,21 @@ def test_the_controller_has_a_system_priority_only_where_the_agent_has(values, e
     assert "priorityClassName" not in pod_of(objects, "Job/dragoman-multus-clean"), "it runs without GKE's quota"
 
 
+@pytest.mark.parametrize(
+    ("given", "added"),
+    [
+        ([], ["not-ready", "unreachable"]),
+        ([{"operator": "Exists", "effect": "NoSchedule"}, {"key": "infra"}], ["not-ready", "unreachable"]),
+        ([{"key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "tolerationSeconds": 99}], ["not-ready"]),
+        ([{"operator": "Exists"}], []),
+    ],
+)
+def test_the_controller_soon_leaves_a_lost_node_unless_its_values_cover_that_taint(given, added):
+    pod = pod_of(render({"controller.tolerations": given}), "Deployment/dragoman-controller")
+    short = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 10}
+    assert pod["tolerations"] == given + [short | {"key": f"node.kubernetes.io/{name}"} for name in added]
+
+
 def test_every_text_and_number_reaches_the_output():
     words = {key: f"word{index}x" for index, key in enumerate(TEXTS)}
     values = {key: json.loads(json.dumps(value).replace("@", words[key])) for key, value in TEXTS.items()}
