@@ -103,6 +103,20 @@ async def test_the_next_pod_of_a_named_claim_does_not_get_the_address_in_an_old_
     assert world.in_pods() == {"named": SECOND}
 
 
+@pytest.mark.parametrize("named", [True, False])
+async def test_without_the_api_server_an_old_address_goes_only_to_a_claim_that_cannot_have_a_new_pod(world, named):
+    await world.start("db", "dummy0", named=named)
+    claim, sandbox = world.pods.pop("db")
+    world.kernel.remove_namespace(sandbox.netns_path)
+    world.node.source.away = True
+    await world.restart(checked=False)
+
+    answer = await world.node.prepare(claim)
+
+    assert ("the API server does not answer" in answer.error) is named
+    assert bool(answer.devices) is not named
+
+
 async def test_a_status_that_has_outlived_its_rows_restores_nothing(world):
     await world.start("finished", "dummy0")
     (claim,) = (await world.node.source.of_node()).claims

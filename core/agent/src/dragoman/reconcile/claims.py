@@ -118,7 +118,8 @@ class ClaimService:
         try:
             claim = await self._context.claims.read(ref)
         except Unavailable:
-            if are_prepared(self._context.ledger.of_claim(ref.uid)):
+            rows = self._context.ledger.of_claim(ref.uid)
+            if are_prepared(rows) and not any(map(self._may_have_lost_addresses, rows)):
                 return None
             raise
         allocated_keys(claim, self._context.driver)  # refuses a claim that is not allocated
@@ -129,6 +130,10 @@ class ClaimService:
         if self.before_prepare:
             await self.before_prepare(claim)
         return claim
+
+    def _may_have_lost_addresses(self, row: AllocationRow) -> bool:
+        """While the node was off, the claim's pod may have been replaced, and its addresses given to another node."""
+        return row.addresses is not None and row.expects_more_pods and self._context.ledger.attached(row.key) is None
 
     async def _until_prepared(self, ref: ClaimRef, claim: Claim | None) -> Outcome:
         context, clock = self._context, self._context.clock
