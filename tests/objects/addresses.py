@@ -1,5 +1,6 @@
 """Objects that the tests of address pools share."""
 
+OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 NODES = "/api/v1/nodes"
 
 
@@ -10,8 +11,14 @@ def address_pool(name, *ranges, **spec):
     return head | {"spec": {"ranges": entries, **spec}}
 
 
-def node_object(name):
-    return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}}
+def node_object(name, ready="", *, out_of_service=False):
+    """``ready`` is the status of that condition."""
+    node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}}
+    if ready:
+        node["status"] = {"conditions": [{"type": "Ready", "status": ready}]}
+    if out_of_service:
+        node["spec"] = {"taints": [{"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"}]}
+    return node
 
 
 def claim(pod, address, *, pool="", network="", parent="eth1", attached=True, also=None, **more):

@@ -9,8 +9,9 @@ from ipaddress import ip_interface
 
 from dragoman_hookspecs import JsonObject, Route, merge_parameters, select_parameters, values
 from dragoman_kit._status_data import StatusData
+from dragoman_kit.json_access import object_at, objects_at, text_at
 
-__all__ = ["ReportedDevice", "StatusData", "reported_devices"]
+__all__ = ["ReportedDevice", "StatusData", "claim_names", "reported_devices"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -84,6 +85,16 @@ def _routes(listed: object) -> list[Route]:
             route = Route(destination=entry["destination"], gateway=gateway, source=source, metric=metric, table=table)
             found.append(route.normalised())
     return found
+
+
+def claim_names(pod: JsonObject) -> list[str]:
+    """Return the names of a pod's ResourceClaims, with those that have been generated for it. Since 0.1.5."""
+    references = [
+        *objects_at(pod, "spec", "resourceClaims"),
+        *objects_at(pod, "status", "resourceClaimStatuses"),
+        object_at(pod, "status", "extendedResourceClaimStatus"),
+    ]
+    return [name for reference in references if (name := text_at(reference, "resourceClaimName"))]
 
 
 def reported_devices(claim: JsonObject, driver: str) -> list[ReportedDevice]:

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, Reservation
+from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.spec import POOLS
 from dragoman_hookspecs import ApiRefused, CheckStandby, DeviceError, DragomanError, IpamClaim
 from plugins.addresses.tests.integration.ipam_claims import NAME, PATH, create_claim, owner, set_phase, status
-from tests.objects.addresses import NODES, address_pool
+from tests.objects.addresses import NODES, OUT_OF_SERVICE, address_pool
 
 from .whereabouts import Whereabouts
 from .world import PODS, Filtered, until
@@ -202,7 +202,7 @@ def test_a_node_that_dies_in_a_migration_holds_the_addresses_until_it_is_out_of_
     {"a": a, "b": b}[dead].call("stop")
     world.api.delete(f"{PODS}/{pod}")
     c, retry = world.agent("c"), request(world, "retry", "c")
-    with pytest.raises(DeviceError, match=f"taint it with {OUT_OF_SERVICE}"):
+    with pytest.raises(DeviceError, match=f"taint node NAME {OUT_OF_SERVICE}"):
         c.assign(retry)
     world.edit(f"{NODES}/{dead}", taints=[{"key": OUT_OF_SERVICE}])
     until(lambda: holders(world) == [left], "the controller has released it")

@@ -6,14 +6,14 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses import ipset
-from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, Reservation
+from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import (
     DeviceError,
     DragomanError,
 )
-from tests.objects.addresses import NODES
+from tests.objects.addresses import NODES, OUT_OF_SERVICE
 
 from .world import CLAIMS, DRIVER, OWNER, PODS, SETS, identity, until
 

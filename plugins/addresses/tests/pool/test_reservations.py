@@ -4,12 +4,10 @@ import pytest
 
 from dragoman_addresses import ipset
 from dragoman_addresses.pool._reservations import (
-    OUT_OF_SERVICE,
     RESERVATIONS,
     Holder,
     Owner,
     Reservation,
-    is_out_of_service,
     new_reservation,
     read_reservation,
 )
@@ -82,15 +80,3 @@ def test_a_reservation_that_cannot_be_read_is_not_taken_for_absent(api):
     api.errors["get"] = ApiRefused("unavailable", status=503)
     with pytest.raises(ApiRefused):
         read_reservation(api, "name")
-
-
-@pytest.mark.parametrize(
-    ("node", "expected"),
-    [
-        ({}, False),
-        ({"spec": {"taints": [{"key": "node.kubernetes.io/unreachable"}]}}, False),
-        ({"spec": {"taints": [{"key": "node.kubernetes.io/unreachable"}, {"key": OUT_OF_SERVICE}]}}, True),
-    ],
-)
-def test_only_the_administrators_taint_puts_a_node_out_of_service(node, expected):
-    assert is_out_of_service(node) is expected

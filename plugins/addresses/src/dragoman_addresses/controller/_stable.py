@@ -9,6 +9,7 @@ import time
 from collections import defaultdict
 
 from dragoman_addresses import ipset
+from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, read_node, release_delay
 from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, Watches
 from dragoman_addresses.pool._ipam_claims import ipam_claim_path
 from dragoman_addresses.pool._reservations import (
@@ -20,7 +21,6 @@ from dragoman_addresses.pool._reservations import (
     find_claim,
     find_pod,
     has_pod,
-    is_out_of_service,
     read_reservation,
 )
 from dragoman_addresses.settings import ControllerSettings
@@ -28,7 +28,6 @@ from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
 from dragoman_kit.controllers import WorkQueue
 
-_POD_SECONDS = 3.0
 _OWNER_SECONDS = 30.0
 """Between two looks at the owner of an unused reservation. Those are few, so their kinds are not worth a watch."""
 
@@ -63,7 +62,7 @@ class Reservations:
 
     def _node_changed(self, node: str, old: NodeRecord | None, new: NodeRecord | None) -> None:
         # A Node that comes back needs no look now: each reservation has its next one queued.
-        if new is None or new.out_of_service:
+        if new is None or new.state.is_shut_down:
             for name, each in self._reservations.snapshot().items():
                 if any(holder.node == node for holder in each.holders):
                     self._queue.add(name)
@@ -108,25 +107,23 @@ class Reservations:
             if other["spec"]["nodeName"]:
                 blocks.ask_for(other)
         if others:
-            self._queue.add(reservation.name, after=_POD_SECONDS)
+            self._queue.add(reservation.name, after=POD_SECONDS)
         elif blocks.create(ipset.enclosing(address, 1)):
             self._logger.warning("recreated the AddressBlock of the stable address %s", ipset.label(address))
 
     def _check_holder(self, reservation: Reservation, holder: Holder, waited: float) -> bool:
         """Release it from a node that is shut down. Returns whether the Node object is missing."""
-        cached = self._nodes.get(holder.node)
-        if cached and not cached.out_of_service:
-            return False
-        node = find(self._cluster, api_path("/api/v1/nodes", holder.node))
         grace = self._settings.grace_seconds
-        if node is None and waited < grace:
-            self._queue.add(reservation.name, after=min(grace - waited, _OWNER_SECONDS))
-        elif node is None or is_out_of_service(node):
-            # A node that starts again runs the pods that still exist, without asking for their addresses.
-            if has_pod(self._cluster, reservation.namespace, holder):
-                self._queue.add(reservation.name, after=_POD_SECONDS)
-            elif reservation.without(holder).write(self._cluster):
-                self._logger.warning("took %s from node %s, which counts as shut down", reservation.name, holder.node)
+        if release_delay(self._nodes.get(holder.node), grace) == NEVER:
+            return False
+        node = read_node(self._cluster, holder.node)
+        delay = release_delay(node, grace)
+        if waited < delay:
+            self._queue.add(reservation.name, after=min(delay - waited, _OWNER_SECONDS))
+        elif has_pod(self._cluster, reservation.namespace, holder):
+            self._queue.add(reservation.name, after=POD_SECONDS)
+        elif reservation.without(holder).write(self._cluster):
+            self._logger.warning("took %s from node %s, which counts as shut down", reservation.name, holder.node)
         return node is None
 
     def _check_owner(self, reservation: Reservation, waited: float) -> bool:

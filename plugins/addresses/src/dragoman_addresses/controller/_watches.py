@@ -11,11 +11,12 @@ from typing import Any, TypeVar
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller import claims
-from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation, is_out_of_service
+from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.pool.blocks import network_of
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, JsonObject, values
 from dragoman_kit.controllers import Informer
+from dragoman_kit.nodes import NodeState
 
 _T = TypeVar("_T")
 NODES = "/api/v1/nodes"
@@ -49,7 +50,7 @@ class NodeRecord:
     name: str
     uid: str
     addresses: tuple[int, ...]
-    out_of_service: bool = False
+    state: NodeState
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +71,7 @@ class Watches:
         self.informers: list[Informer[Any]] = []
         self.pools = self.add(POOLS, transform=lambda body: PoolRecord(body, StoredPool.of(body)))
         self.blocks = self.add(BLOCKS, transform=block_record)
-        self.claims = self.add(*claims.CLAIMS, transform=self._claim_record)
+        self.claims = self.add(*claims.CLAIMS, transform=self.claim_record)
         self.nodes = self.add(NODES, transform=node_record, optional=True)
         self.reservations = self.add(RESERVATIONS, transform=Reservation, optional=True)
 
@@ -104,7 +105,8 @@ class Watches:
         for informer in informers:
             self.subscribe(informer, lambda *_: changed())
 
-    def _claim_record(self, body: JsonObject) -> ClaimRecord | None:
+    def claim_record(self, body: JsonObject) -> ClaimRecord | None:
+        """Read a ResourceClaim. Returns None if it has no address, and waits for none from a pool."""
         record = ClaimRecord(claims.usages(body, self._network), claims.unreported_nodes(body))
         return record if record.usages or record.unreported else None
 
@@ -128,7 +130,7 @@ def node_record(body: JsonObject) -> NodeRecord:
         name=body["metadata"]["name"],
         uid=body["metadata"]["uid"],
         addresses=node_addresses(body),
-        out_of_service=is_out_of_service(body),
+        state=NodeState.of(body),
     )
 
 

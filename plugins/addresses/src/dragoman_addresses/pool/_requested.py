@@ -8,6 +8,7 @@ from dragoman_addresses.pool._waiting import AddressUnavailable
 from dragoman_addresses.pool.blocks import NodeBlocks, State
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AssignAddresses, DeviceError
+from dragoman_kit.nodes import shutdown_advice
 
 
 def requested(request: AssignAddresses, pool: Pool, held: IpSet) -> dict[int, int]:
@@ -40,7 +41,9 @@ def obtain(blocks: NodeBlocks, address: int) -> None:
         blocks.ask_for(other)
     if others:
         raise AddressUnavailable(
-            f"address {ip} is in use on node {node}, or that node's agent has not returned it; free it there"
+            f"address {ip} is in use on node {node}, or that node's agent has not returned it; free it there; "
+            f"if that node is down, {shutdown_advice(node)}",
+            IpSet.of([address]),
         )
     if any(each.state is not State.RETURNING for each in ours):
         return

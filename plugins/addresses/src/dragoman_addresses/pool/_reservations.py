@@ -33,7 +33,6 @@ STATE_KEY = "reservation"
 """Key of the reservation's name in the state of a lease."""
 SPEC_KEY = "reservationSpec"
 """Key of what a node needs to recreate the reservation. Leases from before 0.1.4 lack it."""
-OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 IPAM_CLAIM = "IPAMClaim"
 SECOND_LABEL = "dragoman.dev/second-holder"
 RESTORED_LABEL = "dragoman.dev/restored-for"
@@ -248,15 +247,15 @@ def find_pod(cluster: Cluster, namespace: str, name: str) -> JsonObject | None:
     """Return a pod that has not ended. It is listed, because agents may not get pods. Raises ``DragomanError``."""
     path = api_path("/api/v1/namespaces", namespace, "pods", fields={"metadata.name": name})
     pods = cluster.list(path) if name else ()
-    return next((each for each in pods if (each.get("status") or {}).get("phase") not in ("Succeeded", "Failed")), None)
+    return next((pod for pod in pods if not has_ended(pod)), None)
+
+
+def has_ended(pod: JsonObject) -> bool:
+    """Return whether no kubelet will start the pod again."""
+    return (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
 
 
 def has_pod(cluster: Cluster, namespace: str, holder: Holder) -> bool:
     """Return whether the holder's pod still exists, so that its kubelet may run it. Raises ``DragomanError``."""
     pod = find_pod(cluster, namespace, holder.pod)
     return pod is not None and pod["metadata"]["uid"] == holder.pod_uid
-
-
-def is_out_of_service(node: JsonObject) -> bool:
-    """Return whether an administrator has declared that the node is shut down."""
-    return any(each.get("key") == OUT_OF_SERVICE for each in (node.get("spec") or {}).get("taints") or ())

@@ -17,7 +17,6 @@ from dragoman_addresses.pool._ipam_claims import check_one_interface, check_user
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
-    OUT_OF_SERVICE,
     RESERVATIONS,
     SECOND_LABEL,
     SPEC_KEY,
@@ -26,7 +25,6 @@ from dragoman_addresses.pool._reservations import (
     Reservation,
     find,
     has_pod,
-    is_out_of_service,
     read_reservation,
 )
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted
@@ -46,6 +44,7 @@ from dragoman_hookspecs import (
     api_path,
 )
 from dragoman_kit.controllers import Informer, WorkQueue
+from dragoman_kit.nodes import NodeState, shutdown_advice
 
 _NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
 _RECHECK_SECONDS = 5.0
@@ -186,7 +185,8 @@ class StableAddresses:
         why = f"may still be in use by {users}; this pod starts once {awaited} has released it"
         if all(each.node == self._node for each in holders):
             return why
-        return f"{why}; if that node is shut down, taint it with {OUT_OF_SERVICE}=nodeshutdown:NoExecute"
+        node = holders[0].node if len(holders) == 1 else "NAME"
+        return f"{why}; if that node is down, {shutdown_advice(node)}"
 
     def _choose(self, reservation: Reservation, pool: Pool, choices: Choices) -> tuple[int, ...]:
         """Return the addresses of a reservation that has no other holder, and record them for whereabouts."""
@@ -285,7 +285,7 @@ class StableAddresses:
         if found is None and SPEC_KEY in answer.state:
             found = Reservation({"metadata": {"name": name}, "spec": answer.state[SPEC_KEY]})
         node = find(self._cluster, api_path("/api/v1/nodes", self._node))
-        if found and not (found.holders or found.deleted) and node and not is_out_of_service(node):
+        if found and not (found.holders or found.deleted) and node and not NodeState.of(node).is_out_of_service:
             holder = Holder(node=self._node, lease=lease, pod="", pod_uid="", label=self._label)
             found.with_holders([holder]).write(self._cluster)
         elif lease not in self._displaced:

@@ -26,13 +26,21 @@ _FAST_QUEUES = 4
 
 
 class AddressUnavailable(DeviceError):
-    """An address is not available now, but may be in a moment. ``pause``: least seconds before the next attempt."""
+    """An address is not available now, but may be in a moment.
+
+    ``pause``: least seconds before the next attempt. ``candidates`` would do, if the nodes whose blocks they are in
+    returned them.
+    """
 
     pause = 0.0
 
+    def __init__(self, message: str, candidates: IpSet | None = None) -> None:
+        super().__init__(message)
+        self.candidates = candidates or IpSet()
+
 
 class Exhausted(AddressUnavailable):
-    """No address is free. ``candidates`` would do, if the nodes whose blocks they are in returned them."""
+    """No address is free."""
 
     def __init__(self, pool: Pool, family: int, candidates: IpSet) -> None:
         subnets = [each for each in pool.subnets if each.family == family]
@@ -40,9 +48,9 @@ class Exhausted(AddressUnavailable):
         ranges = ", ".join(map(_range_text, subnets[:_RANGES_SHOWN])) + (" and more" if subnets[_RANGES_SHOWN:] else "")
         super().__init__(
             f"{pool.title} is exhausted: all {size} IPv{family} addresses of {ranges} are in use, reserved or in other "
-            f"nodes' blocks; {_advice(pool, subnets)}"
+            f"nodes' blocks; {_advice(pool, subnets)}",
+            candidates,
         )
-        self.candidates = candidates
         self.pause = candidates.size / _ADDRESSES_PER_SECOND
 
 

@@ -27,6 +27,8 @@ from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, api
 
 HOLDER_LABEL = "dragoman.dev/holder"
 SEGMENT_LABEL = "dragoman.dev/segment"
+SHUT_DOWN_LABEL = "dragoman.dev/node-shut-down"
+"""By this the controller shows that it frees a block as soon as Kubernetes has deleted the pods of its node."""
 WANTED = "dragoman.dev/wanted"
 """Annotation by which a node asks another to return the free addresses of a block at once."""
 SHARED_POOL = "dragoman.dev/shared-pool"
@@ -184,6 +186,13 @@ class NodeBlocks:
         unasked = sorted((each for each in found if not _is_wanted(each)), key=lambda each: -len(network_of(each)))
         for each in unasked[:_ASKED_AT_ONCE]:
             self.ask_for(each)
+
+    def are_about_to_be_freed(self, addresses: IpSet) -> bool:
+        """Return whether a node that is shut down has some of these addresses. Any thread may call this."""
+        if not addresses:
+            return False
+        labelled = self._cluster.list(api_path(BLOCKS, labels={SHUT_DOWN_LABEL: "true"}))
+        return any(addresses.within(network_of(body)) for body in labelled)
 
     def give_back(self, block: Block) -> None:
         """Delete a block."""

@@ -46,6 +46,9 @@ _PAUSE = 1.0
 _RECHECK = 10.0
 _CONTEST_SECONDS = 15.0
 """How long another node may take to return an address that is in use here, before that is reported."""
+_SHUTDOWN_WAIT = 27.0
+"""How long a claim waits for the addresses of a node that is shut down. Kubernetes deletes the pods of such nodes every
+20 s, and the agent abandons an assignment after 30 s."""
 _LOCK_TIMEOUT = 15.0
 """Behind a request that hangs, claims fail before the agent has to abandon their calls."""
 
@@ -135,8 +138,14 @@ class _Session:
     def assign(self, request: AssignAddresses, timeout: float) -> AssignedAddresses:
         identity = functools.cache(lambda: identify(self._cluster, request, self._driver))
         all_pools = functools.cache(self._cache.all_pools)
+        attempt = functools.partial(self._assign, request, identity, all_pools)
+        deadline = time.monotonic() + _SHUTDOWN_WAIT
         try:
-            return self._waiters.retry(lambda: self._assign(request, identity, all_pools), timeout)
+            return self._waiters.retry(attempt, timeout)
+        except AddressUnavailable as busy:
+            if not (timeout and self._blocks.are_about_to_be_freed(busy.candidates)):
+                raise
+            return self._waiters.retry(attempt, deadline - time.monotonic())
         finally:
             self._wakeup.set()
 

@@ -14,6 +14,7 @@ from dragoman_explain._input.workloads import pods_of
 from dragoman_explain._model.cluster_state import FINISHED
 from dragoman_explain._model.store import ALL_WORKLOADS, Key, Store
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.claims import claim_names
 from dragoman_kit.json_access import object_at, objects_at, text_at
 
 _CLAIM, _TEMPLATE = "ResourceClaim", "ResourceClaimTemplate"
@@ -58,14 +59,8 @@ def _add_subjects(live: Live, store: Store, subjects: Sequence[Key]) -> bool:
 
 
 def _claims_of(key: Key, pod: JsonObject) -> Iterator[Key]:
-    references = [
-        *objects_at(pod, "spec", "resourceClaims"),
-        *objects_at(pod, "status", "resourceClaimStatuses"),
-        object_at(pod, "status", "extendedResourceClaimStatus"),
-    ]
-    for reference in references:
-        if name := text_at(reference, "resourceClaimName"):
-            yield Key(_CLAIM, key.namespace, name)
+    for name in claim_names(pod):
+        yield Key(_CLAIM, key.namespace, name)
 
 
 def _awaited_templates(key: Key, pod: JsonObject) -> set[Key]:

@@ -1,4 +1,4 @@
-"""The life time of a block whose Node object is deleted."""
+"""The life time of a block whose node is shut down, or whose Node object is deleted."""
 
 import contextlib
 import random
@@ -8,11 +8,12 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from dragoman_addresses import ipset
-from dragoman_addresses.controller._missing_nodes import MissingNodes
+from dragoman_addresses.controller._dead_nodes import DeadNodes
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.controller.claims import CLAIMS
 from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import ApiRefused, DragomanError
+from dragoman_kit.json_access import text_at
 from dragoman_testkit.bench import context
 from plugins.addresses.tests.pool.allocators import join, restart, trim
 from tests.objects.addresses import NODES, address_pool, node_object
@@ -20,15 +21,17 @@ from tests.objects.addresses import NODES, address_pool, node_object
 from .cluster import MemoryCluster, Observed
 
 GRACE = 100
+PODS = "/api/v1/pods"
+SHOP_CLAIMS = "/apis/resource.k8s.io/v1/namespaces/shop/resourceclaims"
 POOL = read_pool(address_pool("lan", "192.0.2.0/28"))
 
 
 class SelectingCluster(MemoryCluster):
-    """Also selects by name."""
+    """Also selects by one field."""
 
     def list(self, path):
-        name = parse_qs(urlsplit(path).query).get("fieldSelector", ["="])[0].partition("=")[2]
-        return [each for each in super().list(path) if name in ("", each["metadata"]["name"])]
+        field, _, value = parse_qs(urlsplit(path).query).get("fieldSelector", ["="])[0].partition("=")
+        return [body for body in super().list(path) if text_at(body, *field.split(".")) == value]
 
 
 class Controller:
@@ -41,7 +44,7 @@ class Controller:
     def restart(self, between=lambda: None):
         self.close()
         self.watches = Watches(self._api, self._context.logger)
-        self.part = MissingNodes(Observed(self._api, between), self._context, self.watches, GRACE, lambda: self.now)
+        self.part = DeadNodes(Observed(self._api, between), self._context, self.watches, GRACE, lambda: self.now)
         for each in self.watches.informers:
             each.start()
             assert each.wait(20)
@@ -140,6 +143,70 @@ def test_a_controller_that_may_not_list_nodes_frees_nothing(api, tmp_path):
         assert controller.after(GRACE) == {"192.0.2.2/31"}
 
 
+@pytest.mark.parametrize(
+    ("ready", "tainted", "is_freed"),
+    [("Unknown", True, True), ("False", True, True), ("True", True, False), ("Unknown", False, False)],
+)
+def test_a_node_loses_its_blocks_at_once_if_it_has_the_taint_and_is_not_ready(
+    api, controller, ready, tainted, is_freed
+):
+    node_with_blocks(api, "one", "192.0.2.2/31")
+    api.put(NODES, node_object("one", ready, out_of_service=tainted))
+    expected = set() if is_freed else {"192.0.2.2/31"}
+    assert controller.after(0) == expected
+    assert controller.after(10 * GRACE) == expected
+
+
+def shut_down(api, name):
+    api.put(NODES, node_object(name, "Unknown", out_of_service=True))
+
+
+@pytest.mark.parametrize("tainted", [True, False])
+def test_a_node_that_is_back_keeps_its_blocks_although_the_cache_has_it_as_shut_down(api, controller, tainted):
+    node_with_blocks(api, "one", "192.0.2.2/31")
+    shut_down(api, "one")
+    controller.watches.nodes.stop()
+    api.put(NODES, node_object("one", "True", out_of_service=tainted))
+    assert controller.after(GRACE) == {"192.0.2.2/31"}
+
+
+@pytest.mark.parametrize(
+    ("its_claim", "phase", "kept"),
+    [("not in the cache", "Running", 1), ("deallocated", "Running", 2), ("gone", "Pending", 2), ("gone", "Failed", 0)],
+)
+def test_a_pod_that_the_node_would_start_again_keeps_its_address(api, controller, its_claim, phase, kept):
+    node_with_blocks(api, "one", "192.0.2.2/31", "192.0.2.4/31")
+    status = {"phase": phase, "resourceClaimStatuses": [{"name": "net", "resourceClaimName": "db-net"}]}
+    api.put(PODS, {"metadata": {"name": "db", "namespace": "shop"}, "spec": {"nodeName": "one"}, "status": status})
+    api.put(PODS, {"metadata": {"name": "agent", "namespace": "dragoman"}, "spec": {"nodeName": "one"}})
+    body = claim("db-net", "one", ipset.number("192.0.2.3"))
+    if its_claim != "gone":
+        api.put(SHOP_CLAIMS, body | {"status": {}} if its_claim == "deallocated" else body)
+    shut_down(api, "one")
+
+    assert sorted(controller.after(GRACE)) == ["192.0.2.2/31", "192.0.2.4/31"][:kept]
+    api.delete(f"{PODS}/db")
+    assert controller.after(0) == set()
+
+
+@pytest.mark.parametrize("requested", [None, {4: ipset.number("192.0.2.5")}])
+@pytest.mark.parametrize("has_rebooted", [True, False])
+def test_a_node_that_returns_assigns_nothing_from_a_block_that_it_has_lost(api, controller, has_rebooted, requested):
+    pool = read_pool(address_pool("lan", {"cidr": "192.0.2.0/28", "start": "192.0.2.5", "end": "192.0.2.5"}))
+    lost = join(api, "one", clock=lambda: controller.now)
+    address = lost.assign("old", pool)
+    shut_down(api, "one")
+    controller.after(60)
+    assert join(api, "two").assign("replacement", pool) == address
+
+    # Without a reboot, its watch has not shown the loss yet.
+    returned = restart(api, "one", lost.leases) if has_rebooted else lost
+    returned.protect()
+    returned.release("old")
+    with pytest.raises(DragomanError, match=r"exhausted|in use on node two"):
+        returned.assign("new", pool, requested)
+
+
 class Simulation:
     """Nodes, their Node objects and claims, and the controller act in any order, also in the middle of a request.
 
@@ -150,6 +217,7 @@ class Simulation:
         self.api, self.controller, self.dice = api, controller, random.Random(seed)
         self.busy, self.missing, self.collected = set(), set(), set()
         self.nodes = {name: join(api, name, between=self.between) for name in "abc"}
+        self.off = set()
         self.pods = {}
         controller.restart(self.between)
 
@@ -201,13 +269,20 @@ class Simulation:
             self.api.put(NODES, node_object(node))
             self.lose_state(node)  # a new agent, which lists its blocks
             self.missing.remove(node)
+            self.off.discard(node)
             self.act("controller")  # it looks within a second of each change
+        elif self.dice.random() < 0.5:
+            shut_down(self.api, node)
+            self.missing.add(node)
+            self.off.add(node)
         else:
             self.api.delete(f"{NODES}/{node}")
             self.missing.add(node)
 
     def collect(self, node):
-        if node in self.missing:
+        if node in self.off:
+            self.stop(node, len(self.pods))
+        elif node in self.missing:
             self.collected.add(node)
             for pod in self.of(node):
                 self.api.delete(f"{CLAIMS[0]}/{pod}")
@@ -221,7 +296,7 @@ class Simulation:
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_no_address_is_doubled_and_no_block_is_left_when_nodes_are_deleted_and_lose_their_state(api, controller, seed):
+def test_no_address_is_doubled_and_no_block_is_left_when_nodes_die_and_lose_their_state(api, controller, seed):
     simulation = Simulation(api, controller, seed)
     for _ in range(150):
         simulation.act()

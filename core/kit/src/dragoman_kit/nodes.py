@@ -1,0 +1,51 @@
+"""Whether a node is down, according to its Node object. Since 0.1.5.
+
+Kubernetes cannot tell a machine that is off from one that is cut off and still runs its pods. Only an administrator
+can, and declares it with the taint ``node.kubernetes.io/out-of-service``.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.json_access import objects_at, text_at
+
+__all__ = ["NodeState", "shutdown_advice"]
+
+_OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeState:
+    """``ready`` is the status of the condition Ready, or empty. ``is_out_of_service``: the Node has that taint."""
+
+    name: str
+    ready: str = ""
+    is_out_of_service: bool = False
+
+    @classmethod
+    def of(cls, node: JsonObject) -> NodeState:
+        """Read a Node object, which need not be valid."""
+        ready = ""
+        for condition in objects_at(node, "status", "conditions"):
+            if condition.get("type") == "Ready":
+                ready = text_at(condition, "status")
+        keys = [taint.get("key") for taint in objects_at(node, "spec", "taints")]
+        return cls(name=text_at(node, "metadata", "name"), ready=ready, is_out_of_service=_OUT_OF_SERVICE in keys)
+
+    @property
+    def is_shut_down(self) -> bool:
+        """Whether it has the taint and is not ready. By the same rule, Kubernetes deletes its terminating pods."""
+        return self.is_out_of_service and self.ready != "True"
+
+    @property
+    def is_down(self) -> bool:
+        """Whether it is shut down or unreachable. A kubelet that reports ``Ready=False`` is neither."""
+        return self.is_shut_down or self.ready == "Unknown"
+
+
+def shutdown_advice(node: str) -> str:
+    """Return the clause that says how to release what an unreachable node holds."""
+    command = f"kubectl taint node {node} {_OUT_OF_SERVICE}=nodeshutdown:NoExecute"
+    return f"make sure that the machine is off, and only then run: {command}"

@@ -1,0 +1,173 @@
+"""Frees the blocks of nodes that count as shut down, once no claim or pod holds their addresses.
+
+A node whose Node object is gone may still run its pods, and Kubernetes deletes their objects and claims within a
+minute. So its grace period begins only then. The period is measured in memory: a controller that is down frees nothing,
+and one that restarts waits longer.
+
+The caches only say where to look. The node's pods, their claims and the Node are read again before a block is deleted.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable, Sequence
+from http import HTTPStatus
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, read_node, release_delay
+from dragoman_addresses.controller._watches import (
+    BATCH_SECONDS,
+    BlockRecord,
+    ClaimRecord,
+    NodeRecord,
+    Watches,
+    block_record,
+)
+from dragoman_addresses.pool._reservations import find_claim, has_ended
+from dragoman_addresses.pool.blocks import SHUT_DOWN_LABEL
+from dragoman_addresses.spec import BLOCKS
+from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, api_path
+from dragoman_kit.claims import claim_names
+from dragoman_kit.controllers import Index, WorkQueue
+
+_ALL = "the blocks of dead nodes"
+
+
+class DeadNodes:
+    """``grace`` and ``clock`` are in seconds."""
+
+    def __init__(
+        self,
+        cluster: Cluster,
+        context: Context,
+        watches: Watches,
+        grace: float,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
+        self._cluster = cluster
+        self._logger = context.logger
+        self._watches = watches
+        self._grace = grace
+        self._clock = clock
+        self._unused_since: dict[str, float] = {}
+        """By block UID."""
+        self._expiry = WorkQueue[str](lambda _: self.free_expired(), context.logger)
+        self._outdated = WorkQueue(self._update_metadata, context.logger, workers=2)
+        self.queues = (self._expiry, self._outdated)
+        self._sources = (watches.nodes, watches.claims)
+        self._blocks = Index[str, BlockRecord](lambda _, block: [block.node] if block.node else ())
+        self._claims = Index[str, ClaimRecord](
+            lambda _, claim: claim.unreported | {usage.node for usage in claim.usages}
+        )
+        watches.subscribe(watches.blocks, self._blocks.update)
+        watches.subscribe(watches.claims, self._claims.update)
+        watches.on_any_change(lambda: self._expiry.add(_ALL, BATCH_SECONDS), *self._sources)
+        watches.subscribe(watches.blocks, self._block_changed)
+        watches.subscribe(watches.nodes, self._node_changed)
+
+    def free_expired(self) -> None:
+        """Delete the blocks that their nodes no longer keep. Raises ``DragomanError``."""
+        now = self._clock()
+        unused = self._unused()
+        since = {}
+        for blocks in unused.values():
+            for block in blocks:
+                since[block.uid] = self._unused_since.get(block.uid, now)
+        self._unused_since = since
+        for node, blocks in unused.items():
+            delay = self._cached_delay(node)
+            if expired := [block for block in blocks if now - since[block.uid] >= delay]:
+                self._free_confirmed(node, expired, now)
+        if unused:
+            self._expiry.add(_ALL, POD_SECONDS)
+
+    def _block_changed(self, name: str, _old: BlockRecord | None, new: BlockRecord | None) -> None:
+        if new and self._metadata_changes(new):
+            self._outdated.add(name)
+        self._expiry.add(_ALL, BATCH_SECONDS)
+
+    def _node_changed(self, name: str, _old: NodeRecord | None, _new: NodeRecord | None) -> None:
+        for block in self._blocks.get(name):
+            if self._metadata_changes(block):
+                self._outdated.add(block.name)
+
+    def _cached_delay(self, node: str) -> float:
+        return release_delay(self._watches.nodes.get(node), self._grace)
+
+    def _unused(self) -> dict[str, list[BlockRecord]]:
+        """Return the blocks that no claim holds, of the nodes that do not keep them for ever."""
+        if not all(source.synced and not source.refusal for source in self._sources):
+            return {}
+        unused = {}
+        for node in self._blocks.snapshot():
+            if self._cached_delay(node) == NEVER:
+                continue
+            if blocks := _not_held(self._blocks.get(node), self._claims.get(node), node):
+                unused[node] = blocks
+        return unused
+
+    def _free_confirmed(self, node: str, expired: Sequence[BlockRecord], now: float) -> None:
+        if (claims := self._claims_of_pods(node)) is None:
+            return
+        for block in _not_held(expired, claims, node):
+            # For each block, so that the node cannot have come back and started a pod since.
+            delay = release_delay(read_node(self._cluster, node), self._grace)
+            if now - self._unused_since[block.uid] >= delay:
+                self._free(block)
+            else:
+                self._unused_since[block.uid] = now
+
+    def _claims_of_pods(self, node: str) -> list[ClaimRecord] | None:
+        """Return None if a pod has lost its claim, so that nothing shows its addresses."""
+        records = []
+        for pod in self._cluster.list(api_path("/api/v1/pods", fields={"spec.nodeName": node})):
+            if has_ended(pod):
+                continue
+            for name in claim_names(pod):
+                claim = find_claim(self._cluster, pod["metadata"]["namespace"], name)
+                if claim is None or "allocation" not in (claim.get("status") or {}):
+                    return None
+                if record := self._watches.claim_record(claim):
+                    records.append(record)
+        return records
+
+    def _free(self, block: BlockRecord) -> None:
+        try:
+            self._cluster.delete(api_path(BLOCKS, block.name), uid=block.uid)
+        except ApiRefused as error:
+            if error.status != HTTPStatus.CONFLICT:  # another UID: the name was taken again
+                raise
+        else:
+            self._logger.info("freed AddressBlock %s of node %s, which counts as shut down", block.name, block.node)
+
+    def _metadata_changes(self, block: BlockRecord) -> JsonObject:
+        changes: JsonObject = {}
+        # Earlier agents make the Node a block's owner, and the garbage collector would delete both together.
+        owners = block.metadata.get("ownerReferences") or ()
+        if any(owner["kind"] == "Node" for owner in owners):
+            changes["ownerReferences"] = [owner for owner in owners if owner["kind"] != "Node"]
+        labels = block.metadata.get("labels") or {}
+        node = self._watches.nodes.get(block.node)
+        is_shut_down = node is not None and node.state.is_shut_down
+        if is_shut_down and SHUT_DOWN_LABEL not in labels:
+            changes["labels"] = labels | {SHUT_DOWN_LABEL: "true"}
+        elif not is_shut_down and SHUT_DOWN_LABEL in labels:
+            changes["labels"] = {key: value for key, value in labels.items() if key != SHUT_DOWN_LABEL}
+        return changes
+
+    def _update_metadata(self, name: str) -> None:
+        try:
+            body = self._cluster.get(api_path(BLOCKS, name))
+            if changes := self._metadata_changes(block_record(body)):
+                self._cluster.update(api_path(BLOCKS, name), body | {"metadata": body["metadata"] | changes})
+        except ApiRefused as error:
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+
+
+def _not_held(blocks: Iterable[BlockRecord], claims: Sequence[ClaimRecord], node: str) -> list[BlockRecord]:
+    if any(node in claim.unreported for claim in claims):
+        return []
+    # Without networks, because that of a truncated status is only a guess.
+    held = {ipset.on_network(usage.address, "") for claim in claims for usage in claim.usages if usage.pool}
+    return [block for block in blocks if held.isdisjoint(ipset.on_network(address, "") for address in block.network)]
