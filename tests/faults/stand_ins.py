@@ -43,6 +43,10 @@ AGENT_DEAD = {
     "node": StandIn("no agent answers, and the command says so", signals.node_status, ["no agent listens at"]),
     "event": StandIn("a killed process writes none; its pod is not ready", signals.cluster_status, ["PodNotReady"]),
 }
+NODE_DEAD = {
+    **AGENT_DEAD,
+    "event": StandIn("a machine that is off writes none; its Node is not ready", signals.cluster_status),
+}
 CANNOT_REPORT = {"cluster": StandIn("the report is the way there; it expires", signals.cluster_status, ["AgentDown"])}
 PORT_TAKEN = {"metric": _NO_AGENT_TO_SCRAPE}
 CLUSTER_WIDE = {"node": StandIn("it is no node's fault, and nodes go on working", _node_has_no_problem, ["no problem"])}

@@ -8,6 +8,7 @@ from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import read_pool
+from dragoman_kit.nodes import NodeState
 from tests.objects.addresses import address_pool, claim
 
 IP = "192.0.2.5"
@@ -196,3 +197,10 @@ def test_the_status_names_the_reserved_addresses_that_it_has_no_room_for(count):
     ]
     assert len(status["reserved"]) == 4096
     assert ["from 10.0.16.0 to 10.0.16.1" in message for message in messages] == [True] * (count > 4096)
+
+
+@pytest.mark.parametrize(("nodes", "advice"), [("ab", "kubectl taint node b"), ("abc", "a different static address")])
+def test_a_node_that_is_down_changes_the_advice_unless_two_other_pods_have_the_address(nodes, advice):
+    found = conflicts(*(static(f"on-{node}", node=node) for node in nodes))
+    (problem,) = problems(found.duplicates(), {"b": NodeState(name="b", ready="Unknown")}.get)
+    assert advice in problem.advice

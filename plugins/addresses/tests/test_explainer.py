@@ -1,8 +1,10 @@
 """Duplicates and misspelt pools in ``dragoman explain``."""
 
+import pytest
+
 from dragoman_addresses._explainer import explain_duplicates, explain_holders, explain_pool_names
 from dragoman_hookspecs import ExplainSubject
-from tests.objects.addresses import claim
+from tests.objects.addresses import address_pool, claim, node_object
 
 OWN = claim("web", "192.0.2.10/24")
 
@@ -20,7 +22,11 @@ class Tenant:
 
 
 def causes(*others, own=OWN, stuck=False):
-    subject = {"kind": "Pod", "metadata": {"namespace": "default", "name": "web", "uid": "uid-web"}}
+    subject = {
+        "kind": "Pod",
+        "metadata": {"namespace": "default", "name": "web", "uid": "uid-web"},
+        "spec": {"nodeName": "a"},
+    }
     request = ExplainSubject(
         subject=subject, claims=[own], driver="net.dragoman.dev", objects=Tenant([own, *others]), stuck=stuck
     )
@@ -70,3 +76,39 @@ def test_a_missing_pool_is_compared_with_the_existing_ones():
 
     assert waiting("backend") == ["AddressPool backnd does not exist (did you mean backend?)"]
     assert waiting("backend", "backnd") == waiting() == []
+
+
+DOWN = node_object("b", "Unknown")
+BLOCK = {
+    "kind": "AddressBlock",
+    "metadata": {"name": "x", "uid": "x"},
+    "spec": {"cidr": "192.0.2.10/31", "nodeName": "b"},
+}
+OF_WEB = {"pool": "lan", "namespace": "default", "owner": {"kind": "IPAMClaim", "name": "vm"}, "nodeName": "b"}
+
+
+@pytest.mark.parametrize(
+    ("parameters", "unclaimed", "what"),
+    [
+        ({"requestedAddresses": ["192.0.2.11"]}, 9, "the requested address 192.0.2.11"),
+        ({"requestedAddresses": ["192.0.2.12"]}, 0, None),
+        ({}, 0, "addresses of AddressPool lan, which has no others left"),
+        ({}, 9, None),
+        ({"ipamClaim": {"name": "vm"}}, 9, "this pod's stable address"),
+        ({"ipamClaim": {"name": "another"}}, 9, None),
+    ],
+)
+def test_a_node_that_is_down_is_the_cause_only_if_it_has_what_the_pod_waits_for(parameters, unclaimed, what):
+    own = claim("web", "192.0.2.10/24", pool="lan", **parameters)
+    del own["status"]["devices"]
+    pool = address_pool("lan", "192.0.2.0/24") | {"status": {"unclaimed": unclaimed}}
+    others = (pool, BLOCK, {"kind": "AddressReservation", "metadata": {"name": "x"}, "spec": OF_WEB})
+
+    expected = [f"node b is not ready and unreachable, and still has {what}"] if what else []
+    assert causes(*others, DOWN, own=own, stuck=True) == expected
+    assert causes(*others, node_object("b", "True"), own=own, stuck=True) == []
+
+
+def test_a_duplicate_on_a_node_that_is_down_stays_reported_as_possible():
+    (text,) = causes(claim("copy", "192.0.2.10/24", node="b"), DOWN)
+    assert text.endswith("192.0.2.10 of net1, unless node b, which is not ready and unreachable, is off")

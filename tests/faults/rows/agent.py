@@ -9,7 +9,7 @@ from dragoman_testkit.sandbox.node import DRIVER
 from tests.faults import containerd
 from tests.faults.fault import cleared, fault
 from tests.faults.own_pods import pod_network, run_in_pod
-from tests.faults.stand_ins import AGENT_DEAD, AGENT_EXITS, CANNOT_REPORT, NO_ACTIVE_AGENT
+from tests.faults.stand_ins import AGENT_DEAD, AGENT_EXITS, CANNOT_REPORT, NO_ACTIVE_AGENT, NODE_DEAD
 
 UNREADY = ["dragoman_ready"]
 
@@ -201,4 +201,19 @@ async def agent_is_killed(node):
     await agent_in_pod(node)
     await node.agent.kill()
     yield
+    await node.agent.launch()
+
+
+@fault("NodeDown", naming=["sandbox", "unreachable"], instead=NODE_DEAD)
+async def node_loses_its_power(node):
+    def set_ready(status):
+        body = node.api.get("nodes", node.node.name)
+        conditions = [{"type": "Ready", "status": status}]
+        node.api.update_status(body | {"status": body.get("status", {}) | {"conditions": conditions}})
+
+    await agent_in_pod(node)
+    await node.agent.kill()
+    set_ready("Unknown")
+    yield
+    set_ready("True")
     await node.agent.launch()

@@ -8,9 +8,10 @@ import sys
 import pytest
 
 from dragoman.cli.cluster_objects import ClusterObjects
-from dragoman.cli.cluster_overview import overview
+from dragoman.cli.cluster_overview import node_overview, overview
 from dragoman.cli.commands.status import screen
 from dragoman.cli.formats import plain
+from dragoman_kit.nodes import NodeState
 from dragoman_testkit.sandbox.apiserver import ApiServer
 
 
@@ -222,3 +223,38 @@ def test_the_clocks_are_named_if_two_were_compared(entries, has_server_time):
     found = ClusterObjects(reports=reports, leases=[lease(120)], read_at=NOW, has_server_time=has_server_time)
     problems = overview(found, "d").problems
     assert [problem.reason for problem in problems if "clock" in problem.message] == ["NoController", "AgentDown"]
+
+
+def unreachable(*names):
+    return {name: NodeState(name=name, ready="Unknown") for name in names}
+
+
+@pytest.mark.parametrize("age", [0, 999])
+def test_a_node_that_is_down_has_one_problem_in_place_of_its_symptoms(age):
+    found = ClusterObjects(
+        reports=[report(said("EmptyPool", pod="a", age=age))],
+        pods=[pod("a", ready=False), pod("c", ready=False, component="controller")],
+        leases=[lease(60)],
+        claims=[claim("a", "LinkLost", device="x")],
+        down_nodes=unreachable("n", "without-dragoman"),
+        read_at=NOW,
+    )
+    for view in (overview(found, "d"), node_overview(found, "d", "n")):
+        (problem,) = view.problems
+        assert problem.reason == "NodeDown"
+        assert problem.message.startswith("node n: not ready and unreachable")
+        assert "is off, and only then run: kubectl taint node n node.kubernetes.io/out-of-service=" in problem.advice
+    assert "the controller has not moved" in overview(found, "d").problems[0].message
+
+
+def test_nodes_that_are_down_share_a_problem_and_hide_nothing_of_other_nodes():
+    pods = [pod(name, ready=False, node=name) for name in "xyz"]
+    down, other = overview(ClusterObjects(pods=pods, down_nodes=unreachable("x", "y")), "d").problems
+    assert "kubectl taint node NAME " in down.advice
+    assert other.message == "not ready: pod own/z on z"
+
+
+@pytest.mark.parametrize("ready", [True, False])
+def test_the_right_to_list_nodes_is_missed_only_if_one_may_be_down(ready):
+    view = overview(ClusterObjects(pods=[pod("a", ready=ready)], down_nodes=None), "d")
+    assert ("you may not list nodes" in "".join(view.notes)) is not ready

@@ -11,8 +11,10 @@ from dataclasses import dataclass
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import objects_at, text_at
 
-__all__ = ["NodeState", "shutdown_advice"]
+__all__ = ["NODE_DOWN", "NodeState", "shutdown_advice"]
 
+NODE_DOWN = "NodeDown"
+"""The reason of a problem or cause that lies with such a node. ``explain`` shows that cause before all others."""
 _OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 
 
@@ -43,6 +45,21 @@ class NodeState:
     def is_down(self) -> bool:
         """Whether it is shut down or unreachable. A kubelet that reports ``Ready=False`` is neither."""
         return self.is_shut_down or self.ready == "Unknown"
+
+    @property
+    def summary(self) -> str:
+        """The state of a node that is down, as a clause that can follow "is"."""
+        return "not ready and out of service" if self.is_out_of_service else "not ready and unreachable"
+
+    @property
+    def advice(self) -> str:
+        """What to do about a node that is down."""
+        if self.is_out_of_service:
+            return (
+                "its addresses are freed within a minute if the controller runs, except those of pods that tolerate "
+                f"the taint {_OUT_OF_SERVICE}; then delete the Node, or start the machine and remove the taint"
+            )
+        return f"bring the node back; or, to release its pods and addresses, {shutdown_advice(self.name)}"
 
 
 def shutdown_advice(node: str) -> str:

@@ -5,18 +5,17 @@ from __future__ import annotations
 import functools
 
 from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS
-from dragoman_addresses.spec import API_VERSION
+from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS
 from dragoman_hookspecs import Cluster, JsonObject, ObjectKind, RegisterBundle
 from dragoman_kit.commands.kinds import ADDRESS_POOLS
 from dragoman_kit.commands.reader import ClusterReader
 
-_ADDRESS_BLOCKS = ObjectKind(API_VERSION, "AddressBlock", "addressblocks")
 _METADATA = ("name", "uid", "generation", "creationTimestamp", "deletionTimestamp", "finalizers", "ownerReferences")
 
 
 def register(request: RegisterBundle) -> None:
     """Add a file each for pools, blocks and reservations."""
-    for kind in (ADDRESS_POOLS, _ADDRESS_BLOCKS, ADDRESS_RESERVATIONS):
+    for kind in (ADDRESS_POOLS, ADDRESS_BLOCKS, ADDRESS_RESERVATIONS):
         request.add(kind.plural, functools.partial(_collect, kind))
 
 

@@ -7,20 +7,25 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from dragoman_addresses import ipset
+from dragoman_addresses._down_nodes import awaited_node, down_nodes, held_by
 from dragoman_addresses.controller._conflicts import (
     ONE_RANGE,
     REASON,
     SEPARATE_RANGES,
     Conflicts,
+    DownNode,
     Duplicate,
+    failed_over_from,
     problems,
     source_of,
+    unless_off,
 )
 from dragoman_addresses.controller._watches import node_addresses
 from dragoman_addresses.controller.claims import Usage, allocated_config, usages
 from dragoman_addresses.spec import network_named
 from dragoman_hookspecs import Cause, ExplainStatus, ExplainSubject, JsonObject, ObjectReader, Problem, values
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, EVENTS, NODES, RESOURCE_CLAIMS
+from dragoman_kit.json_access import text_at
 from dragoman_kit.wording import similar_names
 
 
@@ -33,7 +38,8 @@ def explain_duplicates(request: ExplainSubject) -> Iterator[Cause]:
     if not (warnings or _duplicates(request, own, request.nearby)):
         return
     found = _duplicates(request, own, request.objects)
-    yield from map(_duplicate_cause, found)
+    down = down_nodes(request.objects)
+    yield from (_duplicate_cause(duplicate, down) for duplicate in found)
     if not found and request.objects.list(RESOURCE_CLAIMS) is None:
         yield from warnings
 
@@ -48,13 +54,23 @@ def explain_holders(request: ExplainSubject) -> Iterator[Cause]:
     """Yield who has an address that a stuck pod waits for, if the user may list that holder's claim."""
     if not request.stuck or request.subject["kind"] != "Pod":
         return
+    down = down_nodes(request.objects)
     for parameters in _parameters(request):
         # Parameters that the node refuses are a cause of their own.
         with contextlib.suppress(KeyError, TypeError, ValueError):
-            if parameters.get("requestedAddresses"):
-                yield from map(_holder_cause, _holders_of_requested(request, parameters))
+            if _awaits_pool(request, parameters) and (cause := awaited_node(request, parameters, down)):
+                yield cause
+            elif parameters.get("requestedAddresses"):
+                yield from (_holder_cause(holder, down) for holder in _holders_of_requested(request, parameters))
             if values.BOOLEAN.normalise(parameters.get("detectConflicts")) is True:
-                yield from map(_holder_cause, _holders_of_static(request, parameters.get("addresses") or ()))
+                holders = _holders_of_static(request, parameters.get("addresses") or ())
+                yield from (_holder_cause(holder, down) for holder in holders)
+
+
+def _awaits_pool(request: ExplainSubject, parameters: JsonObject) -> bool:
+    pool = text_at(parameters, "addressFrom", "pool")
+    assigned = {usage.pool for claim in request.claims for usage in usages(claim)}
+    return bool(pool and text_at(request.subject, "spec", "nodeName")) and pool not in assigned
 
 
 def explain_pool_names(request: ExplainSubject) -> Iterator[Cause]:
@@ -80,7 +96,8 @@ def explain_status(request: ExplainStatus) -> Sequence[Problem]:
     """Return the duplicates among pods, also if the controller is down or of a release that finds fewer."""
     claims = () if request.is_local else request.objects.list(RESOURCE_CLAIMS) or ()
     conflicts = Conflicts((each for claim in claims for each in usages(claim)), nodes={})
-    return problems(each for each in conflicts.duplicates() if request.node in ("", each.usage.node))
+    duplicates = (each for each in conflicts.duplicates() if request.node in ("", each.usage.node))
+    return problems(duplicates, down_nodes(request.objects))
 
 
 def _own(request: ExplainSubject) -> set[Usage]:
@@ -139,19 +156,23 @@ def _holders_of_static(request: ExplainSubject, addresses: Sequence[str]) -> Ite
             yield duplicate.other
 
 
-def _holder_cause(holder: Usage) -> Cause:
+def _holder_cause(holder: Usage, down: DownNode) -> Cause:
+    if node := down(holder.node):
+        return held_by(node, f"this pod's address {ipset.ip(holder.address)}")
     return Cause(
         text=f"its address {ipset.ip(holder.address)} is already used by {_name(holder)}",
         advice="give this pod another address, or wait: it starts once that one is free",
     )
 
 
-def _duplicate_cause(duplicate: Duplicate) -> Cause:
+def _duplicate_cause(duplicate: Duplicate, down: DownNode) -> Cause:
     usage, other = duplicate.usage, duplicate.other
     text = f"{_name(other)} also has the address {ipset.ip(usage.address)} of {usage.interface}"
     if isinstance(other, Usage) and duplicate.spans_networks:
         why = f"{source_of(usage)} and {source_of(other)} both assign it on {usage.link or 'one network'}"
         return Cause(text=f"{text}, because {why}", advice=SEPARATE_RANGES)
+    if node := failed_over_from([usage, other], down):
+        return Cause(text=f"{text}, {unless_off(node)}", advice=node.advice)
     advice = {
         "pool": "delete this pod to get another address",
         "static": "every pod gets the same static address: write a different one for each, or take them from a range",

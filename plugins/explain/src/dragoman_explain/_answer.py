@@ -13,6 +13,7 @@ from typing import Final
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.features import Features
 from dragoman_allocator.pool_status.consumers import ConsumerState
+from dragoman_explain._causes.down_nodes import with_down_node
 from dragoman_explain._causes.explainers import Explainers
 from dragoman_explain._causes.misspellings import Misspellings
 from dragoman_explain._causes.node_facts import ClusterFacts
@@ -171,7 +172,7 @@ def _with_explainers(
         survey = Survey(nearby, question.driver, nearby.slices_of, {report.key.namespace for report in reports})
         extended = [verdict.extend(cluster, each, nearby, question.driver, survey) for each in explained]
     _note_unused(cluster.store, objects, asked)
-    return extended
+    return [with_down_node(cluster, report) for report in extended]
 
 
 def _note_unused(store: Store, objects: Objects, asked: Asked) -> None:

@@ -20,8 +20,9 @@ from dragoman.reporting.api_objects import Slice
 from dragoman.reporting.views import DeviceView
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
-from dragoman_kit.commands.reader import ClusterReader
+from dragoman_kit.commands.reader import ClusterReader, Forbidden
 from dragoman_kit.json_access import objects_at
+from dragoman_kit.nodes import NodeState
 
 T = TypeVar("T")
 
@@ -51,6 +52,8 @@ class ClusterObjects:
     reports: Sequence[JsonObject] = ()
     pods: Sequence[JsonObject] = ()
     leases: Sequence[JsonObject] = ()
+    down_nodes: Mapping[str, NodeState] | None = field(default_factory=dict)
+    """By name. None if the caller may not list Nodes, which only makes the view less exact."""
     unreadable: list[str] = field(default_factory=list)
     read_at: dt.datetime = field(default_factory=lambda: dt.datetime.now(dt.UTC))
     """When reports and leases were requested. Listing the rest may take longer than they are valid."""
@@ -99,8 +102,17 @@ def read(reader: ClusterReader, driver: str, node: str | None = None) -> Cluster
     # After the reports, so that the pod of each is known.
     pods = reader.list(kinds.PODS, labels={"app.kubernetes.io/name": "dragoman"}) or ()
     found.pods = [pod for pod in pods if pod["metadata"]["labels"].get(_COMPONENT) in ("agent", "controller")]
+    found.down_nodes = _down_nodes(reader, node)
     found.unreadable = [kind.plural for kind in reader.denied]
     return found
+
+
+def _down_nodes(reader: ClusterReader, node: str | None) -> dict[str, NodeState] | None:
+    try:
+        states = reader.decoded(kinds.NODES, NodeState.of, fields={"metadata.name": node} if node else None)
+    except Forbidden:
+        return None
+    return {state.name: state for state in states if state.is_down}
 
 
 def read_devices(

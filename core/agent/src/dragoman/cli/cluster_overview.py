@@ -13,6 +13,7 @@ from typing import Final
 import msgspec
 
 from dragoman.cli import cluster_devices
+from dragoman.cli._down_nodes import DownNodes
 from dragoman.cli.cluster_objects import ClusterObjects, decode
 from dragoman.config.spelling import suggestion
 from dragoman.model.causes import NO_FACTS, OptionalFacts
@@ -54,13 +55,16 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
     pods = [pod for pod in decode(found.pods, Pod) if pod.serves(driver)]
     configs = decode(found.cluster_configs, Config)
     nodes = _nodes(found, pods, devices, driver)
-    of_nodes = _node_problems(nodes, found, pods)
+    down = DownNodes(found, nodes, pods)
+    running = {name: node for name, node in nodes.items() if name not in down}
+    of_nodes = _node_problems(running, found, pods)
     problems = [
-        *_pod_problems(pods),
-        *_controller_problems(found, pods),
+        *down.problems(),
+        *_pod_problems(down.pods_elsewhere()),
+        *_controller_problems(found, pods, down),
         *_config_problems(configs),
         *_merged(of_nodes),
-        *_claim_problems(claims, driver, of_nodes),
+        *_claim_problems(down.claims_elsewhere(claims, driver), driver, of_nodes),
     ]
     if found.unreadable:
         problems.insert(0, _forbidden(found))
@@ -72,10 +76,10 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
         driver=driver,
         nodes=len({each.node for each in devices}),
         claims=len(claims),
-        unreported_nodes=tuple(sorted(name for name, node in nodes.items() if node.is_unreported)),
+        unreported_nodes=tuple(sorted(name for name, node in running.items() if node.is_unreported)),
         pools=pool_usage((), devices.values()),
         problems=tuple(problems),
-        notes=_node_notes(nodes),
+        notes=(*down.notes(problems), *_node_notes(running)),
     )
 
 
@@ -88,21 +92,25 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
     if name not in nodes and not found.unreadable:
         raise DragomanError(f"node {name} has no agent or device of {driver}{suggestion(name, sorted(nodes))}")
     node = nodes.get(name, _Node())
-    own = _node_problems({name: node}, found, pods)
+    down = DownNodes(found, [name], list(node.pods.values()))
+    running = {} if name in down else {name: node}
+    own = _node_problems(running, found, pods)
+    problems = (
+        *([_forbidden(found)] if found.unreadable else []),
+        *down.problems(),
+        *_pod_problems(down.pods_elsewhere()),
+        *_merged(own),
+        *_claim_problems(down.claims_elsewhere(claims, driver), driver, own),
+    )
     return OneNodeOverview(
         node=name,
         driver=driver,
         nodes=int(bool(devices)),
         claims=len(claims),
-        unreported_nodes=(name,) if node.is_unreported else (),
-        notes=_node_notes({name: node}),
+        unreported_nodes=tuple(running) if node.is_unreported else (),
+        notes=(*down.notes(problems), *_node_notes(running)),
         pools=pool_usage((), devices.values()),
-        problems=(
-            *([_forbidden(found)] if found.unreadable else []),
-            *_pod_problems(list(node.pods.values())),
-            *_merged(own),
-            *_claim_problems(claims, driver, own),
-        ),
+        problems=problems,
     )
 
 
@@ -288,14 +296,14 @@ class _Election:
     problems: Sequence[ProblemView]
 
 
-def _controller_problems(found: ClusterObjects, pods: Sequence[Pod]) -> Iterator[ProblemView]:
+def _controller_problems(found: ClusterObjects, pods: Sequence[Pod], down: DownNodes) -> Iterator[ProblemView]:
     """Without a Lease or a pod there is no trace of a controller: none is installed, or it runs without election."""
     controllers = [pod for pod in pods if pod.component == "controller"]
     leases = list(_controller_leases(found, controllers))
     if held := [lease for lease in leases if lease.has_holder and lease.age <= _RENEW_DEADLINE]:
         for lease in held:
             yield from lease.problems
-    elif leases or controllers:
+    elif (leases or controllers) and not down.have_every_controller:
         yield from _without_leader(found, controllers, leases)
 
 

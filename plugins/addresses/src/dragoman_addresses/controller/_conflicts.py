@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import itertools
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from dragoman_addresses import ipset
@@ -18,12 +18,15 @@ from dragoman_addresses.controller.claims import Usage
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import Problem
+from dragoman_kit.nodes import NodeState
 from dragoman_kit.wording import some
 
 REASON = "DuplicateAddress"
 _PROBLEMS = 5
 ONE_RANGE = "have the addresses assigned from one range for all nodes"
 SEPARATE_RANGES = "give the two networks separate ranges, then recreate the pods of the one that you changed"
+DownNode = Callable[[str], NodeState | None]
+"""Returns the state of the node with this name, if that is down."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +44,7 @@ class Duplicate:
             return False
         return usage.pool != other.pool and usage.address != other.address
 
-    def for_pod(self) -> str:
+    def for_pod(self, down: DownNode = lambda _: None) -> str:
         """Return the text of the pod's event. It is readable in the pod's namespace, so it names no other tenant."""
         usage, other = self.usage, self.other
         if isinstance(other, str):
@@ -52,6 +55,8 @@ class Duplicate:
         advice = "delete this pod to get another" if usage.pool else "use addressFrom to give each pod its own address"
         if self.spans_networks:
             advice = SEPARATE_RANGES
+        elif node := failed_over_from([usage, other], down):
+            return f"{what} is also used by {who}, {unless_off(node)}; {node.advice}"
         return f"{what} is also used by {who}; {advice}"
 
     @property
@@ -176,19 +181,32 @@ def source_of(usage: Usage) -> str:
     return f"network {usage.definition}" if usage.definition else f"pool {usage.pool}"
 
 
-def problems(duplicates: Iterable[Duplicate]) -> list[Problem]:
+def failed_over_from(holders: Collection[Usage | str], down: DownNode) -> NodeState | None:
+    """Return a node that is down, if at most one of an address's holders is left without the pods of such nodes."""
+    nodes = [node for holder in holders if isinstance(holder, Usage) and (node := down(holder.node))]
+    if len(holders) - len(nodes) > 1:
+        return None
+    return min(nodes, key=lambda node: node.name, default=None)
+
+
+def unless_off(node: NodeState) -> str:
+    """Return the clause that qualifies such a duplicate. The node may only be cut off, so it is still reported."""
+    return f"unless node {node.name}, which is {node.summary}, is off"
+
+
+def problems(duplicates: Iterable[Duplicate], down: DownNode = lambda _: None) -> list[Problem]:
     """Return one problem for each IP address, but few enough to leave room in ``status`` for other kinds."""
     by_address: defaultdict[int, list[Duplicate]] = defaultdict(list)
     for each in sorted(duplicates, key=str):
         by_address[ipset.on_network(each.usage.address, "")].append(each)
-    found = [_problem(by_address[address]) for address in sorted(by_address)]
+    found = [_problem(by_address[address], down) for address in sorted(by_address)]
     if len(found) > _PROBLEMS:
         rest = found[_PROBLEMS - 1 :]
         found[_PROBLEMS - 1 :] = [replace(rest[0], message=f"{len(rest)} more addresses are used twice")]
     return found
 
 
-def _problem(duplicates: Sequence[Duplicate]) -> Problem:
+def _problem(duplicates: Sequence[Duplicate], down: DownNode) -> Problem:
     """Describe the last of the duplicates of one IP address. Others may be on another wire."""
     last = duplicates[-1]
     pair = {last.usage, last.other}
@@ -202,6 +220,8 @@ def _problem(duplicates: Sequence[Duplicate]) -> Problem:
     sources = {each.source for each in holders if isinstance(each, Usage)}
     if last.spans_networks:
         advice = SEPARATE_RANGES
+    elif node := failed_over_from(holders, down):
+        return Problem(reason=REASON, message=f"{message}, {unless_off(node)}", advice=node.advice)
     elif "pool" in sources:
         advice = "delete the pod that has it from a pool, or change a static address"
     elif "static" in sources:

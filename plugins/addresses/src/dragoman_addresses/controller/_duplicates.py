@@ -11,10 +11,11 @@ from prometheus_client.core import GaugeMetricFamily
 from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import REASON, Duplicate, problems
 from dragoman_addresses.controller._segments import Segments, segment_of
-from dragoman_addresses.controller._watches import BATCH_SECONDS
+from dragoman_addresses.controller._watches import BATCH_SECONDS, Watches
 from dragoman_addresses.controller.claims import Usage
 from dragoman_hookspecs import ApiRefused, Cluster, Context
 from dragoman_kit.controllers import WorkQueue, warn
+from dragoman_kit.nodes import NodeState
 
 _KEY = "duplicate addresses"
 _REPEAT_SECONDS = 300.0
@@ -26,7 +27,7 @@ _CONFIRM_SECONDS = 2.0
 class Duplicates:
     """A part of the controller."""
 
-    def __init__(self, cluster: Cluster, context: Context, segments: Segments) -> None:
+    def __init__(self, cluster: Cluster, context: Context, watches: Watches, segments: Segments) -> None:
         self._cluster = cluster
         self._context = context
         self._segments = segments
@@ -36,12 +37,21 @@ class Duplicates:
         self._since: dict[Usage, float] = {}
         self._confirmed: dict[Usage, Duplicate] = {}
         self._found: dict[Usage, Duplicate] = {}
-        self._changes = segments.follow(lambda: self._search_queue.add(_KEY, after=BATCH_SECONDS))
+        self._changes = segments.follow(self._search_soon)
+        self._nodes = watches.nodes
+        watches.on_any_change(self._search_soon, watches.nodes)
 
     def collect(self) -> Iterator[Metric]:
         """Yield the gauge that the alert watches."""
         count = len({ipset.on_network(each.address, "") for each in self._confirmed})
         yield GaugeMetricFamily("dragoman_duplicate_addresses", "IP addresses that are used twice on a network.", count)
+
+    def _search_soon(self) -> None:
+        self._search_queue.add(_KEY, after=BATCH_SECONDS)
+
+    def _down_node(self, name: str) -> NodeState | None:
+        node = self._nodes.get(name)
+        return node.state if node and node.state.is_down else None
 
     def _search(self, _key: str) -> None:
         changed, now = self._changes.take(), time.monotonic()
@@ -59,7 +69,7 @@ class Duplicates:
             self._search_queue.add(_KEY, after=_CONFIRM_SECONDS)
         for usage in self._confirmed.keys() - known.keys():
             self._event_queue.add(usage)
-        self._context.report_problems(problems(self._confirmed.values()))
+        self._context.report_problems(problems(self._confirmed.values(), self._down_node))
 
     def _write_event(self, usage: Usage) -> None:
         if (duplicate := self._confirmed.get(usage)) is None:
@@ -67,6 +77,6 @@ class Duplicates:
         self._event_queue.add(usage, after=_REPEAT_SECONDS)
         pod = {"apiVersion": "v1", "kind": "Pod", "namespace": usage.namespace, "name": usage.pod, "uid": usage.pod_uid}
         try:
-            warn(self._cluster, pod, REASON, duplicate.for_pod())
+            warn(self._cluster, pod, REASON, duplicate.for_pod(self._down_node))
         except ApiRefused as error:
             self._context.logger.warning("%s (no event could be written: %s)", duplicate, error)

@@ -40,7 +40,7 @@ class AddressController:
         watches = Watches(cluster, self._context.logger)
         segments = Segments(watches)
         accounting = Accounting(cluster, self._context_of(Accounting), watches, segments)
-        duplicates = Duplicates(cluster, self._context_of(Duplicates), segments)
+        duplicates = Duplicates(cluster, self._context_of(Duplicates), watches, segments)
         reservations = Reservations(cluster, self._context, watches, self._settings)
         restored = RestoredObjects(cluster, self._context, watches)
         dead_nodes = DeadNodes(cluster, self._context, watches, self._settings.grace_seconds)

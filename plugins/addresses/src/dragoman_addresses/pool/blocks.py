@@ -23,8 +23,9 @@ from urllib.parse import urlencode
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import API_VERSION, BLOCKS
-from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, api_path
+from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, ObjectKind, api_path
 
+ADDRESS_BLOCKS = ObjectKind(API_VERSION, "AddressBlock", "addressblocks")
 HOLDER_LABEL = "dragoman.dev/holder"
 SEGMENT_LABEL = "dragoman.dev/segment"
 SHUT_DOWN_LABEL = "dragoman.dev/node-shut-down"

@@ -35,6 +35,7 @@ from dragoman_allocator.pool_status.consumers import ConsumerState, consumer_sta
 from dragoman_explain._model.pods import Event, PodDetails, PriorityClass
 from dragoman_explain._model.report import Report
 from dragoman_explain._model.store import Key, Store, Unusable
+from dragoman_kit.nodes import NodeState
 
 _K = TypeVar("_K")
 _T = TypeVar("_T", bound=Struct)
@@ -140,6 +141,12 @@ class ClusterState:
     def node(self, name: str) -> Node:
         """Return a node, with nothing but its name if it was not given."""
         return self._nodes.get(name) or Node(metadata=Metadata(name=name))
+
+    def down_node(self, name: str) -> NodeState | None:
+        """Return the state of a node that is known to be down."""
+        manifest = self.store.objects.get(Key("Node", "", name))
+        state = NodeState.of(manifest.body) if manifest else None
+        return state if state and state.is_down else None
 
     def details(self, pod: Key) -> PodDetails:
         """Return more of a pod. Raises ``Unusable``."""

@@ -16,6 +16,7 @@ from dragoman_allocator.objects.pods import NodeAllocatableClaimStatus
 from dragoman_allocator.reasons import NodeReasons, RequestReasons, gist
 from dragoman_explain._model.pod_network import Running
 from dragoman_explain._model.store import Key
+from dragoman_kit.nodes import NodeState
 
 
 class State(StrEnum):
@@ -75,6 +76,7 @@ class NodeReport:
     nearest device, ``details`` are lines about near misses. ``permanent``: freeing devices would not help.
     ``doubtful``: it is undecided because the user may not read everything. ``short``: the requests that lack devices.
     ``unhealthy``: why their nearest devices are, or "" if that is unknown.
+    ``down``: the state of a node on which the subject would fit, if it were not down.
     """
 
     node: str
@@ -92,6 +94,7 @@ class NodeReport:
     doubtful: bool = False
     short: Sequence[RequestReasons] = ()
     unhealthy: Mapping[DeviceId, str] = field(default_factory=dict)
+    down: NodeState | None = None
 
     @property
     def fatal(self) -> bool:

@@ -41,6 +41,8 @@ def _agent_report(cluster: ClusterState, report: Report, objects: ObjectReader, 
     drivers = {result.driver for held in report.held for result in held.allocation.devices.results or ()}
     if driver not in drivers:
         return AgentReport()
+    if down := cluster.down_node(report.bound_to):
+        return AgentReport(why_unknown=f"the node is {down.summary}", has_expired=True)
     return AgentReport.read(cluster, objects, report.bound_to, driver)
 
 

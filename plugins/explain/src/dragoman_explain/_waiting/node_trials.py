@@ -73,6 +73,8 @@ class NodeTrial:
             return NodeReport(node=name, state=State.STUCK, text=str(error))
         reasons = self._explainer.explain(wanted, node, steps=self._steps, remedies=True)
         report = self._report(node, wanted, reasons)
+        if report.state is State.FITS and not self._bound_to and (down := self._cluster.down_node(name)):
+            return NodeReport(node=name, state=State.STUCK, text=f"the node is {down.summary}", down=down)
         if report.misfit and report.misfit.reasons.everywhere:
             reasons = report.misfit.reasons  # a selector fails as soon as a device is free
         return replace(report, rejections=selectors.rejections(self._cluster, wanted, node, reasons))

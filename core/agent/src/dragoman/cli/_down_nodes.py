@@ -1,0 +1,64 @@
+"""The nodes that are down, in ``dragoman status``. One problem replaces all that their stale objects suggest."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from dragoman.cli.cluster_objects import ClusterObjects
+from dragoman.model.claims.claim import Claim
+from dragoman.reporting.api_objects import Pod
+from dragoman.reporting.views import ProblemView
+from dragoman_kit.nodes import NODE_DOWN, NodeState
+from dragoman_kit.wording import some
+
+_SYMPTOMS = ("PodNotReady", "AgentDown")
+
+
+class DownNodes:
+    """Those that are among the ``known`` nodes of the driver, or have one of its ``pods``."""
+
+    def __init__(self, found: ClusterObjects, known: Collection[str], pods: Sequence[Pod]) -> None:
+        self._is_checked = found.down_nodes is not None
+        self._pods = pods
+        ours = {*known, *(pod.spec.node_name for pod in pods)}
+        self._states = {name: state for name, state in (found.down_nodes or {}).items() if name in ours}
+
+    def __contains__(self, node: str) -> bool:
+        return node in self._states
+
+    @property
+    def have_every_controller(self) -> bool:
+        """Whether the controller has pods, and all of them are on these nodes."""
+        nodes = self._controller_nodes()
+        return bool(nodes) and nodes <= self._states.keys()
+
+    def pods_elsewhere(self) -> list[Pod]:
+        """Return the pods of other nodes."""
+        return [pod for pod in self._pods if pod.spec.node_name not in self]
+
+    def claims_elsewhere(self, claims: Sequence[Claim], driver: str) -> list[Claim]:
+        """Return the claims of other nodes."""
+        return [claim for claim in claims if not any(result.pool in self for result in claim.results_of(driver))]
+
+    def problems(self) -> Iterator[ProblemView]:
+        """Nodes in the same state share a problem."""
+        groups: dict[str, list[NodeState]] = defaultdict(list)
+        for _, state in sorted(self._states.items()):
+            groups[state.summary].append(state)
+        for summary, states in groups.items():
+            names = [state.name for state in states]
+            message = f"node {some(names)}: {summary}"
+            if self.have_every_controller and self._controller_nodes().intersection(names):
+                message += "; the controller has not moved from there yet"
+            example = replace(states[0], name="NAME") if len(states) > 1 else states[0]
+            yield ProblemView(reason=NODE_DOWN, message=message, advice=example.advice)
+
+    def notes(self, problems: Sequence[ProblemView]) -> Iterator[str]:
+        """Say so if a problem may come from a node whose state is unknown."""
+        if not self._is_checked and any(problem.reason in _SYMPTOMS for problem in problems):
+            yield "whether a whole node is down was not checked: you may not list nodes"
+
+    def _controller_nodes(self) -> set[str]:
+        return {pod.spec.node_name for pod in self._pods if pod.component == "controller"}

@@ -1,0 +1,95 @@
+"""Finds, for ``dragoman explain``, the node that is down and has the address that a pod waits for."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Iterator
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller._conflicts import DownNode
+from dragoman_addresses.controller._watches import block_record
+from dragoman_addresses.controller.claims import usages
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, IPAM_CLAIM, Owner, Reservation
+from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS
+from dragoman_addresses.spec import Pool, StoredPool
+from dragoman_hookspecs import Cause, ExplainSubject, JsonObject, ObjectReader
+from dragoman_kit.commands.kinds import ADDRESS_POOLS, NODES, RESOURCE_CLAIMS
+from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.nodes import NODE_DOWN, NodeState
+
+
+def down_nodes(objects: ObjectReader) -> DownNode:
+    """Return a function that lists the Nodes when it is first called."""
+
+    @functools.cache
+    def by_name() -> dict[str, NodeState]:
+        return {node.name: node for node in map(NodeState.of, objects.list(NODES) or ()) if node.is_down}
+
+    return lambda name: by_name().get(name)
+
+
+def held_by(node: NodeState, what: str) -> Cause:
+    """Return the cause for a pod that needs ``what`` from that node."""
+    return Cause(text=f"node {node.name} is {node.summary}, and still has {what}", advice=node.advice, reason=NODE_DOWN)
+
+
+def awaited_node(request: ExplainSubject, parameters: JsonObject, down: DownNode) -> Cause | None:
+    """Return the cause for a device that has no address from its pool yet. Raises like ``ipset.number``."""
+    name = text_at(parameters, "addressFrom", "pool")
+    for body in request.objects.list(ADDRESS_POOLS) or ():
+        if body["metadata"]["name"] != name:
+            continue
+        for holder, what in _holders(request, parameters, body):
+            if node := down(holder):
+                return held_by(node, what)
+    return None
+
+
+def _holders(request: ExplainSubject, parameters: JsonObject, body: JsonObject) -> Iterator[tuple[str, str]]:
+    """Yield the nodes that have what the device needs from this AddressPool, each with a name for that."""
+    pool = StoredPool.of(body).pool
+    if not isinstance(pool, Pool):
+        return
+    if reservations := list(_reservations(request, parameters, pool)):
+        for reservation in reservations:
+            yield from ((holder.node, "this pod's stable address") for holder in reservation.holders)
+    elif requested := parameters.get("requestedAddresses"):
+        for text in requested:
+            nodes = _nodes_with(request.objects, IpSet.of([ipset.number(text, pool.network)]))
+            yield from ((node, f"the requested address {text}") for node in nodes)
+    elif _is_exhausted(object_at(body, "status")):
+        for usable in pool.usable.values():
+            nodes = _nodes_with(request.objects, usable)
+            yield from ((node, f"addresses of {pool.title}, which has no others left") for node in nodes)
+
+
+def _is_exhausted(status: JsonObject) -> bool:
+    """Nodes that run return their free addresses when none is unclaimed."""
+    return status.get("free") == 0 or status.get("unclaimed") == 0
+
+
+def _reservations(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Iterator[Reservation]:
+    ipam_claim = text_at(parameters, "ipamClaim", "name")
+    if not (ipam_claim or pool.stable):
+        return
+    for reservation in map(Reservation, request.objects.list(ADDRESS_RESERVATIONS) or ()):
+        is_near = reservation.pool == pool.name and reservation.namespace == request.subject["metadata"]["namespace"]
+        if is_near and _belongs_to_subject(reservation.owner, request, ipam_claim):
+            yield reservation
+
+
+def _belongs_to_subject(owner: Owner, request: ExplainSubject, ipam_claim: str) -> bool:
+    if owner.kind == IPAM_CLAIM:
+        return owner.name == ipam_claim
+    candidates = request.claims if owner.ordinal is None else [request.subject]
+    return any(body["metadata"]["name"] == owner.instance for body in candidates)
+
+
+def _nodes_with(objects: ObjectReader, addresses: IpSet) -> Iterator[str]:
+    """Blocks also show the unused addresses of a node, but a dump may have only claims."""
+    if blocks := objects.list(ADDRESS_BLOCKS):
+        yield from (block.node for block in map(block_record, blocks) if addresses.within(block.network))
+        return
+    for claim in objects.list(RESOURCE_CLAIMS) or ():
+        yield from (usage.node for usage in usages(claim) if usage.address in addresses)
