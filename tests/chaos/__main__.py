@@ -22,7 +22,7 @@ log = logging.getLogger("chaos")
 
 def main() -> int:
     arguments = _arguments()
-    endless = schedule.faults(arguments.seed, NODES, arguments.restore_every)
+    endless = schedule.faults(arguments.seed, NODES, arguments.restore_every, arguments.lose_every)
     if arguments.faults is None:
         faults = list(itertools.takewhile(lambda fault: fault.at < arguments.minutes * 60, endless))
     else:
@@ -54,7 +54,7 @@ def main() -> int:
     log.error("violations:\n%s", "\n".join(f"  {finding}" for finding in outcome.violations))
     flags = f" --plant {arguments.plant}" if arguments.plant else ""
     flags += " --separate-cdi-specs" if arguments.separate_cdi_specs else ""
-    flags += f" --restore-every {arguments.restore_every}"
+    flags += f" --restore-every {arguments.restore_every} --lose-every {arguments.lose_every}"
     log.error("FAILED; logs are in %s; repeat with --seed %d --faults %d%s", logs, arguments.seed, len(faults), flags)
     return 1
 
@@ -72,6 +72,13 @@ def _arguments() -> argparse.Namespace:
         metavar="N",
         help="back up and restore etcd after this many other faults (default: %(default)s)",
     )
+    parser.add_argument(
+        "--lose-every",
+        type=int,
+        default=schedule.LOSE_EVERY,
+        metavar="N",
+        help="lose a node and taint it after this many other faults (default: %(default)s)",
+    )
     parser.add_argument("--plant", choices=planted.BUGS, help="run agents that have this bug")
     parser.add_argument("--separate-cdi-specs", action="store_true", help="turn singleCdiSpec off")
     parser.add_argument("--keep-going", action="store_true", help="go on after a violation, and always keep the logs")
@@ -79,6 +86,8 @@ def _arguments() -> argparse.Namespace:
     arguments = parser.parse_args()
     if min(arguments.faults or 0, arguments.restore_every) < 0 or not 0 <= arguments.minutes < float("inf"):
         parser.error("--faults, --restore-every and --minutes must be 0 or more, and finite")
+    if arguments.lose_every < 1:
+        parser.error("--lose-every must be 1 or more")
     return arguments
 
 

@@ -19,7 +19,8 @@ from typing import Any
 from tests.chaos import kernel, processes
 from tests.chaos.installation import SINGLE_CDI_SPEC
 from tests.chaos.loop import Loop
-from tests.chaos.schedule import Fault
+from tests.chaos.lost_nodes import lose_node
+from tests.chaos.schedule import LOSS, Fault
 from tests.chaos.supervisor import NETWORK, POWER, Supervisor
 from tests.cluster.harness.api import Api, ApiError
 from tests.cluster.harness.nodes import parts
@@ -70,6 +71,7 @@ class Injector:
         # Helm leaves a release locked if it loses the API server half way, so those two never overlap. Rollouts do.
         self._api = threading.Lock()
         self._turns = dict.fromkeys(("upgrade", "rollback"), threading.Lock()) | {"api-outage": threading.Lock()}
+        self._turns[LOSS] = threading.Lock()
         self._state_faults: set[int] = set()
         self._stack = contextlib.ExitStack()
 
@@ -157,6 +159,7 @@ class Injector:
             "kill-controller": lambda: self._signal(self._cluster.nodes, "controller", signal.SIGKILL),
             "api-outage": lambda: self.control_plane_down(["kube-apiserver"]),
             "delete-node": lambda: self._delete_node(node),
+            LOSS: lambda: self._lose_node(node),
             "upgrade": lambda: self._upgrade(fault),
             "rollback": self._rollback,
             "lost-state": lambda: self._replace_state(fault, node, with_copy=False),
@@ -180,6 +183,12 @@ class Injector:
         yield
         with self._workers[node.name].down("kubelet"):
             pass  # it registers only when it starts
+
+    @contextlib.contextmanager
+    def _lose_node(self, node: Node) -> Iterator[None]:
+        yield  # first, so that the log has the fault's beginning
+        with contextlib.closing(self._cluster.connect()) as api:
+            lose_node(api, self._workers[node.name], returns_tainted=self.done[LOSS] % 2 == 0)
 
     @contextlib.contextmanager
     def _replace_state(self, fault: Fault, node: Node, *, with_copy: bool) -> Iterator[None]:

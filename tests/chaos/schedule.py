@@ -50,7 +50,10 @@ RESTORE_EVERY = ROUND + 4
 """Other faults from a restore to the next backup. A run of three minutes ends before the first."""
 _UNDONE = 4
 """Faults between a backup and its restore."""
-_REPLACE_AGENTS = ("upgrade", "rollback", "delete-node")
+LOSS = "lost-node"
+LOSE_EVERY = RESTORE_EVERY + 2 * _UNDONE
+"""Other faults between two losses of a node. Each takes minutes, so a run of three minutes ends before the first."""
+_REPLACE_AGENTS = ("upgrade", "rollback", "delete-node", LOSS)
 
 
 @dataclass(frozen=True)
@@ -67,10 +70,18 @@ class Fault:
         return f"#{self.number} at {self.at:.1f} s: {self.kind}, node {self.node + 1}, for {self.seconds:.1f} s"
 
 
-def faults(seed: int, nodes: int, restore_every: int = RESTORE_EVERY) -> Iterator[Fault]:
+def faults(seed: int, nodes: int, restore_every: int = RESTORE_EVERY, lose_every: int = LOSE_EVERY) -> Iterator[Fault]:
     """Yield faults without end. A longer run begins like a shorter one."""
-    for number, fault in enumerate(_with_restores(_rounds(seed, nodes), restore_every), start=1):
+    others = _with_losses(_rounds(seed, nodes), lose_every)
+    for number, fault in enumerate(_with_restores(others, restore_every), start=1):
         yield replace(fault, number=number)
+
+
+def _with_losses(others: Iterator[Fault], every: int) -> Iterator[Fault]:
+    for count, fault in enumerate(others, start=1):
+        yield fault
+        if count % every == 0:
+            yield replace(fault, kind=LOSS, seconds=0)
 
 
 def _with_restores(others: Iterator[Fault], every: int) -> Iterator[Fault]:

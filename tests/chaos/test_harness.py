@@ -34,6 +34,11 @@ def test_three_minutes_have_every_kind_of_fault_and_some_overlap(seed):
     assert any(one.at + one.seconds > following.at for one, following in itertools.pairwise(faults))
 
 
+@pytest.mark.parametrize("seed", range(5))
+def test_a_hundred_faults_lose_a_node(seed):
+    assert schedule.LOSS in {fault.kind for fault in first(seed, 100)}
+
+
 def test_each_restore_follows_a_backup_with_no_new_agent_pod_in_between():
     kinds = " ".join(fault.kind for fault in itertools.islice(schedule.faults(1, 3, restore_every=3), 297))
     spans = [span.partition(schedule.RESTORE) for span in kinds.split(schedule.BACKUP)[1:]]
