@@ -10,7 +10,7 @@ import yaml
 from dragoman.builtin.node_config import last_applied
 from dragoman.cli import cluster_devices, descriptors
 from dragoman.cli.cluster_objects import ClusterObjects, decode_claims
-from dragoman.cli.cluster_overview import overview
+from dragoman.cli.status.cluster_overview import overview
 from dragoman.config.documents import check_document
 from dragoman_addresses import pool_provider
 from dragoman_addresses.spec import BLOCKS, POOLS

@@ -16,9 +16,9 @@ import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.cluster_objects import ClusterObjects
-from dragoman.cli.cluster_overview import overview
 from dragoman.cli.commands.controller import Address
 from dragoman.cli.main import main
+from dragoman.cli.status.cluster_overview import overview
 from dragoman.controller.host import ControllerHost, ListenFailed, NoControllers
 from dragoman.controller.leader_election import Lease
 from dragoman.controller.metrics import Readiness

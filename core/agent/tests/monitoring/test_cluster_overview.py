@@ -8,9 +8,9 @@ import sys
 import pytest
 
 from dragoman.cli.cluster_objects import ClusterObjects
-from dragoman.cli.cluster_overview import node_overview, overview
 from dragoman.cli.commands.status import screen
 from dragoman.cli.formats import plain
+from dragoman.cli.status.cluster_overview import node_overview, overview
 from dragoman_kit.nodes import NodeState
 from dragoman_testkit.sandbox.apiserver import ApiServer
 

@@ -22,11 +22,12 @@ from typing import Any
 import click
 import msgspec
 
-from dragoman.cli import cluster_objects, cluster_overview, command_plugins, descriptors
+from dragoman.cli import cluster_objects, command_plugins, descriptors
 from dragoman.cli.agent_client import ask
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Scope, scope_options
-from dragoman.cli.status_plugins import StatusPlugins
+from dragoman.cli.status import cluster_overview
+from dragoman.cli.status.plugins import StatusPlugins
 from dragoman.config.redaction import redact_settings
 from dragoman_hookspecs import Cluster, Descriptor, DragomanError, JsonObject
 from dragoman_kit.commands import kinds

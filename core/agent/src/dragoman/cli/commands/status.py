@@ -12,12 +12,13 @@ from typing import Any
 import click
 import msgspec
 
-from dragoman.cli import cluster_objects, cluster_overview
+from dragoman.cli import cluster_objects
 from dragoman.cli.agent_client import ask_for
 from dragoman.cli.formats import dump, output_option, plain
 from dragoman.cli.options import Options
 from dragoman.cli.scope import Scope, scope_options
-from dragoman.cli.status_plugins import StatusPlugins
+from dragoman.cli.status import cluster_overview
+from dragoman.cli.status.plugins import StatusPlugins
 from dragoman.config.kinds import FRAGMENTS_POOL
 from dragoman.reporting.views import (
     ClusterOverview,

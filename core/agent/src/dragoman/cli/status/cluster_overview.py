@@ -13,8 +13,8 @@ from typing import Final
 import msgspec
 
 from dragoman.cli import cluster_devices
-from dragoman.cli._down_nodes import DownNodes
 from dragoman.cli.cluster_objects import ClusterObjects, decode
+from dragoman.cli.status.down_nodes import DownNodes
 from dragoman.config.spelling import suggestion
 from dragoman.model.causes import NO_FACTS, OptionalFacts
 from dragoman.model.claims.claim import Claim
