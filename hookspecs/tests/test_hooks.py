@@ -66,7 +66,7 @@ def test_every_request_belongs_to_a_hook() -> None:
     own = {each.__name__ for each in classes if dataclasses.is_dataclass(each) and each.__module__ in modules}
     parts = {"MetadataClaim", "MetadataDevice", "PodDevice", "Attachment", "ClaimDevice", "DeviceDescription", "Pod"}
     of_explainers = {"ObjectKind", "ExplainSubject", "ExplainStatus", "NetworkSummary", "Cause", "Origin", "Fact"}
-    assert own - parts - of_explainers == {
+    assert own - parts - of_explainers - {"Reference"} == {
         request_of(name) for name, spec in SPECS.items() if inspect.signature(spec).parameters
     }
 

@@ -60,6 +60,28 @@ CheckObjects = Callable[[Sequence[JsonObject]], Iterable[Iterable[Fault]]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Reference:
+    """A name in an object, which ``dragoman config check`` looks for in its input. Since 0.1.5.
+
+    The command warns if the input has the name only nearly, in another namespace, or as another kind.
+
+    ``path``: where the name stands in the object.
+    ``name``: the name. An empty one is ignored.
+    ``kinds``: what may have that name: a kind of object, ``container port``, or ``KEY label`` for a label of pods.
+    ``namespace``: where the target must be; empty for anywhere.
+    ``mistaken_for``: kinds that users name here by mistake, each with advice that continues "to use that,".
+    ``effect``: what happens without the target, if users would not notice it.
+    """
+
+    path: str
+    name: str
+    kinds: tuple[str, ...]
+    namespace: str = ""
+    mistaken_for: tuple[tuple[str, str], ...] = ()
+    effect: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RegisterChecks:
     """``add(api_version, kind, check)`` registers a check; call it once for each version of the kind.
 
@@ -71,10 +93,14 @@ class RegisterChecks:
     ``add("*", "*", check)`` registers a check of pods and of workloads of any kind.
     ``add_matching(pattern, check)`` registers a check of the documents in whose text a regular expression is found.
     They may be of any kind or of none, as a chart's values are. The pattern must match both the file and the JSON.
+
+    ``add_references(find)``, since 0.1.5, has names followed. After the checks, ``find(object)`` gets each object of
+    any kind, unvalidated, and returns a ``Reference`` for each name in it.
     """
 
     add: Callable[[str, str, CheckObjects], None]
     add_matching: Callable[[str, CheckObjects], None] = lambda *_: None
+    add_references: Callable[[Callable[[JsonObject], Iterable[Reference]]], None] = lambda _: None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -152,6 +152,8 @@ class DeviceManager(Descriptor):
     of the manager's attributes that are known, and the parameters as unchecked JSON.
     ``device_names``: since 0.1.4, a pure function that gets its settings, and returns the names of all devices
     that they can offer, or None if that depends on the node. ``dragoman config diff`` then knows which devices go.
+    ``request_lists``: since 0.1.5, its parameters that list other requests of the claim. ``dragoman config check``
+    then finds a name that no request has.
     """
 
     type: str
@@ -166,6 +168,7 @@ class DeviceManager(Descriptor):
     reach: Literal["pod", "node", "network"] = "network"
     device_nodes: Callable[[Mapping[str, object], JsonObject], Iterable[str]] | None = None
     device_names: Callable[[Any], Iterable[str] | None] | None = None
+    request_lists: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -14,6 +14,7 @@ from dragoman_hookspecs._cluster import Cluster, Connect, Connection, RunControl
 from dragoman_hookspecs._command_requests import (
     CheckObjects,
     CheckParameters,
+    Reference,
     RegisterBundle,
     RegisterChecks,
     RegisterCommands,
@@ -66,6 +67,7 @@ __all__ = [
     "PruneMetadata",
     "RecoverAddresses",
     "RecoverDevices",
+    "Reference",
     "RegisterBundle",
     "RegisterChecks",
     "RegisterCommands",

@@ -7,10 +7,9 @@ from collections.abc import Iterator, Sequence
 from dragoman_addresses import ipset
 from dragoman_addresses.settings import pool_name_error
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, is_on_link_default, read_pool
-from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, Reference, RegisterChecks
 from dragoman_kit.commands import kinds
 from dragoman_kit.schema import unknown_key
-from dragoman_kit.wording import similar_names
 
 LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024}
 """The longest lists that the CRD accepts."""
@@ -20,34 +19,13 @@ _NOT_CREATED = "9999-12-31T23:59:59Z"
 
 
 def register(request: RegisterChecks) -> None:
-    """Add the checks. That of pools comes first, because the others use their names."""
-    checker = _Checker()
-    request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, checker.pools)
-    for kind in (kinds.DEVICE_CLASSES, kinds.RESOURCE_CLAIMS, kinds.CLAIM_TEMPLATES):
-        for version in kinds.collection_paths(kind):
-            request.add(version, kind.kind, checker.references)
+    """Add the check of pools, and have their names followed."""
+    request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, check_pools)
+    request.add_references(_pool_references)
 
 
-class _Checker:
-    def __init__(self) -> None:
-        self._names: set[str] = set()
-
-    def pools(self, objects: Sequence[JsonObject]) -> list[list[Fault]]:
-        self._names = {_as_stored(each)["metadata"]["name"] for each in objects}
-        return check_pools(objects)
-
-    def references(self, objects: Sequence[JsonObject]) -> list[list[Fault]]:
-        return [list(self._near_misses(each)) for each in objects]
-
-    def _near_misses(self, body: JsonObject) -> Iterator[Fault]:
-        """A name that is like none of the given pools may well be in the cluster."""
-        for path, name in _pool_references(body):
-            if name not in self._names and (similar := similar_names(name, sorted(self._names))):
-                yield ConfigWarning(path, f"{name} is not among the AddressPools; did you mean {similar[0]}?")
-
-
-def _pool_references(body: JsonObject) -> Iterator[tuple[str, str]]:
-    """Yield the path and value of each ``addressFrom.pool`` in a class, claim or template."""
+def _pool_references(body: JsonObject) -> Iterator[Reference]:
+    """Yield each ``addressFrom.pool`` in a class, claim or template."""
     match body.get("spec"):
         case {"config": list(entries)}:
             path = "spec.config"
@@ -60,7 +38,8 @@ def _pool_references(body: JsonObject) -> Iterator[tuple[str, str]]:
     for index, entry in enumerate(entries):
         match entry:
             case {"opaque": {"parameters": {"addressFrom": {"pool": str(name)}}}}:
-                yield f"{path}[{index}].opaque.parameters.addressFrom.pool", name
+                place = f"{path}[{index}].opaque.parameters.addressFrom.pool"
+                yield Reference(path=place, name=name, kinds=(kinds.ADDRESS_POOLS.kind,))
 
 
 def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:

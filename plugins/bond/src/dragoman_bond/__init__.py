@@ -17,6 +17,7 @@ plugin = DeviceManager(
     applies=LINK_PARAMETERS - {"inherit"},
     parameters=BondParameters,
     check_parameters=check_with_warnings,
+    request_lists=("members",),
     own_mac=lambda allocation: own(allocation.parameters).sets_macs,
     concurrent=16,  # An attach may wait for DHCP.
     attributes=frozenset({"ifName", "entry"}),

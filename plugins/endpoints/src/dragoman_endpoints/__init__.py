@@ -26,9 +26,10 @@ class _Checks:
     @hookimpl
     def register_checks(self, request: RegisterChecks) -> None:
         """Register the check of Services."""
-        from dragoman_endpoints._checks import check_services  # noqa: PLC0415 - too slow for --help
+        from dragoman_endpoints._checks import check_services, references  # noqa: PLC0415 - too slow for --help
 
         request.add("v1", "Service", check_services)
+        request.add_references(references)
 
 
 controller = Controller(settings_key="endpoints", create=_Plugin)

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from dragoman_endpoints import _selector
 from dragoman_endpoints._objects import NETWORK, SELECTOR, checked_selector
-from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
-from dragoman_kit.json_access import object_at
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, Reference
+from dragoman_kit.json_access import list_at, object_at, text_at
 from dragoman_kit.schema import dotted, unknown_key
 
 _KEYS = (NETWORK, SELECTOR)
@@ -15,6 +16,31 @@ _KEYS = (NETWORK, SELECTOR)
 def check_services(objects: Sequence[JsonObject]) -> list[list[Fault]]:
     """Return each Service's errors and warnings. One without our annotations has none."""
     return [list(_faults(body)) for body in objects]
+
+
+def references(body: JsonObject) -> Iterator[Reference]:
+    """Yield an annotated Service's network and pod labels, and the Service of a StatefulSet with claims."""
+    namespace = text_at(body, "metadata", "namespace")
+    if body.get("kind") == "StatefulSet" and list_at(body, "spec", "template", "spec", "resourceClaims"):
+        service = text_at(body, "spec", "serviceName")
+        yield Reference(path="spec.serviceName", name=service, kinds=("Service",), namespace=namespace)
+    if body.get("kind") != "Service":
+        return
+    of_network, _, name = text_at(body, "metadata", "annotations", NETWORK).strip().rpartition("/")
+    yield Reference(
+        path=dotted(("metadata", "annotations", NETWORK)),
+        name=name,
+        kinds=("NetworkAttachmentDefinition",) if of_network else ("DeviceClass", "NetworkAttachmentDefinition"),
+        namespace=of_network or namespace,
+    )
+    try:
+        selector = _selector.parse(text_at(body, "metadata", "annotations", SELECTOR))
+    except ValueError:
+        return  # the check reports it
+    path = dotted(("metadata", "annotations", SELECTOR))
+    for condition in selector.match_expressions:
+        for value in condition.values:
+            yield Reference(path=path, name=value, kinds=(f"{condition.key} label",), namespace=namespace)
 
 
 def _faults(body: JsonObject) -> Iterator[Fault]:

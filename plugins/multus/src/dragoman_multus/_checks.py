@@ -10,9 +10,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, Reference, RegisterChecks
 from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.json_access import object_at
+from dragoman_kit.schema import json_errors
 from dragoman_kit.wording import similar_names
 from dragoman_multus._controller.conflicts import Footprints, footprint
 from dragoman_multus._definition import addressing, translate
@@ -37,6 +38,7 @@ def register(request: RegisterChecks) -> None:
     request.add_matching(_CLAIMS_AND_CLASSES, checker.claims)
     request.add("*", "*", checker.workloads)
     request.add_matching(mentions.KEY_PATTERN, checker.other_documents)
+    request.add_references(checker.references)
 
 
 class _Checker:
@@ -75,6 +77,22 @@ class _Checker:
             [ConfigWarning(fault.path, fault.message, location=fault.location) for fault in self._document(body)]
             for body in bodies
         ]
+
+    def references(self, body: JsonObject) -> Iterator[Reference]:
+        """Yield the networks that no check has looked up: those of KubeVirt and Rook, or all if none is defined."""
+        if json_errors(body):
+            return
+        for mention in mentions.find(body):
+            if isinstance(mention.value, str) and (mention.program or not self._networks):
+                with contextlib.suppress(InvalidConfig):
+                    for attachment in parse_annotation(mention.value, mention.namespace or "default"):
+                        yield Reference(
+                            path=mention.path,
+                            name=attachment.network.name,
+                            kinds=("NetworkAttachmentDefinition",),
+                            namespace=attachment.network.namespace if mention.namespace else "",
+                            mistaken_for=(("DeviceClass", "give the pod a claim for it in resourceClaims"),),
+                        )
 
     def _document(self, body: JsonObject) -> Iterator[Fault]:
         templates = pod_templates(body, include_missing=True) if "kind" in body and "apiVersion" in body else []

@@ -6,7 +6,7 @@ that is named after a plugin's settings key is that plugin's section.
 
 from __future__ import annotations
 
-import contextlib
+import re
 from collections.abc import Iterator
 from typing import Any, Final, NamedTuple
 
@@ -36,14 +36,25 @@ _COMPONENT_KINDS: Final = {
     "controller": "Deployment",
     "class": "DeviceClass",
 }
+_CHART_KEY: Final = r"chart|repository|chartRef:[\s{]+(?:kind: \w+[,\s]+)?name"
+_SIGNS_OF_VALUES: Final = (
+    rf"^[ \t]*{MANAGER_PART}:",
+    rf"^(?:deviceClasses|{NAME}):",
+    rf"""\b(?:{_CHART_KEY}): ["']?(?:\S*/)?{NAME}(?![\w./-])""",
+)
 
 
 class Values(NamedTuple):
-    """The chart's values, and their ``path`` in the document. ``elsewhere``: the key that refers to further ones."""
+    """The chart's values, and their ``path`` in the document. ``elsewhere``: the key that refers to further ones.
+
+    ``error``: why they cannot be read. ``unparsed`` then has their text.
+    """
 
     path: str
     data: JsonObject
     elsewhere: str = ""
+    error: str = ""
+    unparsed: str = ""
 
 
 def component(body: JsonObject) -> str:
@@ -75,16 +86,21 @@ def environment(workload: JsonObject) -> dict[str, str]:
 
 
 def find_values(document: JsonObject, installed: Installed, *, is_named: bool = False) -> list[Values]:
-    """Return our values in a values file, a HelmRelease or an Application. ``is_named``: the user chose this file."""
+    """Return our values in a values file, or in an object that holds some. ``is_named``: the user chose this file."""
     found = []
     for chart, values in _candidates(document):
-        is_our_chart = chart.rstrip("/").rpartition("/")[2] == NAME
+        is_our_chart = chart.rstrip("/").rpartition("/")[2] == NAME or resembles_values(values.unparsed)
         if nested := object_at(values.data, NAME):  # in a parent chart
             if _has_only_our_keys(nested) or _is_unmistakable(nested, installed):
                 found.append(values._replace(path=schema.below(values.path, NAME), data=nested))
         elif is_our_chart or _is_unmistakable(values.data, installed) or (is_named and _has_only_our_keys(values.data)):
             found.append(values)
     return found
+
+
+def resembles_values(text: str) -> bool:
+    """Return whether YAML that cannot be parsed names our chart or image, or has a key that only our values have."""
+    return any(re.search(sign, text, re.MULTILINE) for sign in _SIGNS_OF_VALUES)
 
 
 def _candidates(document: JsonObject) -> Iterator[tuple[str, Values]]:
@@ -96,19 +112,29 @@ def _candidates(document: JsonObject) -> Iterator[tuple[str, Values]]:
         case "HelmRelease":
             chart = text_at(spec, "chart", "spec", "chart") or text_at(spec, "chartRef", "name")
             elsewhere = "spec.valuesFrom" if spec.get("valuesFrom") else ""
-            yield chart, Values("spec.values", object_at(spec, "values"), elsewhere)
+            yield chart, _read("spec.values", spec.get("values"), elsewhere)
+        case "HelmChart" if "valuesContent" in spec:  # of k3s and RKE2; Flux's kind of this name has no values
+            yield text_at(spec, "chart"), _read("spec.valuesContent", spec["valuesContent"])
+        case "ConfigMap":  # under the default key of Flux's valuesFrom
+            yield "", _read("data.values.yaml", text_at(document, "data", "values.yaml"))
         case "Application":
             sources = {f"spec.sources[{index}]": source for index, source in enumerate(list_at(spec, "sources"))}
             for path, source in (sources or {"spec.source": spec.get("source")}).items():
                 helm = object_at(source, "helm")
                 key = "valuesObject" if "valuesObject" in helm else "values"
                 elsewhere = " and ".join(f"{path}.helm.{more}" for more in ("valueFiles", "parameters") if more in helm)
-                with contextlib.suppress(documents.DocumentError):  # the object then counts as not checked
-                    yield text_at(source, "chart"), Values(f"{path}.helm.{key}", _parsed(helm.get(key)), elsewhere)
+                yield text_at(source, "chart"), _read(f"{path}.helm.{key}", helm.get(key), elsewhere)
 
 
-def _parsed(values: Any) -> JsonObject:
-    return object_at(next(iter(documents.parse(values.encode())), None) if isinstance(values, str) else values)
+def _read(path: str, given: Any, elsewhere: str = "") -> Values:
+    text = given if isinstance(given, str) else ""
+    try:
+        data = next(iter(documents.parse(text.encode(errors="replace"))), None) if isinstance(given, str) else given
+    except documents.DocumentError as error:
+        return Values(path, {}, error=f"the values in this string cannot be read: {error}", unparsed=text)
+    if not isinstance(data, dict | None):
+        return Values(path, {}, error="the values must be an object", unparsed=text)
+    return Values(path, data or {}, elsewhere)
 
 
 def _has_only_our_keys(values: JsonObject) -> bool:

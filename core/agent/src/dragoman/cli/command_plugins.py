@@ -25,6 +25,7 @@ from dragoman_hookspecs import (
     Context,
     Explainer,
     JsonObject,
+    Reference,
     RegisterBundle,
     RegisterChecks,
     RegisterCommands,
@@ -44,6 +45,17 @@ class KindCheck:
     kind: str
     check: CheckObjects
     pattern: re.Pattern[str] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ReferenceFinder:
+    """A plugin's function that finds the names in an object."""
+
+    owner: str
+    find: Callable[[JsonObject], Iterable[Reference]]
+
+
+PluginCheck = KindCheck | ReferenceFinder
 
 
 def commands(
@@ -68,9 +80,9 @@ def commands(
     return found, problems
 
 
-def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[KindCheck], list[str]]:
+def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[PluginCheck], list[str]]:
     """Return the plugins' checks, and a warning for each that is left out."""
-    found: list[KindCheck] = []
+    found: list[PluginCheck] = []
     problems: list[str] = []
     for owner, arguments in _registered("register_checks", _checks_request, entries, problems):
         match arguments:
@@ -78,6 +90,8 @@ def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[KindCheck]
                 found.append(KindCheck(owner, api_version, kind, check))
             case re.Pattern() as pattern, check if callable(check):
                 found.append(KindCheck(owner, "*", "*", check, pattern))
+            case find if callable(find):
+                found.append(ReferenceFinder(owner, find))
             case _:
                 problems.append(f"{owner} registered {arguments!r}, which is not an API version, a kind and a function")
     return found, problems
@@ -132,6 +146,7 @@ def _checks_request(collect: Callable[[object], None]) -> RegisterChecks:
     return RegisterChecks(
         add=lambda api_version, kind, check: collect((api_version, kind, check)),
         add_matching=lambda pattern, check: collect((re.compile(pattern), check)),
+        add_references=collect,
     )
 
 

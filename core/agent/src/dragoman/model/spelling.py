@@ -23,6 +23,11 @@ def near_miss(name: str, known: Iterable[str]) -> str | None:
     return min(close, key=errors.__getitem__, default=None)
 
 
+def is_typo(name: str, known: str) -> bool:
+    """Like ``near_miss`` for one name that a user chose, in which another last label makes another name."""
+    return name != known and _typing_errors(letters(name), letters(known)) <= _allowed_errors(known)
+
+
 def letters(name: str) -> str:
     """Return a name in lower case and without separators."""
     return re.sub(r"[-_.\s]", "", name.lower())

@@ -1,4 +1,4 @@
-"""The API server's rules for the parts of a pod spec that decide which devices it gets (core/v1 of 1.37)."""
+"""The API server's rules for the parts of a pod spec that decide which devices it gets (core/v1 of 1.38)."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ _FIELDS: Final = {
     "PodSpec": """
         activeDeadlineSeconds affinity automountServiceAccountToken containers:Container dnsConfig dnsPolicy
         enableServiceLinks ephemeralContainers evictionResponders hostAliases hostIPC hostNetwork hostPID hostUsers
-        hostname hostnameOverride imagePullSecrets initContainers:Container nodeName nodeSelector os overhead
+        hostname hostnameOverride imagePullSecrets initContainers:Container nodeName nodeSelector os overhead podNetwork
         preemptionPolicy priority priorityClassName readinessGates resourceClaims:PodClaim resources:Resources
         restartPolicy runtimeClassName schedulerName schedulingGates schedulingGroup securityContext serviceAccount
         serviceAccountName setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations
         topologySpreadConstraints volumes workloadRef""",
     "Container": """
-        args command env envFrom image imagePullPolicy lifecycle livenessProbe name ports readinessProbe resizePolicy
-        resources:Resources restartPolicy restartPolicyRules securityContext startupProbe stdin stdinOnce
-        terminationMessagePath terminationMessagePolicy tty volumeDevices volumeMounts workingDir""",
+        args command env envFrom hostCgroupNamespace image imagePullPolicy lifecycle livenessProbe name ports
+        readinessProbe resizePolicy resources:Resources restartPolicy restartPolicyRules securityContext startupProbe
+        stdin stdinOnce terminationMessagePath terminationMessagePolicy tty volumeDevices volumeMounts workingDir""",
     "Resources": "claims:ContainerClaim limits requests",
     "ContainerClaim": "name request",
     "PodClaim": "name resourceClaimName resourceClaimTemplateName",

@@ -33,9 +33,11 @@ class PolicyCommands:
     @hookimpl
     def register_checks(self, request: RegisterChecks) -> None:
         """Register the check of policies."""
+        from dragoman_policy._commands.references import references  # noqa: PLC0415 - too slow for --help
         from dragoman_policy._commands.validation import check_policies  # noqa: PLC0415 - too slow for --help
 
         request.add(API_VERSION, KIND, check_policies)
+        request.add_references(references)
 
     @hookimpl
     def register_bundle(self, request: RegisterBundle) -> None:

@@ -10,8 +10,10 @@ from typing import Any
 
 from dragoman.cli import chart
 from dragoman.cli.check.objects import Objects
+from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
 from dragoman.cli.check.settings import SettingsInputs
+from dragoman.cli.check.variables import has_variable
 from dragoman.config import LayeredFault, Settings, SettingsError, files
 from dragoman.config.layers import Layer, Stack
 from dragoman.model.installed import PLUGIN_PART, Installed
@@ -20,7 +22,7 @@ from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests
 from dragoman_kit.commands.manifests import Manifest
-from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.json_access import list_at, object_at, text_at
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,7 +36,10 @@ class _ClassValues:
 class Charts:
     """Each set of values, and each ConfigMap, counts as the files of another group of nodes."""
 
-    def __init__(self, results: Results, settings: SettingsInputs, objects: Objects, installed: Installed) -> None:
+    def __init__(
+        self, results: Results, settings: SettingsInputs, objects: Objects, references: References, installed: Installed
+    ) -> None:
+        self._references = references
         self._results = results
         self._settings = settings
         self._objects = objects
@@ -69,11 +74,18 @@ class Charts:
 
     def _add_values(self, manifest: Manifest, name: str, *, is_named: bool) -> bool:
         found = chart.find_values(manifest.body, self._installed, is_named=is_named)
+        # A template may be valid once rendered, so its object counts as not checked.
+        found = [values for values in found if not has_variable(values.unparsed)]
         for values in found:
+            if values.error:
+                self._results.checked += 1
+                self._results.add(manifest, [Fault(values.path, values.error)])
+                continue
             faults = [*_misplaced(values.data), *self._add_classes(values, name)]
             self._results.faults += [_placed(manifest, values, fault) for fault in faults]
             try:
-                self._settings.add_embedded(_layer(values.data, name), partial(_in_values, manifest, values))
+                layer = _layer(values.data, name, self._installed)
+                self._settings.add_embedded(layer, partial(_in_values, manifest, values))
             except SettingsError as error:
                 self._results.faults += error.faults
             rest = f"the other values, and {values.elsewhere}" if values.elsewhere else "the other values"
@@ -90,8 +102,16 @@ class Charts:
             except InvalidConfig as error:
                 faults += error.faults
             else:
-                self._objects.add(Manifest(place, _device_class(name, decoded, driver)))
+                device_class = Manifest(place, _device_class(name, decoded, driver))
+                self._objects.add(device_class)
+                self._references.add_object(device_class)
         return faults
+
+
+def seems_our_values(file: manifests.File) -> bool:
+    """Recognize the chart's values, or an object that holds them, in a file that cannot be parsed."""
+    is_named_so = "values" in file.path.name and chart.NAME in file.path.parent.name + file.path.name
+    return is_named_so or chart.resembles_values(file.text)
 
 
 def _misplaced(values: JsonObject) -> Iterator[Fault]:
@@ -105,11 +125,14 @@ def _misplaced(values: JsonObject) -> Iterator[Fault]:
             yield Fault(key, "must be an object")
 
 
-def _layer(values: JsonObject, name: str) -> Layer:
+def _layer(values: JsonObject, name: str, installed: Installed) -> Layer:
     """Return the settings that the values lead to. Raises ``SettingsError``."""
     own: JsonObject = {"driverName": values["driverName"]} if values.get("driverName") else {}
     if sections := {key: _without_nulls(values[key]) for key in sorted(chart.SECTION_KEYS) if object_at(values, key)}:
         own[PLUGIN_PART] = sections
+    for plugin, entry in object_at(values, "plugins").items():
+        if object_at(entry).get("enabled") is False and installed.named([package := f"{chart.NAME}-{plugin}"]):
+            own.setdefault("blockedPlugins", [*list_at(values, "settings", "blockedPlugins")]).append(package)
     parts = [Layer(name, files.spec(part, name)) for part in (object_at(values, "settings"), own)]
     return Layer(name, Stack(parts).values())
 

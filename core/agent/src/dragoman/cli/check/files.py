@@ -3,19 +3,21 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
 from dragoman.builtin.fragments import fragment
 from dragoman.cli.check import unrelated, values
 from dragoman.cli.check.candidates import Plugins
-from dragoman.cli.check.charts import Charts
+from dragoman.cli.check.charts import Charts, seems_our_values
 from dragoman.cli.check.objects import Objects
 from dragoman.cli.check.plugin_kinds import PluginKinds
+from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
 from dragoman.cli.check.settings import SettingsInputs
-from dragoman.cli.command_plugins import KindCheck
+from dragoman.cli.check.variables import has_variable
+from dragoman.cli.command_plugins import PluginCheck
 from dragoman.config import LayeredFault, Settings, SettingsError, files
 from dragoman.config.documents import is_cluster_object
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
@@ -35,15 +37,28 @@ _SETTINGS_KEY: Final = re.compile(rb"^\[{0,2}(?:deviceManagerConfigs|pluginConfi
 
 
 def check_paths(
-    paths: Iterable[Path], installed: Installed, driver: str | None, checks: Sequence[KindCheck] = ()
+    paths: Iterable[Path], installed: Installed, driver: str | None, checks: Sequence[PluginCheck] = ()
 ) -> Results:
     """Check files and folders. Parameters are checked for ``driver``, or for those that the settings name.
 
     Raises ``Unreadable`` if a file cannot be opened.
     """
-    checker, paths = _Checker(installed, checks), list(paths)
-    checker.results.is_repository = all(path.is_dir() for path in paths)
-    for file in manifests.files(paths, {*manifests.SUFFIXES, *files.SUFFIXES}):
+    return check_files(find_files(paths), installed, driver, checks)
+
+
+def find_files(paths: Iterable[Path]) -> Iterator[manifests.File]:
+    """Yield the files that are checked. Raises ``Unreadable``."""
+    return manifests.files(paths, {*manifests.SUFFIXES, *files.SUFFIXES})
+
+
+def check_files(
+    given: Iterable[manifests.File], installed: Installed, driver: str | None, checks: Sequence[PluginCheck]
+) -> Results:
+    """Like ``check_paths``, for a caller that needs the content too."""
+    given = list(given)
+    checker = _Checker(installed, checks)
+    checker.results.is_repository = all(file.in_folder for file in given)
+    for file in given:
         with manifests.within_limits(file.name):
             checker.read(file)
     if summary := checker.skipped.summary():
@@ -52,6 +67,8 @@ def check_paths(
     drivers = sorted({driver} if driver else found.drivers or {Settings().driver_name})
     checker.objects.check_parameters(drivers, Plugins.of(installed.descriptors, found.pools))
     checker.plugin_kinds.check()
+    checker.plugin_kinds.find_references(checker.references)
+    checker.references.follow()
     if places := list(dict.fromkeys(checker.results.unrendered)):
         advice = "pipe in the output of `flux build kustomization` or `helm template` with -f -"
         checker.results.notes.append(f"not checked, for a variable in the value: {some(places, 1)}; {advice}")
@@ -59,15 +76,16 @@ def check_paths(
 
 
 class _Checker:
-    def __init__(self, installed: Installed, checks: Sequence[KindCheck]) -> None:
+    def __init__(self, installed: Installed, checks: Sequence[PluginCheck]) -> None:
         self.results = Results()
-        self.objects = Objects(self.results)
-        self.settings = SettingsInputs(self.results, installed)
-        self.charts = Charts(self.results, self.settings, self.objects, installed)
+        self.references = References(self.results)
+        self.objects = Objects(self.results, self.references)
+        self.settings = SettingsInputs(self.results, self.references, installed)
+        self.charts = Charts(self.results, self.settings, self.objects, self.references, installed)
         self.plugin_kinds = PluginKinds(self.results, checks)
         self.skipped = unrelated.Skipped()
         self._patches = unrelated.Patches()
-        self._kinds = _KINDS | {each.kind for each in checks}
+        self._kinds = _KINDS | self.plugin_kinds.kinds
         self._own_kinds = self._kinds - workloads.KINDS - {"Service"}
         self._seen: dict[str, list[JsonObject]] = {}
 
@@ -106,6 +124,8 @@ class _Checker:
     def _objects(self, file: manifests.File) -> Sequence[manifests.Manifest]:
         """Return a file's objects. Its other documents go to the plugins that look for something in them."""
         contents, is_wanted = file.contents(self._kinds), self.plugin_kinds.is_wanted(file.text)
+        if contents.error and seems_our_values(file) and not has_variable(file.text):
+            raise manifests.Unreadable(contents.error)
         if contents.error and (is_wanted or not self._own_kinds.isdisjoint(_KIND.findall(file.text))):
             advice = "if it is a template, pipe in the output of `helm template` with -f -"
             self.results.warnings.append(f"skipped: {contents.error}; {advice}")
@@ -146,6 +166,7 @@ class _Checker:
             if any(manifests.same(body, each) for each in copies):
                 continue
             copies.append(body)
+            self.references.add_object(manifest)
             if self.charts.add(name, manifest):
                 continue
             kind = str(body.get("kind"))

@@ -1,17 +1,32 @@
-"""Finds misspelt names of the driver and of device managers, which Kubernetes takes for those of someone else."""
+"""Finds the names in classes, claims and pods.
+
+Kubernetes takes a misspelt driver or device manager for someone else's, so that is an error. The other names are
+``references`` to follow.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import Final
 
-from dragoman.cli.check.candidates import Plugins
+from dragoman.cli.check.candidates import Plugins, selection_of
+from dragoman.cli.check.references import ATTRIBUTES
 from dragoman.config.spelling import misspelt_manager
 from dragoman.model.installed import Installed
 from dragoman.model.spelling import near_miss
 from dragoman_allocator.cel import CompileError
 from dragoman_allocator.cel.reads import reads
-from dragoman_allocator.objects import DeviceSelector
-from dragoman_hookspecs import ConfigWarning, Fault
+from dragoman_allocator.objects import DeviceSelector, DeviceSubRequest, ExactRequest
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, Reference
+from dragoman_kit.commands.workloads import PodTemplate
+from dragoman_kit.json_access import objects_at, text_at
+
+_CLAIM_FIELDS: Final = {"resourceClaimName": "ResourceClaim", "resourceClaimTemplateName": "ResourceClaimTemplate"}
+_IN_POD: Final = (
+    ("ResourceClaim", "write resourceClaimName"),
+    ("ResourceClaimTemplate", "write resourceClaimTemplateName"),
+    ("DeviceClass", "name a ResourceClaimTemplate that requests it"),
+)
 
 
 def misspelt_driver(name: str, drivers: Sequence[str]) -> str | None:
@@ -45,3 +60,31 @@ def selector_errors(selectors: Sequence[DeviceSelector], drivers: Sequence[str],
         for domain in sorted(domains.difference(named_drivers)):
             if message := misspelt_driver(domain, drivers):
                 yield ConfigWarning(path, message)
+
+
+def of_selectors(path: str, selectors: Sequence[DeviceSelector], drivers: Sequence[str]) -> Iterator[Reference]:
+    """Yield the pools, entries and parents that the selectors below ``path`` ask for."""
+    for driver in drivers:
+        selection = selection_of(selectors, driver)
+        for attribute, kind in ATTRIBUTES.items():
+            for value in selection.wanted(attribute):
+                yield Reference(path=f"{path}.selectors", name=str(value), kinds=(kind,))
+
+
+def of_request(path: str, request: ExactRequest | DeviceSubRequest, drivers: Sequence[str]) -> Iterator[Reference]:
+    """Yield its class, and what its selectors ask for."""
+    yield Reference(path=f"{path}.deviceClassName", name=request.device_class_name, kinds=("DeviceClass",))
+    yield from of_selectors(path, request.selectors or (), drivers)
+
+
+def of_pod(workload: JsonObject, template: PodTemplate) -> Iterator[Reference]:
+    """Yield its claims and templates."""
+    for index, claim in enumerate(objects_at(template.body, "spec", "resourceClaims")):
+        for field, kind in _CLAIM_FIELDS.items():
+            yield Reference(
+                path=template.path(f"spec.resourceClaims[{index}].{field}"),
+                name=text_at(claim, field),
+                kinds=(kind,),
+                namespace=text_at(workload, "metadata", "namespace"),
+                mistaken_for=_IN_POD,
+            )

@@ -9,12 +9,13 @@ from typing import Final
 from dragoman.cli.check import names, pods, requests, values
 from dragoman.cli.check.candidates import Candidates, Plugins, selection_of
 from dragoman.cli.check.parameters import class_warnings, entry_errors, entry_warnings, unchecked_keys
+from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import covers
 from dragoman_allocator.decode import decode
 from dragoman_allocator.errors import InvalidMember
-from dragoman_allocator.features import Features
+from dragoman_allocator.features import NEWEST, Features
 from dragoman_allocator.objects import (
     ClaimDevices,
     DeviceClass,
@@ -24,15 +25,15 @@ from dragoman_allocator.objects import (
     ResourceClaimTemplate,
 )
 from dragoman_allocator.objects.claims import ClaimConfig
-from dragoman_allocator.validation.manifests import header_problem, problems
+from dragoman_allocator.validation.manifests import Problem, header_problem, problems
 from dragoman_allocator.validation.types import GROUP
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.schema import below
 
-_ALL_FEATURES: Final = Features.of("all")
-"""The cluster's feature gates are not known."""
+_RELEASES: Final = (Features.of("all", NEWEST), Features.of("all"))
+"""The cluster's release and gates are not known. The newest release has more fields, but also stricter rules."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,11 +46,16 @@ class _Claim:
     path: str
     devices: ClaimDevices
 
+    @property
+    def key(self) -> pods.Key:
+        return self.kind, self.metadata.namespace or "default", self.metadata.name
+
 
 class Objects:
     """Collects objects, because their parameters can be checked only once all classes and settings are known."""
 
-    def __init__(self, results: Results) -> None:
+    def __init__(self, results: Results, references: References) -> None:
+        self._references = references
         self._results = results
         self._classes: list[tuple[Manifest, DeviceClass]] = []
         self._claims: list[_Claim] = []
@@ -68,7 +74,7 @@ class Objects:
         except InvalidMember as error:
             self._results.add(place, [Fault(error.at, error.what)])
             return True
-        for problem in problems(body, _ALL_FEATURES):
+        for problem in _problems(body):
             # A problem without a path means that the object cannot be decoded, as with an invalid quantity.
             located = [] if problem.path else list(values.invalid_quantities(body))
             self._results.add(place, located or [Fault(problem.path, problem.text)])
@@ -78,16 +84,15 @@ class Objects:
         """Check the parameters for these drivers."""
         self._check_other_drivers(drivers)
         self._check_selectors(drivers, plugins)
+        isolated = pods.isolated_claims(self._pods)
         for driver in drivers:
             classes = {}
             for place, device_class in self._classes:
                 if valid := self._check_class(place, device_class, driver, plugins):
                     classes[device_class.metadata.name] = valid
             claims = {
-                (each.kind, each.metadata.namespace or "default", each.metadata.name): self._check_claim(
-                    each, classes, driver, plugins
-                )
-                for each in self._claims
+                claim.key: self._check_claim(claim, classes, driver, plugins, is_isolated=claim.key in isolated)
+                for claim in self._claims
             }
             pods.check(self._pods, claims, self._results)
 
@@ -95,7 +100,9 @@ class Objects:
         if not (templates := pod_templates(place.body, include_missing=True)):
             return False
         self._results.checked += 1
-        self._pods += [(place, each) for each in pods.check_templates(place, templates, self._results)]
+        for template in pods.check_templates(place, templates, self._results):
+            self._pods.append((place, template))
+            self._references.add(place, names.of_pod(place.body, template))
         return True
 
     def _keep(self, place: Manifest, body: JsonObject) -> None:
@@ -123,7 +130,7 @@ class Objects:
         return requests.Class(selectors, list(entries.values()))
 
     def _check_claim(
-        self, claim: _Claim, classes: Mapping[str, requests.Class], driver: str, plugins: Plugins
+        self, claim: _Claim, classes: Mapping[str, requests.Class], driver: str, plugins: Plugins, *, is_isolated: bool
     ) -> pods.Claim:
         requested = [each.name for each in claim.devices.requests or ()]
         entries = _for_driver(claim.devices.config, "FromClaim", driver)
@@ -134,7 +141,8 @@ class Objects:
         if not all(valid):
             return pods.Claim(requested, ())
         found = list(requests.resolve(claim.devices, list(entries.values()), classes, driver, plugins))
-        self._results.add(claim.place, requests.check(found, entries, plugins, claim.metadata.namespace), claim.path)
+        faults = requests.errors_by_key(found, entries, plugins, claim.metadata.namespace, is_isolated=is_isolated)
+        self._results.add(claim.place, [fault for fault, _ in faults], claim.path)
         return pods.Claim(requested, found)
 
     def _reached(self, claim: _Claim, entry: OpaqueConfig, plugins: Plugins) -> Candidates:
@@ -161,10 +169,12 @@ class Objects:
     def _check_selectors(self, drivers: Sequence[str], plugins: Plugins) -> None:
         for place, each in self._classes:
             self._results.add(place, names.selector_errors(each.spec.selectors or (), drivers, plugins), "spec")
+            self._references.add(place, names.of_selectors("spec", each.spec.selectors or (), drivers))
         for claim in self._claims:
             for path, _, part in requests.parts(claim.devices):
                 base = f"{claim.path}.{path}{'.exactly' if isinstance(part, ExactRequest) else ''}"
                 self._results.add(claim.place, names.selector_errors(part.selectors or (), drivers, plugins), base)
+                self._references.add(claim.place, names.of_request(base, part, drivers))
 
     def _check_other_drivers(self, drivers: Sequence[str]) -> None:
         """Parameters for a misspelt driver are silently dropped, ``locked`` and ``allowed`` among them."""
@@ -177,6 +187,12 @@ class Objects:
                 elif each.driver not in drivers:
                     reason = f"it is for driver {each.driver}, not {' or '.join(drivers)}"
                     self._results.note(place, f"{base}.{path} is not checked: {reason}")
+
+
+def _problems(body: JsonObject) -> list[Problem]:
+    newest, older = _RELEASES
+    found = problems(body, newest)
+    return found and min(found, problems(body, older), key=len)
 
 
 def _for_driver(configs: Sequence[ClaimConfig] | None, source: str, driver: str) -> dict[str, OpaqueConfig]:

@@ -7,8 +7,9 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
+from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
-from dragoman.cli.command_plugins import KindCheck
+from dragoman.cli.command_plugins import KindCheck, PluginCheck, ReferenceFinder
 from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest
@@ -22,13 +23,17 @@ _WORKLOADS: Final = ("*", "*")
 class PluginKinds:
     """Collects objects, because a check may compare those of its kind with each other."""
 
-    def __init__(self, results: Results, checks: Sequence[KindCheck]) -> None:
+    def __init__(self, results: Results, checks: Sequence[PluginCheck]) -> None:
         self._results = results
-        self._checks = checks
-        self._headers = {(each.api_version, each.kind) for each in checks} - {_WORKLOADS}
+        self._checks = [check for check in checks if isinstance(check, KindCheck)]
+        self._finders = [check for check in checks if isinstance(check, ReferenceFinder)]
+        self.kinds = {check.kind for check in self._checks}
+        self._headers = {(each.api_version, each.kind) for each in self._checks} - {_WORKLOADS}
         self._headers |= {(version, kind) for kind, version in BUILT_IN.items()}
         self._objects: list[Manifest] = []
-        self._matching: dict[re.Pattern[str], list[Manifest]] = {check.pattern: [] for check in checks if check.pattern}
+        self._matching: dict[re.Pattern[str], list[Manifest]] = {
+            check.pattern: [] for check in self._checks if check.pattern
+        }
 
     def is_wanted(self, text: str) -> bool:
         """Return whether a plugin looks for anything in this text."""
@@ -70,6 +75,16 @@ class PluginKinds:
                 except Exception as error:  # noqa: BLE001 - a plugin may raise or return anything
                     text = f"its check of {each.kind} failed with {described(error)}; report this to its authors"
                     self._results.add(each.owner, [Fault("", text)])
+
+    def find_references(self, references: References) -> None:
+        """Add the references that plugins find in the given objects."""
+        for finder in self._finders:
+            try:
+                for manifest in references.objects:
+                    references.add(manifest, finder.find(manifest.body))
+            except Exception as error:  # noqa: BLE001 - a plugin may raise or return anything
+                text = f"its search for references failed with {described(error)}; report this to its authors"
+                self._results.add(finder.owner, [Fault("", text)])
 
     def _input(self, check: KindCheck) -> list[Manifest]:
         if check.pattern:

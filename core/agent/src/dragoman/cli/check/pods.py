@@ -14,11 +14,12 @@ from dragoman.cli.check.results import Results
 from dragoman.model.claims.parameters import COMMON_KEYS
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Pod
-from dragoman_allocator.objects.pods import PodClaim, PodSpec
+from dragoman_allocator.objects.pods import PodSpec
 from dragoman_allocator.validation.manifests import completed, pod_problems
 from dragoman_hookspecs import ConfigWarning, Fault, link_names
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import PodTemplate
+from dragoman_kit.json_access import objects_at, text_at
 
 Key: TypeAlias = tuple[str, str, str]
 """Kind, namespace and name."""
@@ -59,10 +60,9 @@ def check(pods: Iterable[tuple[Manifest, PodTemplate]], claims: Mapping[Key, Cla
     """Check valid templates against those of their claims that were given."""
     users: Counter[Key] = Counter()
     for place, template in pods:
-        body, pod = place.body, template.body
-        spec, metadata = decode(Pod, {"spec": pod["spec"]}).spec, body.get("metadata")
-        namespace = str((isinstance(metadata, dict) and metadata.get("namespace")) or "default")
-        keys = {each.name: key for each in spec.resource_claims or () if (key := _key(each, namespace)) in claims}
+        pod = template.body
+        spec = decode(Pod, {"spec": pod["spec"]}).spec
+        keys = {name: key for name, key in _keys(place, template).items() if key in claims}
         faults = [*_unknown_requests(spec, keys, claims), *_name_clashes(keys, claims)]
         faults += device_nodes.check(pod["spec"], _named_requests(keys, claims))
         ours = [request for key in keys.values() for request in claims[key].ours]
@@ -83,10 +83,26 @@ def check(pods: Iterable[tuple[Manifest, PodTemplate]], claims: Mapping[Key, Cla
                 results.note(place, f"several pods use claim {key[2]}, but only one at a time gets its links")
 
 
-def _key(claim: PodClaim, namespace: str) -> Key:
-    if claim.resource_claim_name:
-        return "ResourceClaim", namespace, claim.resource_claim_name
-    return "ResourceClaimTemplate", namespace, claim.resource_claim_template_name or ""
+def isolated_claims(pods: Iterable[tuple[Manifest, PodTemplate]]) -> set[Key]:
+    """Return the claims and templates that only pods without the cluster's network use."""
+    isolated: set[Key] = set()
+    connected: set[Key] = set()
+    for place, template in pods:
+        group = isolated if template.body["spec"].get("podNetwork") == "Isolated" else connected
+        group.update(_keys(place, template).values())
+    return isolated - connected
+
+
+def _keys(place: Manifest, template: PodTemplate) -> dict[str, Key]:
+    """Return a pod's claims and templates by their names in the pod."""
+    namespace = text_at(place.body, "metadata", "namespace") or "default"
+    keys = {}
+    for claim in objects_at(template.body, "spec", "resourceClaims"):
+        if name := text_at(claim, "resourceClaimName"):
+            keys[claim["name"]] = "ResourceClaim", namespace, name
+        else:
+            keys[claim["name"]] = "ResourceClaimTemplate", namespace, text_at(claim, "resourceClaimTemplateName")
+    return keys
 
 
 def _named_requests(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[tuple[list[str], Request]]:

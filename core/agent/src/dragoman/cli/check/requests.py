@@ -15,9 +15,9 @@ from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, link_names
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
+from dragoman_kit.json_access import list_at
 from dragoman_kit.schema import below
 
-_POD_INTERFACES: Final = ("lo", "eth0")
 _MAX_DEVICES: Final = 32
 """The limit of one claim."""
 
@@ -45,6 +45,8 @@ class Request:
     """What the selectors of its class, and its own, ask for."""
     new_interface: str
     """The name that its link gets in the pod; empty if none is set or no link is added."""
+    others: Sequence[str]
+    """The names of the claim's other requests, of any driver."""
 
     @property
     def interfaces(self) -> list[str]:
@@ -79,22 +81,25 @@ def resolve(
             candidates=candidates,
             selection=selection,
             new_interface="" if _in_place(part, candidates) else values.get("podIfName") or "",
+            others=[other for _, other, _ in every if base_request(other) != base_request(name)],
         )
 
 
-def check(
-    requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plugins: Plugins, namespace: str | None
-) -> Iterator[Fault]:
-    """Yield the errors of one claim; ``entries`` are its own by path. Paths start below ``devices``."""
-    return (fault for fault, _ in errors_by_key(requests, entries, plugins, namespace))
-
-
 def errors_by_key(
-    requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plugins: Plugins, namespace: str | None
+    requests: Sequence[Request],
+    entries: Mapping[str, OpaqueConfig],
+    plugins: Plugins,
+    namespace: str | None,
+    *,
+    is_isolated: bool = False,
 ) -> Iterator[tuple[Fault, str]]:
-    """As ``check``, each error with the top-level parameter that it is about."""
+    """Yield the errors of one claim, each with the top-level parameter that it is about.
+
+    ``entries`` are its own by path. Paths start below ``devices``. ``is_isolated``: its pods have no cluster network.
+    """
+    taken = ("lo",) if is_isolated else ("lo", "eth0")
     for index, request in enumerate(requests):
-        faults = list(_name_errors(request, _beside(request, requests[:index])))
+        faults = [*_name_errors(request, _beside(request, requests[:index]), taken), *_unknown_requests(request)]
         if request.configs:
             faults += _parameter_errors(request, _beside(request, requests), plugins, namespace)
         for fault in faults:
@@ -151,9 +156,21 @@ def _letters(name: str) -> str:
     return re.sub("[^a-z]", "", name.lower())
 
 
-def _name_errors(request: Request, earlier: Sequence[Request]) -> Iterator[Fault]:
+def _unknown_requests(request: Request) -> Iterator[Fault]:
+    known = [*request.others, *map(base_request, request.others)]
+    # If nothing names the manager, the key may mean something else to one that only the nodes have.
+    finding = ConfigWarning if request.candidates.is_open else Fault
+    choices = f"it has {', '.join(request.others)}" if known else "add it"
+    for manager in request.candidates.managers:
+        for key in manager.request_lists:
+            for name in list_at(request.values, key):
+                if name not in known:
+                    yield finding(key, f"{name} must be another request of this claim; {choices}")
+
+
+def _name_errors(request: Request, earlier: Sequence[Request], taken: Sequence[str]) -> Iterator[Fault]:
     for name in request.interfaces:
-        if name in _POD_INTERFACES:
+        if name in taken:
             yield Fault("podIfName", f"the pod already has an interface {name}; choose another name, such as net1")
         elif name != request.new_interface and len(name) > INTERFACE_NAME_BYTES:
             yield Fault("podIfName", f"a device of request {request.name} would be {name}, which is too long a name")

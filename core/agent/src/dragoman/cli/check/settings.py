@@ -4,26 +4,28 @@ from __future__ import annotations
 
 import contextlib
 import os
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from dragoman.builtin.fragments import fragment
 from dragoman.cli.check import fragments, overlaps, values
+from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
-from dragoman.config import DEFAULT_FILE, LayeredFault, Settings, SettingsError, Source, files
+from dragoman.config import DEFAULT_FILE, LayeredFault, Loaded, Settings, SettingsError, Source, files
 from dragoman.config.cluster_config import ClusterConfigSpec
 from dragoman.config.documents import Report, check_document, check_files
 from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, layer_name
-from dragoman.model.installed import Installed, section_schemas
+from dragoman.model.installed import Installed, section_part, section_schemas
+from dragoman.model.sections import is_disabled
 from dragoman.reporting.blocked import block_effects, ineffective_blocks
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests
-from dragoman_kit.json_access import text_at
+from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.labels import LabelSelector
 
 
@@ -38,7 +40,8 @@ class Found:
 class SettingsInputs:
     """Collects files and objects, because a layer can be judged only together with those below it."""
 
-    def __init__(self, results: Results, installed: Installed) -> None:
+    def __init__(self, results: Results, references: References, installed: Installed) -> None:
+        self._references = references
         self._results = results
         self._installed = installed
         self._source = Source(DEFAULT_FILE, environ=os.environ, sections=lambda: section_schemas(installed.descriptors))
@@ -72,6 +75,7 @@ class SettingsInputs:
     def check(self) -> Found:
         """Check each node's files. If all are those of one node, check each object merged over them instead."""
         nodes = [*map(self._read, self._stacks()), *self._embedded]
+        self._add_names(nodes)
         below = (self._source, nodes[0]) if len(nodes) == 1 else None
         self._results.checked += len(self._objects) + len(self._fragments)
         reports = [(place, check_document(each, self._installed, below)) for place, each in self._objects]
@@ -84,6 +88,14 @@ class SettingsInputs:
             self._results.add(place, [warning])
         self._results.faults = list(dict.fromkeys(self._results.faults))
         return self._found
+
+    def _add_names(self, nodes: Sequence[Files]) -> None:
+        documents = [*self._objects, *self._fragments]
+        for node in nodes:
+            documents += [(layer.name, layer.data) for layer in (*node.layers, *node.fragments)]
+        for place, document in documents:
+            settings = object_at(document, "spec", "spec") or object_at(document, "spec") or document
+            self._references.add_settings(place, settings)
 
     def _cluster_configs(self) -> list[overlaps.Config]:
         """Return those whose selector is valid."""
@@ -129,6 +141,7 @@ class SettingsInputs:
             warnings = [(loaded.origin(found.path), found) for found in values.invisible_characters(loaded.raw)]
             for loss in loaded.losses:
                 warnings.append((loss.layer.name, ConfigWarning(schema.dotted(loss.path), loss.message)))
+            warnings += [(loaded.origin(found.path), found) for found in _unread_sections(loaded, self._installed)]
             for origin, warning in warnings:
                 self._results.add(place if origin == layer_name({"kind": NODE_CONFIG}) else origin, [warning])
             self._found.drivers.add(loaded.settings.driver_name)
@@ -182,6 +195,17 @@ class SettingsInputs:
             except SettingsError as error:
                 self._results.faults += error.faults
         return found
+
+
+def _unread_sections(loaded: Loaded, installed: Installed) -> Iterator[Fault]:
+    for name in loaded.settings.blocked_plugins:
+        for descriptor in installed.named([name]):
+            part = section_part(descriptor)
+            section = object_at(loaded.raw, part, descriptor.settings_key)
+            if section and not is_disabled(section):
+                switch = f"plugins.{name.removeprefix('dragoman-')}.enabled in the chart"
+                text = f"has no effect, because {name} is turned off (blockedPlugins, or {switch})"
+                yield ConfigWarning(f"{part}.{descriptor.settings_key}", text)
 
 
 def _place(name: str, document: Any) -> str:

@@ -5,7 +5,12 @@ from __future__ import annotations
 import re
 from typing import Any, Final
 
-_VARIABLE: Final = re.compile(r"\$\{\w|\{\{")
+_VARIABLE: Final = re.compile(r"\$\{\w|\{[{%]")
+
+
+def has_variable(text: str) -> bool:
+    """Return whether any part of a text has yet to be filled in."""
+    return _VARIABLE.search(text) is not None
 
 
 def is_variable(body: Any, path: str) -> bool:
@@ -15,7 +20,7 @@ def is_variable(body: Any, path: str) -> bool:
 
 def _is_variable(value: Any, rest: str) -> bool:
     if not rest:
-        return isinstance(value, str) and _VARIABLE.search(value) is not None
+        return isinstance(value, str) and has_variable(value)
     children = dict(enumerate(value)) if isinstance(value, list) else value
     # A key may contain dots, so the path cannot be split.
     for key, child in children.items() if isinstance(children, dict) else ():

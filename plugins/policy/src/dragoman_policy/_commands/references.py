@@ -1,0 +1,57 @@
+"""The names in a policy, for ``dragoman config check`` to follow."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from dragoman_hookspecs import JsonObject, Reference
+from dragoman_kit.commands.kinds import CLAIM_TEMPLATES, DEVICE_CLASSES, NETWORK_DEFINITIONS
+from dragoman_kit.json_access import list_at, object_at, text_at
+from dragoman_kit.schema import dotted
+from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, KIND
+
+_TARGETS = {FOR_CLASSES: DEVICE_CLASSES.kind, FOR_DEFINITIONS: NETWORK_DEFINITIONS.kind}
+_ADVICE = (
+    (DEVICE_CLASSES.kind, f"name it in the annotation {FOR_CLASSES}"),
+    (NETWORK_DEFINITIONS.kind, f"name it in the annotation {FOR_DEFINITIONS}"),
+    (CLAIM_TEMPLATES.kind, f"name its class in the annotation {FOR_CLASSES}"),
+)
+_NO_MATCH = "a policy that matches nothing protects no pod"
+
+
+def references(body: JsonObject) -> Iterator[Reference]:
+    """Yield a policy's networks, pod labels and named ports."""
+    if body.get("kind") != KIND:
+        return
+    namespace = text_at(body, "metadata", "namespace")
+    yield from _networks(body, namespace)
+    yield from _labels(object_at(body, "spec"), "spec", namespace, _NO_MATCH)
+    for direction, side in (("ingress", "from"), ("egress", "to")):
+        for index, rule in enumerate(list_at(body, "spec", direction)):
+            path = f"spec.{direction}[{index}]"
+            for position, peer in enumerate(map(object_at, list_at(rule, side))):
+                yield from _labels(peer, f"{path}.{side}[{position}]", "" if "namespaceSelector" in peer else namespace)
+            for position, port in enumerate(list_at(rule, "ports")):
+                name = text_at(port, "port")
+                yield Reference(path=f"{path}.ports[{position}].port", name=name, kinds=("container port",))
+
+
+def _networks(body: JsonObject, own_namespace: str) -> Iterator[Reference]:
+    for annotation, kind in _TARGETS.items():
+        for entry in text_at(body, "metadata", "annotations", annotation).split(","):
+            namespace, _, name = map(str.strip, entry.rpartition("/"))
+            yield Reference(
+                path=dotted(("metadata", "annotations", annotation)),
+                name=name,
+                kinds=(kind,),
+                namespace=namespace or own_namespace,
+                mistaken_for=_ADVICE,
+                effect=_NO_MATCH,
+            )
+
+
+def _labels(owner: JsonObject, path: str, namespace: str, effect: str = "") -> Iterator[Reference]:
+    for key, value in object_at(owner, "podSelector", "matchLabels").items():
+        yield Reference(
+            path=f"{path}.podSelector", name=str(value), kinds=(f"{key} label",), namespace=namespace, effect=effect
+        )
