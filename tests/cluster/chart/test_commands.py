@@ -1,39 +1,106 @@
-"""``config check`` and ``config diff`` understand what Helm really renders."""
+"""``config diff`` understands what Helm really renders, and what a real API server makes of it."""
 
 import pytest
 import yaml
+from click.testing import CliRunner
 
-from core.agent.tests.cli.config_objects import KINDS
-from dragoman_testkit.sandbox.apiserver import ApiServer
-from dragoman_testkit.sandbox.apiserver.resources import Resource
-from tests import forks
+from core.agent.tests.cli.edited_objects import SPECS, written
+from dragoman.cli.main import main
+from tests.cluster.harness.nodes.cluster import run_helm
+from tests.cluster.harness.nodes.node import fresh
 from tests.cluster.harness.programs import helm
+from tests.cluster.harness.projects import multus
+from tests.cluster.harness.session import require_root
 
-pytestmark = pytest.mark.extended
+pytestmark = multus.NEEDS_MUTATING_POLICIES
 
-VALUES = helm.CHART.parents[1] / "docs/examples/production-values.yaml"
-DEPLOYMENTS = Resource(group="apps", version="v1", plural="deployments", kind="Deployment")
-INSTALLED = {"driverName": "net.example.com", "multus.namespaces": ["a"], "multus.trunks.bond0": ["100-199"]}
-UPGRADE = {"settings.health.interval": 20, "multus.countVfs": "never", "plugins.serial.image": "serial:1"}
+VALUES = f"--values={helm.CHART.parents[1] / 'docs/examples/production-values.yaml'}"
+INSTALLED = {
+    "multus.namespaces": ["default"],
+    "monitoring.serviceMonitor.enabled": False,
+    "monitoring.alerts.enabled": False,
+    # The API server respells or drops these.
+    "agent.resources.limits": {"cpu": 0.5, "memory": "1024Mi"},
+    "agent.extraEnv": [{"name": "EMPTY", "value": ""}],
+    "agent.tolerations": [{"key": "", "operator": "Exists"}],
+}
+EDITS = {
+    "enabled": False,
+    "nameOverride": "other",
+    "global.imageRegistry": "mirror.example.com",
+    "image.pullPolicy": "Always",
+    "imagePullSecrets": [{"name": "registry"}],
+    "driverName": "net.example.com",
+    "settings.health.interval": 20,
+    "thirdPartyNames": ["macvtap"],
+    "deviceClasses.storage.parameters.mtu": 1400,
+    "multus.coexist": False,
+    "plugins.addresses.writeWhereabouts": False,
+    "host.netnsDir": "/run/netns",
+    "apiServer.host": "api.example.com",
+    "agent.tolerations": [],
+    "controller.enabled": False,
+    "crds.keep": False,
+    "admission.protectPools": False,
+    "monitoring.dashboard.enabled": False,
+    "uninstall.timeout": 60,
+}
 
 
-async def test_a_release_passes_the_check_and_differs_only_from_its_upgrade(tmp_path):
-    old, new, settings = (tmp_path / f"{name}.yaml" for name in ("old", "new", "settings"))
-    old.write_text(helm.template(INSTALLED, f"--values={VALUES}"))
-    new.write_text(helm.template(INSTALLED | UPGRADE, f"--values={VALUES}"))
-    async with ApiServer(extra=[*KINDS, DEPLOYMENTS]) as api:
-        settings.write_text(yaml.safe_dump({"kubernetes": {"server": api.url}}))
-        node = {"name": "a", "labels": {"kubernetes.io/os": "linux"}}
-        api.create({"apiVersion": "v1", "kind": "Node", "metadata": node})
-        api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": helm.NAME}})
-        for body in helm.objects(old.read_text()).values():
-            if body["kind"] in {"ConfigMap", "DaemonSet", "Deployment", "DeviceClass"}:
-                api.create(body)
-        checked, same, changed = [
-            await forks.run(["config", command, str(file)], {"DRAGOMAN_CONFIG": str(settings)})
-            for command, file in (("check", new), ("diff", old), ("diff", new))
-        ]
-    assert (checked.code, same.code, changed.code) == (0, 0, 1), (checked, same, changed)
-    assert "+ health.interval: 20" in changed.out
-    assert '+ pluginConfigs.multus.countVfs: "never"' in changed.out
-    assert "restarts each agent, for its settings and images" in changed.out
+@pytest.fixture(scope="module")
+def server():
+    require_root()
+    with fresh(("etcd", "kube-apiserver")) as node:
+        # Argo CD and Flux have their own version of Helm.
+        options = ("--create-namespace", VALUES, *helm.options(INSTALLED))
+        run_helm(node, "install", helm.NAME, helm.CHART, *options, version=helm.VERSION_3)
+        labels = {"kubernetes.io/os": "linux"}
+        node.api.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a", "labels": labels}})
+        yield node
+
+
+def diff(server, text):
+    with server.spaces.network():
+        return CliRunner().invoke(
+            main, ["config", "diff", f"--kubeconfig={server.disk / 'admin.kubeconfig'}", "-"], text
+        )
+
+
+def test_unchanged_values_show_nothing(server):
+    result = diff(server, helm.template(INSTALLED, VALUES))
+    assert (result.exit_code, result.stdout) == (0, ""), result.output
+    assert "Warning" not in result.stderr
+
+
+def test_unchanged_objects_show_nothing(server):
+    objects = [written(kind) for kind in SPECS if kind != "DeviceTaintRule"]
+    for body in objects:
+        if body["kind"] == "ResourcePoolStatusRequest":  # ours, which the harness does not know
+            server.api.request("POST", f"/apis/{body['apiVersion']}/resourcepoolstatusrequests", body)
+        else:
+            server.api.apply(body)
+    # As by kubectl annotate. Applying the manifest again would leave it.
+    annotations = {"multus.dragoman.dev/legacy-routes": "true"}
+    server.api.patch("NetworkAttachmentDefinition", "lan", {"metadata": {"annotations": annotations}})
+    result = diff(server, yaml.safe_dump_all(objects))
+    assert (result.exit_code, result.stdout) == (0, ""), result.output
+
+
+def test_the_edits_cover_each_section():
+    assert {key.partition(".")[0] for key in EDITS} == set(yaml.safe_load((helm.CHART / "values.yaml").read_text()))
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("key", EDITS)
+def test_a_value_of_any_section_is_a_difference(server, key):
+    result = diff(server, helm.template(INSTALLED | {key: EDITS[key]}, VALUES))
+    assert result.exit_code == (2 if key == "driverName" else 1), result.output
+
+
+def test_an_upgrade_shows_its_settings_its_restarts_and_the_other_sections(server):
+    edits = {"settings.health.interval": 20, "multus.countVfs": "never", "plugins.serial.image": "serial:1"}
+    output = diff(server, helm.template(INSTALLED | edits, VALUES)).output
+    assert "+ health.interval: 20" in output
+    assert '+ pluginConfigs.multus.countVfs: "never"' in output
+    assert "restarts each agent, for its settings and images" in output
+    assert "the chart changes in multus, plugins;" in output

@@ -2,18 +2,33 @@
 
 import asyncio
 import json
+from pathlib import Path
 
 import pytest
 import yaml
 from click.testing import CliRunner
 
 from core.agent.tests.cli.config_objects import BACKUP, KINDS, config, config_map, helm_release, network, rendered
+from core.agent.tests.cli.edited_objects import EDITS, written
 from core.agent.tests.cli.large_cluster import DRIVER, cluster, put
 from dragoman.cli.main import main
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver.resources import Resource
 
 STORAGE = network("storage", "eth1")
 RACK = {"matchLabels": {"rack": "1"}}
+MORE_KINDS = [
+    Resource(group="apps", version="v1", plural="deployments", kind="Deployment"),
+    Resource(group="k8s.cni.cncf.io", version="v1beta1", plural="multi-networkpolicies", kind="MultiNetworkPolicy"),
+    Resource(group="resource.k8s.io", plural="devicetaintrules", kind="DeviceTaintRule", namespaced=False),
+    Resource(
+        group="resource.dragoman.dev",
+        version="v1alpha1",
+        plural="resourcepoolstatusrequests",
+        kind="ResourcePoolStatusRequest",
+        namespaced=False,
+    ),
+]
 
 
 def dra(kind, name, **fields):
@@ -22,7 +37,11 @@ def dra(kind, name, **fields):
 
 def agents(**variables):
     env = [{"name": f"DRAGOMAN_{name}", "value": value} for name, value in {"DRIVER_NAME": DRIVER, **variables}.items()]
-    return rendered("DaemonSet", "agent", spec={"template": {"spec": {"containers": [{"env": env}]}}})
+    return rendered("DaemonSet", "agent", spec={"template": {"spec": {"containers": [{"name": "agent", "env": env}]}}})
+
+
+def opaque(**parameters):
+    return {"opaque": {"driver": DRIVER, "parameters": parameters}}
 
 
 def storage_class():
@@ -45,7 +64,12 @@ def node(name, rack):
         metadata={"name": name, "namespace": "default", "uid": name, "resourceVersion": "1"},
         spec={"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "storage"}}]}},
         status={
-            "allocation": {"devices": {"results": [result]}},
+            "allocation": {
+                "devices": {
+                    "results": [result],
+                    "config": [{"source": "FromClass", **opaque(addressFrom={"pool": "lan"})}],
+                }
+            },
             "reservedFor": [{"resource": "pods", "name": f"on-{name}", "uid": name}],
         },
     )
@@ -53,7 +77,7 @@ def node(name, rack):
 
 @pytest.fixture
 async def api():
-    async with ApiServer(extra=KINDS) as server:
+    async with ApiServer(extra=[*KINDS, *MORE_KINDS]) as server:
         put(server, [*node("a", "1"), *node("b", "1"), *node("c", "2"), storage_class()])
         server.create(config_map(STORAGE))
         server.create(agents())
@@ -177,6 +201,8 @@ async def test_definitions_that_lose_their_service_are_named_with_their_pods(api
         ({"settings": STORAGE}, "helm template"),
         (helm_release({}), "helm template"),
         (agents(DRIVER_NAME="other.example.com"), f"has the driver {DRIVER}"),
+        (written("DeviceClass", config=[opaque(mtu="big")]), "mtu: must be"),
+        (written("AddressPool", ranges=[{"cidr": "192.0.2.0/33"}]), "spec.ranges[0].cidr"),
         (None, "nothing to compare"),
     ],
 )
@@ -188,3 +214,107 @@ async def test_an_error_has_another_exit_code_than_a_difference(diff, given, wor
 async def test_what_may_not_be_read_is_not_taken_for_empty(api, diff, plural, code):
     api.faults.fail(403, path=plural, count=100)
     assert f"you may not list {plural}" in await diff(config("all", BACKUP), code=code)
+
+
+async def test_an_object_that_may_not_be_listed_gets_a_note_and_is_not_called_new(api, diff):
+    api.faults.fail(403, path="addresspools", count=100)
+    assert "you may not list addresspools" in await diff(storage_class(), written("AddressPool"), code=0)
+    assert "you may not list addresspools" in await diff(written("AddressPool"), code=2)
+
+
+@pytest.mark.parametrize(
+    "kind", [pytest.param(kind, marks=() if kind == "DeviceClass" else pytest.mark.variation) for kind in EDITS]
+)
+async def test_each_field_of_a_spec_counts_even_without_a_known_effect(api, diff, kind):
+    api.create(written(kind))
+    await diff(written(kind), code=0)
+    for field, value in EDITS[kind].items():
+        assert f" spec.{field}" in await diff(written(kind, **{field: value}))
+
+
+def test_the_edits_cover_each_field_of_our_kinds():
+    for path in (Path(__file__).parents[4] / "deploy/crds").glob("*.yaml"):
+        crd = yaml.load(path.read_text(), yaml.CSafeLoader)["spec"]
+        if edits := EDITS.get(crd["names"]["kind"]):
+            assert set(edits) == set(
+                crd["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]
+            )
+
+
+async def test_a_renumbered_pool_names_its_pods(api, diff):
+    api.create(written("AddressPool"))
+    output = await diff(written("AddressPool", ranges=[{"cidr": "198.51.100.0/24"}]))
+    assert '- spec.ranges[0].cidr: "192.0.2.0/24"\n  + spec.ranges[0].cidr: "198.51.100.0/24"' in output
+    assert "pods that use it: default/on-a, default/on-b, default/on-c" in output
+
+
+@pytest.mark.parametrize(("namespace", "is_barred"), [("default", False), ("other", True)])
+async def test_a_changed_class_names_its_pods_and_those_that_it_bars(diff, namespace, is_barred):
+    edited = storage_class()
+    edited["spec"]["config"] = [opaque(namespaces=[namespace])]
+    report = json.loads(await diff(edited, options=["-o", "json"]))
+    pods = ["default/on-a", "default/on-b", "default/on-c"]
+    assert report["users"] == {"DeviceClass storage": pods}
+    assert report["pods"] == (pods if is_barred else [])
+
+
+async def test_a_changed_secret_counts_but_is_not_shown(api, diff):
+    api.create(written("NodeConfig", pluginConfigs={"acme": {"password": "hunter2"}}))
+    output = await diff(written("NodeConfig", pluginConfigs={"acme": {"password": "hunter3"}}))
+    assert "acme.password changes" in output
+    assert "hunter" not in output
+
+
+@pytest.mark.parametrize(
+    ("key", "code"), [("multus.dragoman.dev/legacy-routes", 1), ("multus.dragoman.dev/status", 0), ("example.com/a", 0)]
+)
+async def test_a_missing_annotation_counts_if_it_is_a_setting(api, diff, key, code):
+    definition = written("NetworkAttachmentDefinition")
+    api.create(definition | {"metadata": {"name": "lan", "annotations": {key: "true"}}})
+    assert (key in await diff(definition, code=code)) == bool(code)
+
+
+async def test_an_object_without_a_namespace_is_sought_in_the_chosen_one(api, diff):
+    api.create(written("ResourceClaimTemplate"))
+    assert "shop/lan: created" in await diff(written("ResourceClaimTemplate"), options=["-n", "shop"])
+
+
+@pytest.mark.parametrize(
+    ("edit", "words"),
+    [
+        ({"nodeSelector": {"rack": "1"}}, "nodes that lose their agent, and all devices: c\n"),
+        ({"tolerations": [{"key": "gpu"}]}, "in tolerations: nodes may lose their agent"),
+        ({"affinity": {"nodeAffinity": {}}}, "in affinity: nodes may lose their agent"),
+        ({"priorityClassName": "low"}, "in spec.template.spec.priorityClassName"),
+    ],
+)
+async def test_a_change_of_the_agents_pods_is_named(diff, edit, words):
+    edited = agents()
+    edited["spec"]["template"]["spec"] |= edit
+    assert words in await diff(edited)
+
+
+async def test_only_an_object_that_helm_no_longer_renders_is_deleted(api, diff):
+    def settings(controller):
+        body = config_map(STORAGE)
+        body["metadata"]["annotations"] = {"checksum/values": f"controller={controller} deviceClasses=1"}
+        return body
+
+    api.create(rendered("Deployment", "controller", spec=agents()["spec"]))
+    await diff(agents(), code=0)
+    assert "net-controller: deleted" in await diff(config_map(STORAGE), agents())
+    api.delete("configmaps", "net-settings", "default")
+    api.create(settings(1))
+    await diff(settings(1), agents(), code=0)
+    assert "net-controller: deleted" in await diff(settings(2), agents())
+    assert "the chart changes in controller;" in await diff(settings(2))
+
+
+async def test_only_the_newest_generation_of_a_nodes_slices_counts(api, diff):
+    _, newer, _ = node("c", "2")
+    newer["metadata"]["name"] = "newer"
+    newer["spec"]["pool"]["generation"] = 2
+    newer["spec"]["devices"][0]["name"] = "eth1-mv0"
+    put(api, [newer])
+    output = await diff(config("rack", BACKUP, {"matchLabels": {"rack": "2"}}))
+    assert "devices no longer offered on node c: eth1-mv0\n" in output

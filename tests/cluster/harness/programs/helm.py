@@ -38,6 +38,8 @@ _MANIFESTS = {
 """Files under deploy/manifests and their templates. Agents that run on the host need only those at the top."""
 _AGENT_PATHS = re.compile(r'^ *- \{name: DRAGOMAN_PATHS__\w+, value: ".*"\}\n', re.MULTILINE)
 """Users of the plain manifests change the paths in the ConfigMap, which these variables would override."""
+_CHECKSUMS = re.compile(r"^  annotations: \{checksum/values: .*\n", re.MULTILINE)
+"""The plain manifests have no values."""
 
 
 def program(version: str = VERSION) -> Path:
@@ -85,7 +87,7 @@ def manifests() -> dict[Path, str]:
         DEPLOY / "manifests" / file: _NAMESPACE + template({}, *(f"--show-only=templates/{n}.yaml" for n in names))
         for file, names in _MANIFESTS.items()
     }
-    return {path: _AGENT_PATHS.sub("", text) for path, text in texts.items()}
+    return {path: _CHECKSUMS.sub("", _AGENT_PATHS.sub("", text)) for path, text in texts.items()}
 
 
 def write_manifests() -> None:

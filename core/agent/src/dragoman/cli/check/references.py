@@ -32,6 +32,8 @@ _NETWORK_KINDS: Final = (
     *ATTRIBUTES.values(),
 )
 """People think of each of these as "the network"."""
+_SUFFIX: Final = re.compile(r"-(net|network|link|pool|class|claim|template|conf)$")
+"""Says what a thing is, and not which."""
 _MAX_COMPARISONS: Final = 200_000
 """Each missing name is compared with all of its kind, and a dump can have thousands of both."""
 
@@ -132,14 +134,15 @@ class References:
             self._comparisons += 1
             if self._comparisons > _MAX_COMPARISONS:
                 return
-            is_near = self._has(kind, known, reference.namespace) and is_typo(reference.name, known)
-            if is_near and not _are_numbered_alike(reference.name, known):
+            if self._has(kind, known, reference.namespace) and _is_near(reference.name, known):
                 yield known
 
 
-def _are_numbered_alike(name: str, other: str) -> bool:
-    """vlan100 and vlan200 are two networks, but vlan010 has swapped digits."""
-    return re.sub(r"\d", "0", name) == re.sub(r"\d", "0", other) and sorted(name) != sorted(other)
+def _is_near(name: str, known: str) -> bool:
+    if is_typo(name, known):
+        # vlan100 and vlan200 are two networks, but vlan010 has swapped digits.
+        return re.sub(r"\d", "0", name) != re.sub(r"\d", "0", known) or sorted(name) == sorted(known)
+    return _SUFFIX.sub("", name) == _SUFFIX.sub("", known)
 
 
 def _entries(settings: JsonObject) -> Iterator[JsonObject]:

@@ -8,13 +8,16 @@ from typing import Any, Final
 
 import click
 
-from dragoman.cli import descriptors
+from dragoman.cli import command_plugins, descriptors
+from dragoman.cli.check.files import check_files, find_files
 from dragoman.cli.diff import proposal, release, report
 from dragoman.cli.diff.forecast import Forecast
 from dragoman.cli.formats import dump, output_option, plain
 from dragoman.cli.scope import Scope, access_options
+from dragoman.model.installed import Installed
 from dragoman_hookspecs import DragomanError, ObjectKind
 from dragoman_kit.commands import kinds
+from dragoman_kit.commands.manifests import File
 from dragoman_kit.commands.reader import CompactReader
 from dragoman_kit.commands.terminal import printable
 from dragoman_kit.redaction import described
@@ -33,13 +36,17 @@ class _Failure(click.ClickException):
 @click.argument("files", nargs=-1, type=_INPUT)
 @click.option("-f", "--filename", "more", multiple=True, type=_INPUT, help="A file or folder, like an argument.")
 @click.option("--delete", multiple=True, metavar="KIND/NAME", help="Compare as if this object were deleted.")
+@click.option("-n", "--namespace", default="default", show_default=True, help="For objects that name none.")
 @access_options
 @output_option()
-def diff(files: Sequence[Path], more: Sequence[Path], delete: Sequence[str], output: str, **access: Any) -> None:
+def diff(
+    files: Sequence[Path], more: Sequence[Path], delete: Sequence[str], namespace: str, output: str, **access: Any
+) -> None:
     """Show what a change of settings would do to the cluster's nodes, classes and pods. Nothing is written.
 
     FILES are files, folders or - for standard input, with the output of helm template, ClusterConfigs, NodeConfigs,
-    ConfigFragments or DeviceClasses. A plain settings file stands for every node's main file.
+    ConfigFragments, classes, pools, templates, definitions or policies. A plain settings file stands for every node's
+    main file. What config check refuses is an error here too.
 
     As with kubectl diff, the exit code is 0 without differences, 1 with differences, and 2 for an error.
     """
@@ -47,7 +54,9 @@ def diff(files: Sequence[Path], more: Sequence[Path], delete: Sequence[str], out
         raise click.UsageError("specify a file, a folder, - for standard input, or --delete")
     ctx = click.get_current_context()
     try:
-        result = _compare([*files, *more], list(map(_object, delete)), Scope(ctx.obj, cluster=True, **access))
+        result = _compare(
+            [*files, *more], list(map(_object, delete)), namespace, Scope(ctx.obj, cluster=True, **access)
+        )
     except click.ClickException:
         raise
     except DragomanError as error:
@@ -66,16 +75,29 @@ def diff(files: Sequence[Path], more: Sequence[Path], delete: Sequence[str], out
     ctx.exit(1 if result.differs else 0)
 
 
-def _compare(paths: Sequence[Path], deleted: Sequence[tuple[ObjectKind, str]], scope: Scope) -> report.Report:
+def _compare(
+    paths: Sequence[Path], deleted: Sequence[tuple[ObjectKind, str]], namespace: str, scope: Scope
+) -> report.Report:
     installed = descriptors.find()
-    inputs = proposal.read(paths, installed)
+    files = list(find_files(paths))
+    inputs = proposal.read(files, installed, namespace)
     given = release.given_parts(inputs.objects, scope.driver)
     driver = release.driver_of(given) or scope.driver_name()
+    _check(files, installed, driver)
     with scope.connect() as cluster:
         forecast = Forecast(CompactReader(cluster), inputs, given, installed, driver)
         for kind, name in deleted:
             forecast.delete(kind, name)
         return forecast.run(scope.options.source)
+
+
+def _check(files: Sequence[File], installed: Installed, driver: str) -> None:
+    checks, problems = command_plugins.checks()
+    results = check_files(files, installed, driver, checks)
+    for warning in dict.fromkeys([*problems, *results.warnings]):
+        click.echo(f"Warning: {printable(warning)}", err=True)
+    if results.faults:
+        raise _Failure("\n".join(printable(str(fault)) for fault in results.faults))
 
 
 def _object(reference: str) -> tuple[ObjectKind, str]:

@@ -1,6 +1,7 @@
 """``dragoman config diff``: what a change of settings would do to a cluster. Nothing here writes.
 
 1. ``proposal`` lays the given objects over the cluster's, and ``release`` finds the files and environment in both.
+   ``fields`` and ``workloads`` compare them. Whatever differs there counts, even if no later step finds an effect.
 2. ``controllers`` asks each installed controller what it would write in turn, such as NodeConfigs.
 3. ``nodes`` groups the nodes that have the same layers, and merges those as the agent does. ``changes`` compares them.
 4. ``devices`` follows each published device into the new settings, and ``usage`` finds the classes and pods concerned.

@@ -11,6 +11,7 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
+from enum import Enum, auto
 from typing import Any, Final, NamedTuple
 
 from dragoman.builtin.fragments.composition import is_usable
@@ -38,6 +39,13 @@ _FILTERED: Final = {
 READ_ATTRIBUTES: Final = frozenset({"pool", ENTRY}.union(*_FILTERED.values()))
 _PARENT: Final = "parentIfName"
 _NO_POOLS: Final = PoolConfig(name="", filter=PoolFilter())
+
+
+class _Answer(Enum):
+    YES = auto()
+    NO = auto()
+    UNKNOWN = auto()
+    """Only the node can know."""
 
 
 class Fate(NamedTuple):
@@ -82,13 +90,14 @@ class Transition:
 
     def fate(self, name: str, device: JsonObject, labels: Labels) -> Fate:
         """Return what becomes of a device once it is free."""
-        stays = self._stays(name, device)
+        offered = self._is_still_offered(name, device)
+        stays = offered is _Answer.YES
         if self._has_unseen_entry(device):
             same_pools = self._before.loaded.settings.pools == self._after.loaded.settings.pools
             return Fate([device], may_go=not (stays and same_pools))
-        own = Fate([], may_go=True) if stays is False else self._placed(device, device, labels)
+        own = Fate([], may_go=True) if offered is _Answer.NO else self._placed(device, device, labels)
         forms = list(own.forms)
-        for entry in self._other_takers(device, stays=bool(stays)):
+        for entry in self._other_takers(device, stays=stays):
             attributes = {key: value for key, value in device["attributes"].items() if key != ENTRY}
             attributes |= {ENTRY: {"string": entry}} if entry else {}
             forms += self._placed(device, device | {"attributes": attributes}, labels).forms
@@ -122,7 +131,7 @@ class Transition:
             known[_PARENT] = entry[_PARENT]
         device = {"attributes": {name: {"string": value} for name, value in known.items()}}
         for pool in self._pools(self._after, device):
-            if _matches(pool.filter, device, None) is not False:
+            if _matches(pool.filter, device, None) is not _Answer.NO:
                 yield known | {"pool": pool.name}
 
     def _has_unseen_entry(self, device: JsonObject) -> bool:
@@ -139,10 +148,10 @@ class Transition:
         passed_over = [pool.filter for pool in old[: old.index(present)]] if present else []
         forms = []
         for pool in new:
-            verdict = pool.filter not in passed_over and _matches(pool.filter, device, present)
-            if verdict is not False:
+            verdict = _Answer.NO if pool.filter in passed_over else _matches(pool.filter, device, present)
+            if verdict is not _Answer.NO:
                 forms.append(self._moved(device, present, pool, labels))
-            if verdict:
+            if verdict is _Answer.YES:
                 return Fate(forms, may_go=False)
         return Fate(forms, may_go=True)
 
@@ -157,20 +166,19 @@ class Transition:
             return {_name(entry) for entry in new.entries if entry not in old.entries} - {attribute(device, ENTRY)}
         return set(map(_name, new.entries)) | ({""} if new.rest else set())
 
-    def _stays(self, name: str, device: JsonObject) -> bool | None:
-        """Return whether its manager still offers it; None if only the manager can say."""
+    def _is_still_offered(self, name: str, device: JsonObject) -> _Answer:
         if (sections := self._sections.get(attribute(device, "deviceManager"))) is None:
-            return None if self.unknown_sections else True
+            return _Answer.UNKNOWN if self.unknown_sections else _Answer.YES
         old, new = sections
         if old == new:
-            return True
+            return _Answer.YES
         had, has = old.entries_of(device), new.entries_of(device)
         if not new.runs or (had and not has) or (new.names is not None and name not in new.names):
-            return False
+            return _Answer.NO
         if new.names and _without_numbers(old.rest, *had) == _without_numbers(new.rest, *has):
-            return True  # only a count has changed
+            return _Answer.YES  # only a count has changed
         is_untouched = old.rest == new.rest and all(entry in new.entries for entry in had or old.entries)
-        return True if is_untouched else None
+        return _Answer.YES if is_untouched else _Answer.UNKNOWN
 
     @staticmethod
     def _pools(node: Merged, device: JsonObject) -> list[PoolConfig]:
@@ -231,11 +239,11 @@ def _section(node: Merged, manager: DeviceManager, installed: Installed) -> _Sec
     )
 
 
-def _matches(pool_filter: PoolFilter | None, device: JsonObject, present: PoolConfig | None) -> bool | None:
-    """Return whether a filter takes a device that is in the ``present`` pool; None if its attributes do not show."""
+def _matches(pool_filter: PoolFilter | None, device: JsonObject, present: PoolConfig | None) -> _Answer:
+    """Return whether a filter takes a device that is in the ``present`` pool, as far as its attributes show."""
     if pool_filter is None:
-        return False
-    verdict: bool | None = True
+        return _Answer.NO
+    verdict = _Answer.YES
     for field in fields(pool_filter):
         wanted, key = getattr(pool_filter, field.name), json_key(field.name)
         matched = getattr(present.filter, field.name) if present and present.filter else ()
@@ -245,7 +253,7 @@ def _matches(pool_filter: PoolFilter | None, device: JsonObject, present: PoolCo
         probe = Device(name="probe", identity="probe", filter_values={key: values})
         # A link on a parent shows the PCI address of that parent, which is not its own.
         if not values or (key == "pciAddrs" and attribute(device, _PARENT)):
-            verdict = None
+            verdict = _Answer.UNKNOWN
         elif not matches(replace(PoolFilter(), **{field.name: wanted}), probe, attribute(device, "deviceManager")):
-            return False
+            return _Answer.NO
     return verdict

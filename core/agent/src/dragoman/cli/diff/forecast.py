@@ -9,11 +9,11 @@ import msgspec
 
 from dragoman.cli import chart
 from dragoman.cli.cluster_objects import decode_claims, list_slices
-from dragoman.cli.diff import changes, controllers, usage
+from dragoman.cli.diff import changes, controllers, usage, workloads
 from dragoman.cli.diff.devices import Transition
 from dragoman.cli.diff.nodes import Labels, Layers, State
 from dragoman.cli.diff.proposal import CONFIG_KINDS, Inputs, Proposed, by_name, required
-from dragoman.cli.diff.release import AGENT, COMPONENTS, CONTROLLER, SETTINGS, Parts, Release, installed_parts
+from dragoman.cli.diff.release import AGENT, CONTROLLER, SETTINGS, Parts, Release, installed_parts, prunes
 from dragoman.cli.diff.report import EmptiedClass, Group, Report
 from dragoman.cli.diff.usage import Classes, Impact
 from dragoman.config import Source
@@ -22,7 +22,6 @@ from dragoman.config.verdict import evaluate
 from dragoman.model.installed import MANAGER_PART, Installed
 from dragoman_hookspecs import DragomanError, ObjectKind
 from dragoman_kit.commands import kinds
-from dragoman_kit.commands.manifests import title
 from dragoman_kit.commands.reader import ClusterReader
 from dragoman_kit.json_access import object_at
 from dragoman_kit.redaction import redact_text
@@ -38,7 +37,8 @@ class Forecast:
         self._given = given
         self._installed = installed
         self._driver = driver
-        self._proposed = Proposed(reader, [body for body in inputs.objects if body not in given.values()])
+        others = [body for body in inputs.objects if body not in given.values()]
+        self._proposed = Proposed(reader, others, inputs.namespace)
         self._deletes = False
         self._report = Report()
         self._impacts: dict[str, Impact] = {}
@@ -58,17 +58,22 @@ class Forecast:
         old, new = self._releases(local)
         self._compare_releases(old, new)
         previews = controllers.preview((old, new), (reader, proposed), self._installed, self._driver)
-        report.consequences += [redact_text(consequence.text) for consequence in previews.consequences]
+        classes = by_name(reader, kinds.DEVICE_CLASSES), by_name(proposed, kinds.DEVICE_CLASSES)
+        consequences = [*previews.consequences, *usage.barred_namespaces(*classes, self._driver)]
+        report.consequences += [redact_text(consequence.text) for consequence in consequences]
         if previews != controllers.Previews() and AGENT in new.parts and CONTROLLER not in new.parts:
             report.notes.append("the release has no controller, but this forecast assumes that one runs")
         before = State(old, reader, (), self._installed)
         after = State(new, proposed, previews.node_configs.values(), self._installed)
         self._compare_nodes(before, after)
-        report.objects |= dict(proposed.changes())
+        for change in proposed.changes():
+            report.objects[change.title] = change.action
+            if change.fields:
+                report.fields[change.title] = list(change.fields)
         report.classes = list(_emptied_classes(self._impacts))
         if report.differs:
             claims = decode_claims(reader.list(kinds.RESOURCE_CLAIMS) or ())
-            report.pods = usage.pods(claims, self._impacts, previews.consequences, self._driver)
+            report.pods, report.users = usage.pods(claims, self._impacts, consequences, report.objects, self._driver)
         self._note_gaps()
         return report
 
@@ -89,21 +94,8 @@ class Forecast:
         report = self._report
         if _contents(new) != _contents(old):
             report.objects[new.files.layers[0].name] = "changed"
-        report.objects |= {
-            title(new.parts[name]): "created" for name in COMPONENTS if name in new.parts.keys() - old.parts
-        }
-        for component in (AGENT, CONTROLLER):
-            if causes := new.template_changes(old, component):
-                report.objects[title(old.parts[component])] = "changed"
-                report.consequences.append(
-                    f"a rolling update restarts each {component}, for its {' and '.join(causes)}"
-                )
-                if "images" in causes:
-                    report.notes.append(
-                        "the images change, but this forecast is by the plugins that are installed here"
-                    )
-        # Helm deletes what it no longer renders. Only its whole output shows that.
-        if {SETTINGS, AGENT} <= self._given.keys() & old.parts.keys():
+        workloads.compare(old, new, report)
+        if prunes(self._given, old.parts, "deviceClasses"):
             for name, body in by_name(self._reader, kinds.DEVICE_CLASSES).items():
                 if chart.component(body) and chart.instance(body) == chart.instance(old.parts[AGENT]):
                     self._proposed.delete(kinds.DEVICE_CLASSES, name)
@@ -154,15 +146,16 @@ class Forecast:
         report, unused = self._report, self._proposed.unused
         counts = Counter(str(body.get("kind")) for body in unused)
         skipped = some([f"{count} {kind}" for kind, count in counts.most_common()])
-        if unread := [kind.kind for kind in CONFIG_KINDS if kind.kind in counts]:
-            report.notes.append(f"no plugin that is installed here and enabled reads a {' or '.join(unread)}")
+        denied = ", ".join(kind.plural for kind in self._reader.denied)
         if len(unused) == len(self._inputs.objects) and not (self._inputs.main or self._deletes):
             found = f"no installed and enabled plugin reads {skipped}" if unused else "the input has no object"
-            raise DragomanError(f"nothing to compare: {found}")
+            raise DragomanError(f"nothing to compare: {f'you may not list {denied}' if denied else found}")
+        if unread := [kind.kind for kind in CONFIG_KINDS if kind in self._proposed.unread]:
+            report.notes.append(f"no plugin that is installed here and enabled reads a {' or '.join(unread)}")
         if unused:
             report.notes.append(f"not compared, unlike with kubectl diff: {skipped}")
-        if denied := [kind.plural for kind in self._reader.denied]:
-            report.notes.append(f"the consequences are incomplete: you may not list {', '.join(denied)}")
+        if denied:
+            report.notes.append(f"the comparison is incomplete: you may not list {denied}")
         report.notes = list(dict.fromkeys(report.notes))
 
 

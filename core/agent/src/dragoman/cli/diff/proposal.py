@@ -4,22 +4,35 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
-from dragoman.builtin.fragments import fragment
 from dragoman.cli import chart
-from dragoman.config import LayeredFault, SettingsError, files
-from dragoman.config.documents import check_document, header_errors
+from dragoman.cli.diff import fields
+from dragoman.cli.diff.report import Field
+from dragoman.config import files
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIGS, NODE_CONFIGS
 from dragoman.config.layers import Layer
 from dragoman.model.installed import Installed
-from dragoman_hookspecs import DragomanError, Fault, JsonObject, ObjectKind, ObjectReader
+from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind, ObjectReader
 from dragoman_kit.commands import kinds, manifests
-from dragoman_kit.json_access import object_at, text_at
+from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.networks import STATUS_ANNOTATION
 from dragoman_kit.wording import some
 
 CONFIG_KINDS: Final = (CLUSTER_CONFIGS, NODE_CONFIGS, kinds.CONFIG_FRAGMENTS)
+_ANNOTATED_KINDS: Final = (kinds.NETWORK_DEFINITIONS, kinds.NETWORK_POLICIES)
+"""Their annotations in these domains are settings."""
+_DOMAINS: Final = ("dragoman.dev", "cni.cncf.io")
+_COMPARED: Final = (
+    *CONFIG_KINDS,
+    *_ANNOTATED_KINDS,
+    kinds.ADDRESS_POOLS,
+    kinds.DEVICE_CLASSES,
+    kinds.CLAIM_TEMPLATES,
+    kinds.RESOURCE_CLAIMS,
+    kinds.TAINT_RULES,
+    ObjectKind("resource.dragoman.dev/v1alpha1", "ResourcePoolStatusRequest", "resourcepoolstatusrequests"),
+)
 _OF_NEW_OBJECTS: Final = {"creationTimestamp": "9999-12-31T23:59:59Z", "generation": 1}
 """A new object is younger than all others, whatever the clocks say."""
 
@@ -29,17 +42,28 @@ _Key = tuple[str, str]
 
 @dataclass(slots=True)
 class Inputs:
-    """The given ``objects``, and the settings file that is to be every node's ``main`` file."""
+    """The given ``objects``, their default ``namespace``, and the settings for every node's ``main`` file."""
 
+    namespace: str
     objects: list[JsonObject] = field(default_factory=list)
     main: Layer | None = None
 
 
-def read(paths: Iterable[Path], installed: Installed) -> Inputs:
-    """Read files and folders. Raises ``DragomanError`` for what is invalid in any cluster."""
-    inputs, found = Inputs(), list[manifests.Manifest]()
+class Change(NamedTuple):
+    """An object that is ``created``, ``changed`` or ``deleted``."""
+
+    title: str
+    action: str
+    fields: Sequence[Field] = ()
+
+
+def read(given: Iterable[manifests.File], installed: Installed, namespace: str) -> Inputs:
+    """Sort the files into objects and settings. Raises ``DragomanError`` for input that cannot be compared."""
+    inputs, found = Inputs(namespace), list[manifests.Manifest]()
     skipped: list[str] = []
-    for file in manifests.files(paths):
+    for file in given:
+        if file.in_folder and file.path.suffix.lower() not in manifests.SUFFIXES:
+            continue
         if files.is_drop_in(file.path):
             raise DragomanError(f"{file.name}: the cluster does not show a node's conf.d; use dragoman config check")
         is_toml = file.path.suffix == ".toml"
@@ -57,30 +81,27 @@ def read(paths: Iterable[Path], installed: Installed) -> Inputs:
             inputs.main = Layer(file.name, files.spec(files.parse(file.content, file.name), file.name))
     if skipped:
         manifests.note(f"skipped, as not Kubernetes objects: {some(skipped)}")
-    for manifest in manifests.unique(found):
-        if faults := _errors(manifest.body, installed):
-            raise SettingsError(LayeredFault(fault.path, fault.message, manifest.place(fault)) for fault in faults)
+    for manifest in manifests.unique(found, namespace):
+        is_ours = _group(text_at(manifest.body, "apiVersion")) == _group(API_VERSION)
+        if is_ours and not text_at(manifest.body, "metadata", "name"):
+            raise DragomanError(f"{manifest.source}: metadata.name: is required")
         inputs.objects.append(manifest.body)
     return inputs
 
 
-def _errors(body: JsonObject, installed: Installed) -> list[Fault]:
-    if _group(text_at(body, "apiVersion")) != _group(API_VERSION):
-        return []
-    if not text_at(body, "metadata", "name"):
-        return [Fault("metadata.name", "is required")]
-    if files.is_fragment(body):
-        return [*header_errors(body), *fragment.parse(fragment.essentials(body), installed).faults]
-    return check_document(body, installed).faults if any(_is_of(kind, body) for kind in CONFIG_KINDS) else []
-
-
 class Proposed:
-    """An ``ObjectReader`` for the cluster with the given objects applied. Only the kinds that are read are compared."""
+    """An ``ObjectReader`` for the cluster with the given objects applied, by default in ``namespace``.
 
-    def __init__(self, cluster: ObjectReader, given: Sequence[JsonObject]) -> None:
+    Our kinds are compared, and any other that a controller's preview reads. The other objects stay ``unused``.
+    """
+
+    def __init__(self, cluster: ObjectReader, given: Sequence[JsonObject], namespace: str) -> None:
         self.unused = list(given)
+        self._namespace = namespace
         self._cluster = cluster
         self._given: dict[ObjectKind, dict[_Key, JsonObject | None]] = {}
+        self.unread = {kind for kind in _COMPARED if self._of_kind(kind)}
+        """The given kinds that nothing has listed, so that their effect is not known."""
 
     def delete(self, kind: ObjectKind, name: str) -> None:
         """Leave out a cluster-scoped object, unless it is given."""
@@ -88,6 +109,7 @@ class Proposed:
 
     def list(self, kind: ObjectKind, namespace: str = "") -> Sequence[JsonObject] | None:
         """Return the objects, or None if the user may not list them."""
+        self.unread.discard(kind)
         stored = self._cluster.list(kind, namespace)
         if stored is None or not (given := self._of_kind(kind)):
             return stored
@@ -99,22 +121,29 @@ class Proposed:
                 objects[key] = _applied(body, objects.get(key), key[0])
         return list(objects.values())
 
-    def changes(self) -> Iterator[tuple[str, str]]:
-        """Yield the title of each object that differs, and ``created``, ``changed`` or ``deleted``."""
+    def changes(self) -> Iterator[Change]:
+        """Yield the objects that differ. Those that the user may not list are added to ``unused``."""
         for kind, given in self._given.items():
-            stored = {_key(kind, body): body for body in self._cluster.list(kind) or ()} if given else {}
-            for key, body in given.items():
-                title = f"{kind.kind} {'/'.join(filter(None, key))}"
+            by_namespace = {namespace: self._stored(kind, namespace) for namespace in {key[0] for key in given}}
+            for (namespace, name), body in given.items():
+                title = f"{kind.kind} {namespace}/{name}" if namespace else f"{kind.kind} {name}"
+                stored = by_namespace[namespace]
                 if body is None:
-                    yield title, "deleted"
-                elif key not in stored:
-                    yield title, "created"
-                elif _content(_applied(body, stored[key], key[0])) != _content(stored[key]):
-                    yield title, "changed"
+                    yield Change(title, "deleted")
+                elif stored is None:
+                    self.unused.append(body)
+                elif name not in stored:
+                    yield Change(title, "created")
+                elif changed := fields.changed(stored[name], _applied(body, stored[name], namespace)):
+                    yield Change(title, "changed", changed)
+
+    def _stored(self, kind: ObjectKind, namespace: str) -> dict[str, JsonObject] | None:
+        listed = self._cluster.list(kind, namespace)
+        return None if listed is None else {body["metadata"]["name"]: body for body in listed}
 
     def _of_kind(self, kind: ObjectKind) -> dict[_Key, JsonObject | None]:
         if kind not in self._given:
-            self._given[kind] = {_key(kind, body): body for body in self.unused if _is_of(kind, body)}
+            self._given[kind] = {_key(kind, body, self._namespace): body for body in self.unused if _is_of(kind, body)}
             self.unused = [body for body in self.unused if not _is_of(kind, body)]
         return self._given[kind]
 
@@ -133,6 +162,8 @@ def required(listed: Sequence[JsonObject] | None, kind: ObjectKind) -> Sequence[
 
 def _applied(given: JsonObject, stored: JsonObject | None, namespace: str) -> JsonObject:
     metadata = dict(stored["metadata"] if stored else _OF_NEW_OBJECTS, name=given["metadata"]["name"])
+    if any(_is_of(kind, given) for kind in _ANNOTATED_KINDS):
+        metadata["annotations"] = _annotations_of_others(metadata)
     for key in ("labels", "annotations"):
         metadata[key] = object_at(metadata, key) | object_at(given, "metadata", key)
     if namespace:
@@ -140,12 +171,18 @@ def _applied(given: JsonObject, stored: JsonObject | None, namespace: str) -> Js
     return given | {"metadata": metadata, "status": object_at(stored, "status")}
 
 
-def _content(body: JsonObject) -> tuple[JsonObject, ...]:
-    return object_at(body, "spec"), object_at(body, "metadata", "labels"), object_at(body, "metadata", "annotations")
+def _annotations_of_others(metadata: JsonObject) -> JsonObject:
+    """Return those that stay when the manifest lacks them, such as one from ``kubectl annotate``."""
+    kept = {STATUS_ANNOTATION}
+    for manager in objects_at(metadata, "managedFields"):
+        if "f:spec" not in (owned := object_at(manager, "fieldsV1")):
+            kept.update(key.removeprefix("f:") for key in object_at(owned, "f:metadata", "f:annotations"))
+    annotations = object_at(metadata, "annotations").items()
+    return {key: text for key, text in annotations if key in kept or not key.partition("/")[0].endswith(_DOMAINS)}
 
 
-def _key(kind: ObjectKind, body: JsonObject) -> _Key:
-    namespace = text_at(body, "metadata", "namespace") or "default"
+def _key(kind: ObjectKind, body: JsonObject, default: str = "default") -> _Key:
+    namespace = text_at(body, "metadata", "namespace") or default
     return namespace if kind.namespaced else "", body["metadata"]["name"]
 
 

@@ -16,7 +16,7 @@ from dragoman.model.installed import Installed, section_schemas
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind
 from dragoman_kit.commands import kinds
 from dragoman_kit.commands.reader import ClusterReader
-from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.json_access import object_at, text_at
 
 SETTINGS, AGENT, CONTROLLER = COMPONENTS = "settings", "agent", "controller"
 _KINDS: Final = (
@@ -41,7 +41,10 @@ class Release:
         if main is None and SETTINGS in parts:
             main = chart.settings_layer(parts[SETTINGS], f"ConfigMap {text_at(parts[SETTINGS], 'metadata', 'name')}")
         layers = (main, *self.files.layers[1:]) if main else self.files.layers
-        return Release({**self.parts, **parts}, replace(self.files, layers=layers))
+        merged = {**self.parts, **parts}
+        if CONTROLLER not in parts and prunes(parts, self.parts, CONTROLLER):
+            merged.pop(CONTROLLER, None)
+        return Release(merged, replace(self.files, layers=layers))
 
     def source(self, component: str, installed: Installed) -> Source:
         """Return the source with the environment of the agents or the controller."""
@@ -52,13 +55,6 @@ class Release:
     def node_selector(self) -> Mapping[str, str]:
         """The labels of the nodes that have an agent."""
         return object_at(self.parts, AGENT, "spec", "template", "spec", "nodeSelector")
-
-    def template_changes(self, old: Release, component: str) -> list[str]:
-        """Return which of the parts of a pod template that bear on settings differ. Any of them replaces the pods."""
-        if component not in old.parts:
-            return []
-        before, after = _template(old.parts[component]), _template(self.parts[component])
-        return [name for name in after if before[name] != after[name]]
 
 
 def given_parts(objects: Iterable[JsonObject], driver: str | None) -> Parts:
@@ -84,20 +80,25 @@ def driver_of(parts: Parts) -> str | None:
     return chart.environment(parts.get(AGENT, {})).get(chart.DRIVER_VARIABLE)
 
 
+def checksums(parts: Parts) -> dict[str, str]:
+    """Return the checksum of each section of the values. Plain manifests and charts before 0.1.5 have none."""
+    entries = text_at(parts, SETTINGS, "metadata", "annotations", "checksum/values").split()
+    return {entry.partition("=")[0]: entry for entry in entries}
+
+
+def prunes(given: Parts, installed: Parts, section: str) -> bool:
+    """Return whether Helm would delete the objects of this section of the values that are not given.
+
+    Only its whole output shows that. If the section is known to be the same, they were just left out of the input.
+    """
+    is_whole = {SETTINGS, AGENT} <= given.keys() & installed.keys()
+    checksum = checksums(given).get(section)
+    return is_whole and (checksum is None or checksum != checksums(installed).get(section))
+
+
 def _releases(objects: Iterable[JsonObject]) -> list[Parts]:
     releases: dict[tuple[str, str], dict[str, JsonObject]] = defaultdict(dict)
     for body in objects:
         if (component := chart.component(body)) in COMPONENTS:
             releases[text_at(body, "metadata", "namespace"), chart.instance(body)][component] = body
     return list(releases.values())
-
-
-def _template(workload: JsonObject) -> dict[str, object]:
-    template = object_at(workload, "spec", "template")
-    containers = [*objects_at(template, "spec", "initContainers"), *objects_at(template, "spec", "containers")]
-    return {
-        "settings": text_at(template, "metadata", "annotations", "checksum/settings"),
-        "variables": chart.environment(workload),
-        "images": [container.get("image") for container in containers],
-        "nodeSelector": object_at(template, "spec", "nodeSelector"),
-    }

@@ -26,6 +26,14 @@ class Setting(_Record):
     needs_restart: bool
 
 
+class Field(_Record):
+    """A field of an object that changes. None is a value that is not set, or secret."""
+
+    path: str
+    before: Any
+    after: Any
+
+
 class Overridden(_Record):
     """An edit without effect, and the ``layer`` that hides it."""
 
@@ -59,9 +67,15 @@ class EmptiedClass(_Record):
 
 
 class Report(_Record):
-    """``objects``: what happens to each that differs. ``notes``: what was not compared."""
+    """``objects``: what happens to each that differs. ``notes``: what was not compared.
+
+    ``fields`` and ``users`` (pods) are by object too. ``unknown``: changes whose effect is not worked out.
+    """
 
     objects: dict[str, str] = field(default_factory=dict)
+    fields: dict[str, list[Field]] = field(default_factory=dict)
+    users: dict[str, list[str]] = field(default_factory=dict)
+    unknown: list[str] = field(default_factory=list)
     groups: list[Group] = field(default_factory=list)
     classes: list[EmptiedClass] = field(default_factory=list)
     consequences: list[str] = field(default_factory=list)
@@ -76,14 +90,29 @@ class Report(_Record):
 
 def lines(report: Report) -> Iterator[str]:
     """Yield the text without the notes; nothing if there is no difference."""
-    yield from (f"{title}: {action}" for title, action in report.objects.items())
+    for title, action in report.objects.items():
+        yield f"{title}: {action}"
+        for changed in report.fields.get(title, ()):
+            yield from _field(changed)
+        if pods := report.users.get(title):
+            yield f"  pods that use it: {some(pods, 10)}"
     sections = [(_nodes(group.nodes), list(_settings(group))) for group in report.groups]
     sections += [("Consequences", list(_consequences(report))), ("Only the nodes can know", list(_unknowns(report)))]
+    sections.append(("Changes whose effect is unknown", report.unknown))
     if report.differs and not report.groups:
         yield "No node's settings change."
     for heading, content in sections:
         if content:
             yield from ("", f"{heading}:", *(f"  {line}" for line in content))
+
+
+def _field(changed: Field) -> Iterator[str]:
+    if changed.before is not None:
+        yield f"  - {changed.path}: {json.dumps(changed.before, ensure_ascii=False)}"
+    if changed.after is not None:
+        yield f"  + {changed.path}: {json.dumps(changed.after, ensure_ascii=False)}"
+    elif changed.before is None:
+        yield f"  ! {changed.path} changes"
 
 
 def _nodes(names: list[str]) -> str:

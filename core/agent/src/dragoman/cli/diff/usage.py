@@ -10,18 +10,22 @@ import functools
 import json
 import sys
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from dragoman.cli.diff.devices import READ_ATTRIBUTES, Transition, attribute
 from dragoman.cli.diff.nodes import Labels
-from dragoman.model.claims.claim import Claim
+from dragoman.model.claims.claim import AllocationResult, Claim
+from dragoman.model.claims.parameters import merge
 from dragoman_allocator.cel import CompileError, Environment, EvaluationError
 from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.decode import read as read_struct
+from dragoman_allocator.features import NEWEST, Features
 from dragoman_allocator.objects import Device
-from dragoman_hookspecs import Consequence, JsonObject
+from dragoman_hookspecs import Consequence, InvalidConfig, JsonObject
+from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import object_at, objects_at, text_at
+from dragoman_kit.wording import some
 
 Shapes = Mapping[str, str]
 """A node's devices by name."""
@@ -38,7 +42,7 @@ class Classes:
         self.selecting = functools.cache(self._selecting)
         self._selections = {name: Selection(expressions, driver) for name, expressions in self.expressions.items()}
         self._driver = driver
-        self._compile = functools.cache(Environment().compile)
+        self._compile = functools.cache(Environment(Features.of("all", NEWEST)).compile)
 
     def may_select(self, name: str, known: Mapping[str, str]) -> bool:
         """Return whether a class may select a device with these attributes."""
@@ -130,17 +134,60 @@ def _impact(transition: Transition, shapes: Shapes, labels: Labels, before: Clas
     return result
 
 
+def barred_namespaces(
+    before: Mapping[str, JsonObject], after: Mapping[str, JsonObject], driver: str
+) -> Iterator[Consequence]:
+    """Yield a consequence for each class that serves fewer namespaces afterwards."""
+    for name in sorted(before.keys() & after.keys()):
+        old, new = _namespaces(before[name], driver), _namespaces(after[name], driver)
+        if new is not None and (old is None or old - new):
+            text = f"class {name} serves only these namespaces: {some(sorted(new), 6) or 'none'}"
+            yield Consequence(text=text, device_class=name, except_namespaces=sorted(new))
+
+
+def _namespaces(device_class: JsonObject, driver: str) -> set[str] | None:
+    """Return those that it serves, or None for all."""
+    lists = []
+    for entry in objects_at(device_class, "spec", "config"):
+        names = object_at(entry, "opaque", "parameters").get("namespaces")
+        if text_at(entry, "opaque", "driver") == driver and isinstance(names, list):
+            lists.append(set(map(str, names)))
+    return set.intersection(*lists) if lists else None
+
+
 def pods(
-    claims: Iterable[Claim], impacts: Mapping[str, Impact], consequences: Sequence[Consequence], driver: str
-) -> list[str]:
-    """Return the pods that have a device which they could not get again. ``impacts`` are by node."""
+    claims: Iterable[Claim],
+    impacts: Mapping[str, Impact],
+    consequences: Sequence[Consequence],
+    changed: Collection[str],
+    driver: str,
+) -> tuple[list[str], dict[str, list[str]]]:
+    """Return the pods that could not get their device again, and those that use each of the ``changed`` objects.
+
+    ``impacts`` are by node.
+    """
     still_allowed = {barred.device_class: barred.except_namespaces for barred in consequences if barred.device_class}
-    found: set[str] = set()
+    stranded: set[str] = set()
+    users: dict[str, set[str]] = defaultdict(set)
     for claim in claims:
         namespace = claim.ref.namespace
+        holders = [f"{namespace}/{pod.name}" for pod in claim.reserved_for]
         for result in claim.results_of(driver):
             node = impacts.get(result.pool) or Impact()
             is_lost = result.device in node.withdrawn or result.device_class in node.lost.get(result.device, ())
             if is_lost or namespace not in still_allowed.get(result.device_class, [namespace]):
-                found.update(f"{namespace}/{pod.name}" for pod in claim.reserved_for)
-    return sorted(found)
+                stranded.update(holders)
+            for title in _used_objects(claim, result):
+                if holders and title in changed:
+                    users[title].update(holders)
+    return sorted(stranded), {title: sorted(names) for title, names in users.items()}
+
+
+def _used_objects(claim: Claim, result: AllocationResult) -> Iterator[str]:
+    yield f"{kinds.DEVICE_CLASSES.kind} {result.device_class}"
+    try:
+        parameters = merge(claim.config, result.driver, result.request)
+    except InvalidConfig:
+        return  # its node has refused it
+    yield f"{kinds.ADDRESS_POOLS.kind} {text_at(parameters, 'addressFrom', 'pool')}"
+    yield f"{kinds.NETWORK_DEFINITIONS.kind} {text_at(parameters, 'reportAs', 'name')}"
