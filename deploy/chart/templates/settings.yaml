@@ -1,5 +1,5 @@
 {{- /* By these checksums, `dragoman config diff` notices values that reach only objects which it does not read. */}}
-{{- $sections := omit .Values "settings" }}
+{{- $sections := omit .Values "settings" "enabled" }}
 {{- $_ := set $sections "global" (pick (.Values.global | default dict) "imageRegistry" "imagePullSecrets") }}
 {{- /* Flux appends a revision to the version. */}}
 {{- $_ := set $sections "version" (.Chart.Version | splitList "+" | first) }}

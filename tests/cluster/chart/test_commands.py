@@ -25,7 +25,6 @@ INSTALLED = {
     "agent.tolerations": [{"key": "", "operator": "Exists"}],
 }
 EDITS = {
-    "enabled": False,
     "nameOverride": "other",
     "global.imageRegistry": "mirror.example.com",
     "image.pullPolicy": "Always",
@@ -39,7 +38,7 @@ EDITS = {
     "host.netnsDir": "/run/netns",
     "apiServer.host": "api.example.com",
     "agent.tolerations": [],
-    "controller.enabled": False,
+    "controller.replicas": 3,
     "crds.keep": False,
     "admission.protectPools": False,
     "monitoring.dashboard.enabled": False,
@@ -87,7 +86,8 @@ def test_unchanged_objects_show_nothing(server):
 
 
 def test_the_edits_cover_each_section():
-    assert {key.partition(".")[0] for key in EDITS} == set(yaml.safe_load((helm.CHART / "values.yaml").read_text()))
+    sections = yaml.safe_load((helm.CHART / "values.yaml").read_text()).keys() - {"enabled"}  # for a parent chart
+    assert {key.partition(".")[0] for key in EDITS} == sections
 
 
 @pytest.mark.extended
@@ -104,3 +104,10 @@ def test_an_upgrade_shows_its_settings_its_restarts_and_the_other_sections(serve
     assert '+ pluginConfigs.multus.countVfs: "never"' in output
     assert "restarts each agent, for its settings and images" in output
     assert "the chart changes in multus, plugins;" in output
+
+
+def test_a_controller_that_is_turned_off_is_deleted_but_not_one_that_is_left_out(server):
+    off = {"controller.enabled": False, "multus.namespaces": None, "plugins.policy.enforce": False}
+    assert "dragoman-controller: deleted" in diff(server, helm.template(INSTALLED | off, VALUES)).stdout
+    part = helm.template(INSTALLED, VALUES, "--show-only=templates/settings.yaml", "--show-only=templates/agent.yaml")
+    assert diff(server, part).exit_code == 0

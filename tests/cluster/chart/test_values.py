@@ -138,7 +138,7 @@ def test_every_switch_changes_the_output_or_is_refused():
 
     def output(change):
         try:
-            return helm.template(base | change)
+            return helm.without_checksums(helm.template(base | change))
         except Failed as error:
             return str(error)
 

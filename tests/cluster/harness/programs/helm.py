@@ -39,7 +39,6 @@ _MANIFESTS = {
 _AGENT_PATHS = re.compile(r'^ *- \{name: DRAGOMAN_PATHS__\w+, value: ".*"\}\n', re.MULTILINE)
 """Users of the plain manifests change the paths in the ConfigMap, which these variables would override."""
 _CHECKSUMS = re.compile(r"^  annotations: \{checksum/values: .*\n", re.MULTILINE)
-"""The plain manifests have no values."""
 
 
 def program(version: str = VERSION) -> Path:
@@ -73,9 +72,14 @@ def template(values: Mapping[str, Any], *more: str, chart: Path = CHART, release
     return run([program(), "template", release, chart, f"--namespace={NAME}", *options(values), *more])
 
 
+def without_checksums(text: str) -> str:
+    """Remove the checksums of the values from rendered output. They change even for a value that has no effect."""
+    return _CHECKSUMS.sub("", text)
+
+
 def objects(text: str) -> dict[str, Any]:
     """Parse rendered output. The keys have the form ``Kind/name``."""
-    found = [each for each in yaml.load_all(text, yaml.CSafeLoader) if each]
+    found = [each for each in yaml.load_all(without_checksums(text), yaml.CSafeLoader) if each]
     by_name = {f"{each['kind']}/{each['metadata']['name']}": each for each in found}
     assert len(by_name) == len(found), "two objects have one name"
     return by_name
@@ -87,7 +91,7 @@ def manifests() -> dict[Path, str]:
         DEPLOY / "manifests" / file: _NAMESPACE + template({}, *(f"--show-only=templates/{n}.yaml" for n in names))
         for file, names in _MANIFESTS.items()
     }
-    return {path: _CHECKSUMS.sub("", _AGENT_PATHS.sub("", text)) for path, text in texts.items()}
+    return {path: without_checksums(_AGENT_PATHS.sub("", text)) for path, text in texts.items()}
 
 
 def write_manifests() -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
@@ -11,6 +10,7 @@ from dragoman.cli.check.candidates import Candidates, Plugins, selection_of
 from dragoman.cli.check.parameters import request_errors
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman.model.claims.parameters import Kind, covers, key_of, merge
+from dragoman.model.spelling import letters
 from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, link_names
@@ -148,12 +148,8 @@ def _in_place(part: ExactRequest | DeviceSubRequest, candidates: Candidates) -> 
         return True  # it may, so the name cannot be called a clash
     types = [manager.type for manager in candidates.managers if manager.in_place]
     names = [part.device_class_name, *((part.capacity.requests if part.capacity else None) or ())]
-    is_named = any(_letters(type_) in _letters(name) for type_ in types for name in names)
+    is_named = any(letters(type_) in letters(name) for type_ in types for name in names)
     return len(types) == len(candidates.kinds) or is_named
-
-
-def _letters(name: str) -> str:
-    return re.sub("[^a-z]", "", name.lower())
 
 
 def _unknown_requests(request: Request) -> Iterator[Fault]:
