@@ -172,3 +172,16 @@ async def test_older_servers_get_what_they_know_across_a_restart_and_more_once_u
     trial.api.serve_versions(("v1", "v1beta2", "v1beta1"))
     trial.api.faults.cut_watches()
     await trial.until(lambda: "uplink0-mv" in trial.published(), "the upgraded server gets shares", TIMEOUT)
+
+
+@pytest.mark.soak
+@pytest.mark.extended
+async def test_a_node_whose_watches_get_no_answer_reports_that(trial: Trial) -> None:
+    def is_reported() -> bool:
+        return "WatchFailing" in str(trial.api.list("nodereports"))
+
+    trial.api.faults.hang(verb="watch", count=1000)
+    trial.api.faults.cut_watches()
+    await trial.until(is_reported, "the report has the problem", 150)
+    trial.api.faults.clear()
+    await trial.until(lambda: not is_reported(), "the watches work again")

@@ -168,6 +168,8 @@ class Reflector:
                 self._handle_silence(timing, error)
                 return True
             except ServerUnavailable as error:
+                if not timing.was_opened:  # It may have waited for the headers until its idle timeout.
+                    self._continuity.watch_failures.add(self, self._what, str(error), seconds_ago=timing.duration)
                 if error.status is not None or timing.silence_before_cut < _SHORTEST_WATCH:
                     raise
                 self._handle_cut(timing, error)

@@ -37,6 +37,11 @@ class WatchTiming:
         self._heard_at = self._clock.monotonic()
 
     @property
+    def was_opened(self) -> bool:
+        """Whether the server has accepted it."""
+        return self._heard_at is not None
+
+    @property
     def duration(self) -> float:
         """In seconds."""
         return self._clock.monotonic() - self.began
