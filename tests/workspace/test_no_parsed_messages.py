@@ -18,6 +18,7 @@ FOREIGN_TEXT = {
     "dragoman/kube/client/credentials.py": "an HTTP header",
     "dragoman/kube/client/exec_plugin.py": "the Kubernetes client",
     "dragoman/kube/client/rest.py": "urllib3",
+    "dragoman/kube/client/tls.py": "a file of certificates",
     "dragoman_allocator/allocation/attributes.py": "a driver's semantic version",
     "dragoman_allocator/cel/regexes.py": "RE2",
     "dragoman_allocator/decode.py": "msgspec",
