@@ -7,12 +7,14 @@ import ipaddress
 import json
 import os
 import subprocess
+import tempfile
 import threading
 import time
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from subprocess import PIPE
+from typing import IO
 
 from dragoman_hookspecs import AssignedAddresses, DeviceError, JsonObject, Parameters, Route
 from dragoman_hookspecs.parameter_rules import check_values
@@ -61,7 +63,7 @@ class Invocation:
         }
         try:
             # Not a pipe: ``communicate`` does not go on writing after its first timeout.
-            with os.fdopen(os.memfd_create("cni-config"), "w+b") as config:
+            with _anonymous_file() as config:
                 config.write(json.dumps(self.config).encode())
                 config.seek(0)
                 process = subprocess.Popen(  # noqa: S603 - only the host's settings can name the program
@@ -91,6 +93,13 @@ class Invocation:
             with contextlib.suppress(subprocess.TimeoutExpired):
                 return process.communicate(timeout=_POLL_SECONDS)
         raise DeviceError(f"{self} did not finish {command} within {timeout:g} s")
+
+
+def _anonymous_file() -> IO[bytes]:
+    """Prefer memory, which needs no writable folder. A Python built for an old glibc, such as conda's, cannot."""
+    if hasattr(os, "memfd_create"):
+        return os.fdopen(os.memfd_create("cni-config"), "w+b")
+    return tempfile.TemporaryFile()
 
 
 def parse_result(output: bytes) -> AssignedAddresses:
