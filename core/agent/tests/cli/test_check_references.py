@@ -125,6 +125,7 @@ WARNINGS = {
     "there is the device pool storage": [template("storage"), values()],
     "give the pod a claim": [ANNOTATED_POD, values()],
     "did you mean vlan100?": [template("vlan010"), device_class("vlan100")],
+    "plugins.sriov.enabled": [values(plugins={"sriov": {"enabled": False}}), read(ROOT / "deploy/examples/dpdk.yaml")],
     "plugins.macvlan.enabled": [values(plugins={"macvlan": {"enabled": False}})],
 }
 

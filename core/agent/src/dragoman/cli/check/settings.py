@@ -13,7 +13,7 @@ from dragoman.builtin.fragments import fragment
 from dragoman.cli.check import fragments, overlaps, values
 from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
-from dragoman.config import DEFAULT_FILE, LayeredFault, Loaded, Settings, SettingsError, Source, files
+from dragoman.config import DEFAULT_FILE, LayeredFault, Settings, SettingsError, Source, files
 from dragoman.config.cluster_config import ClusterConfigSpec
 from dragoman.config.documents import Report, check_document, check_files
 from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG
@@ -141,7 +141,12 @@ class SettingsInputs:
             warnings = [(loaded.origin(found.path), found) for found in values.invisible_characters(loaded.raw)]
             for loss in loaded.losses:
                 warnings.append((loss.layer.name, ConfigWarning(schema.dotted(loss.path), loss.message)))
-            warnings += [(loaded.origin(found.path), found) for found in _unread_sections(loaded, self._installed)]
+            blocked = loaded.settings.blocked_plugins
+            for found in _unread_sections(loaded.raw, blocked, self._installed):
+                warnings.append((loaded.origin(found.path), found))
+            for name, document in self._fragments:
+                added = object_at(document, "spec", "spec")
+                self._results.add(name, _unread_sections(added, blocked, self._installed), "spec.spec")
             for origin, warning in warnings:
                 self._results.add(place if origin == layer_name({"kind": NODE_CONFIG}) else origin, [warning])
             self._found.drivers.add(loaded.settings.driver_name)
@@ -197,11 +202,11 @@ class SettingsInputs:
         return found
 
 
-def _unread_sections(loaded: Loaded, installed: Installed) -> Iterator[Fault]:
-    for name in loaded.settings.blocked_plugins:
+def _unread_sections(settings: JsonObject, blocked: Sequence[str], installed: Installed) -> Iterator[Fault]:
+    for name in blocked:
         for descriptor in installed.named([name]):
             part = section_part(descriptor)
-            section = object_at(loaded.raw, part, descriptor.settings_key)
+            section = object_at(settings, part, descriptor.settings_key)
             if section and not is_disabled(section):
                 switch = f"plugins.{name.removeprefix('dragoman-')}.enabled in the chart"
                 text = f"has no effect, because {name} is turned off (blockedPlugins, or {switch})"
