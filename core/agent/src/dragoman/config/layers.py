@@ -121,7 +121,7 @@ class Stack:
     def located(self, faults: Iterable[Fault]) -> Iterator[LayeredFault]:
         """Add its layer to each error in the merged values. An item of a list gets its index in that layer."""
         known = self.origins()
-        as_written = {}
+        as_written: dict[str, str] = {}
         for path, items in self._lists():
             as_written |= {f"{path}[{index}]": f"{path}[{item.index}]" for index, item in enumerate(items)}
         for fault in faults:

@@ -93,7 +93,7 @@ def _without(names: Collection[str], decisions: Sequence[Decision]) -> list[Deci
 
 
 def _replaced_pools(facts: ManagerFacts, in_force: Sequence[PoolConfig]) -> dict[str, Stop]:
-    stops = {}
+    stops: dict[str, Stop] = {}
     for loss in facts.losses:
         if loss.path == ("pools",):
             names = {text_at(item, "name") for item in loss.items} - {pool.name for pool in in_force}
