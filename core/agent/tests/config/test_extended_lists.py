@@ -71,7 +71,7 @@ def test_only_a_file_is_advised_to_use_it(load):
 
 @pytest.mark.parametrize("layer", [{"node_config": {"pools": [MERGE]}}, {"DRAGOMAN_POOLS": json.dumps([MERGE])}])
 def test_it_means_nothing_in_other_layers(load, layer):
-    with pytest.raises(SettingsError, match=r"pools\[0\]"):
+    with pytest.raises(SettingsError, match=r"pools\[0\].*only in a settings file"):
         load([], [STORAGE], **layer)
 
 

@@ -121,13 +121,18 @@ class Stack:
     def located(self, faults: Iterable[Fault]) -> Iterator[LayeredFault]:
         """Add its layer to each error in the merged values. An item of a list gets its index in that layer."""
         known = self.origins()
-        as_written: dict[str, str] = {}
+        by_path: dict[str, _Item] = {}
         for path, items in self._lists():
-            as_written |= {f"{path}[{index}]": f"{path}[{item.index}]" for index, item in enumerate(items)}
+            by_path |= {f"{path}[{index}]": item for index, item in enumerate(items)}
         for fault in faults:
-            item_path = _nearest(as_written, fault.path)
-            path = as_written.get(item_path, "") + fault.path.removeprefix(item_path)
-            yield LayeredFault(path, fault.message, origin(known, fault.path, DEFAULTS))
+            path = fault.path
+            message = fault.message
+            if item_path := _nearest(by_path, path):
+                item = by_path[item_path]
+                path = f"{item_path.rpartition('[')[0]}[{item.index}]{path.removeprefix(item_path)}"
+                if str(item.value).lower().startswith("dynaconf"):
+                    message += f"; only the item {MERGE} extends a list, and only in a settings file"
+            yield LayeredFault(path, message, origin(known, fault.path, DEFAULTS))
 
     def add(self, layer: Layer) -> None:
         """Put a layer on top."""
@@ -196,7 +201,7 @@ def origin(known: Mapping[str, str], path: str, default: str) -> str:
     return known[nearest] if nearest else default
 
 
-def _nearest(known: Mapping[str, str], path: str) -> str:
+def _nearest(known: Mapping[str, object], path: str) -> str:
     while path and path not in known:
         path = path[: max(path.rfind("."), path.rfind("["), 0)]
     return path
