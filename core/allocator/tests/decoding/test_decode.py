@@ -124,7 +124,7 @@ HOSTILE = [
     b'{"metadata":{"name":"\xff"}}',
     b'{"metadata":{"name":"\\ud800"}}',
     b'{"spec":{"pool":{"generation":' + b"1" * 5000 + b"}}}",
-    b'{"a":' + b"[" * 100_000 + b"]" * 100_000 + b"}",
+    b'{"a":' + b"[" * 1_000_000 + b"]" * 1_000_000 + b"}",
     b"\xef\xbb\xbf{}",
 ]
 
