@@ -76,6 +76,7 @@ def test_an_ambiguous_or_invalid_value_gets_a_message_that_says_what_to_write(fo
         format_.parse(value)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("name", FORMATS)
 @quick
 @given(data=st.data())

@@ -19,6 +19,7 @@ def first(seed, count):
     return list(itertools.islice(schedule.faults(seed, 3), count))
 
 
+@pytest.mark.variation
 def test_a_seed_gives_the_same_faults_in_every_process():
     command = [sys.executable, "-m", "tests.chaos", "--list", "--seed=7", "--faults=60"]
     listed = subprocess.check_output(command, cwd=Path(__file__).parents[2], text=True)
@@ -48,6 +49,7 @@ def test_each_restore_follows_a_backup_with_no_new_agent_pod_in_between():
         assert {"upgrade", "rollback", "delete-node"}.isdisjoint(between.split())
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("bug", planted.BUGS.values(), ids=planted.BUGS)
 def test_a_bug_still_fits_the_sources(bug, tmp_path):
     planted.plant(bug, tmp_path)

@@ -63,6 +63,6 @@ def _unpack(release, folder, _final):
 
 
 def each_release(*releases):
-    """Parametrize a test by ``release``. Plain tox runs it with the last release, and ``soak`` with earlier ones."""
+    """Parametrize a test by ``release``. The releases before the last are left to ``soak``."""
     cases = [pytest.param(each, id=each[:7], marks=() if each == LAST else pytest.mark.soak) for each in releases]
     return pytest.mark.parametrize("release", cases)

@@ -116,17 +116,20 @@ def python(tmp_path_factory):
     return run
 
 
+@pytest.mark.variation
 def test_the_released_manager_loads(python):
     plugins = {each["name"]: each for each in json.loads(python("dragoman", "plugins", "-o", "json"))}
     assert (plugins["bridged"]["state"], plugins["bridged"]["reason"]) == ("loaded", "")
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 def test_the_released_manager_passes_its_tests(python):
     output = python("pytest", "--user-namespace", "-rp")
     assert "PASSED tests/test_bridged.py::TestRouted::test_the_queue_is_as_long" in output
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 def test_the_released_link_plugin_passes_its_tests(tmp_path):
     source = shutil.copytree(RELEASED / "f5d1af59/link-group-plugin", tmp_path / "source")

@@ -17,6 +17,7 @@ pytestmark = [
     pytest.mark.asyncio(loop_scope="session"),
     pytest.mark.usefixtures("released_python"),
     pytest.mark.parametrize("release", [V0_1_1], ids=lambda release: release[:7]),
+    pytest.mark.variation,
 ]
 
 

@@ -21,6 +21,7 @@ pytestmark = [
     pytest.mark.nftables,
     pytest.mark.asyncio(loop_scope="session"),
     pytest.mark.usefixtures("released_python"),
+    pytest.mark.variation,
 ]
 each_release = pytest.mark.parametrize(
     "release",

@@ -6,7 +6,13 @@ from tests.compat.releases import V0_1_2
 from tests.e2e import objects
 from tests.e2e.workplace import workplace
 
-pytestmark = [pytest.mark.kernel, pytest.mark.nftables, pytest.mark.extended, pytest.mark.asyncio(loop_scope="session")]
+pytestmark = [
+    pytest.mark.kernel,
+    pytest.mark.nftables,
+    pytest.mark.extended,
+    pytest.mark.asyncio(loop_scope="session"),
+    pytest.mark.variation,
+]
 
 
 @pytest.mark.parametrize("release", [V0_1_2], ids=lambda release: release[:7])

@@ -21,6 +21,8 @@ from tests.compat.recorders import KINDS
 from tests.compat.stored import POLICIES, SINCE_0_1_1, SINCE_0_1_2, records, restore
 from tests.e2e import objects
 
+pytestmark = pytest.mark.variation
+
 
 @pytest.fixture
 async def api(stored):

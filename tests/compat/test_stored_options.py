@@ -57,6 +57,7 @@ async def test_pods_start_from_the_stored_state_with_the_cdi_ids_that_the_kubele
         await check_and_delete_the_pods(trial)
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 @pytest.mark.nftables
 @pytest.mark.asyncio(loop_scope="session")

@@ -13,7 +13,12 @@ from tests.e2e.trial import eventually
 from tests.policy import packets
 from tests.policy.sites import flows, make_site
 
-pytestmark = [pytest.mark.kernel, pytest.mark.nftables, pytest.mark.asyncio(loop_scope="session")]
+pytestmark = [
+    pytest.mark.kernel,
+    pytest.mark.nftables,
+    pytest.mark.asyncio(loop_scope="session"),
+    pytest.mark.variation,
+]
 
 OUTSIDE, DB, REPLICA, WEB, CACHE, OTHER, EXCEPTED = 1, 10, 11, 20, 30, 40, 130
 

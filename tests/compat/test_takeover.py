@@ -26,7 +26,7 @@ HERE = Path(__file__).parent
 PODS = ("two", "share")
 VIEWS = ("agent status", "devices -o json", "allocations -o json", "plugins -o json", "config show -o json")
 
-pytestmark = [pytest.mark.kernel, pytest.mark.asyncio(loop_scope="session")]
+pytestmark = [pytest.mark.kernel, pytest.mark.asyncio(loop_scope="session"), pytest.mark.variation]
 prepare_environment()
 
 

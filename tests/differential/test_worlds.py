@@ -39,6 +39,7 @@ def mixed():
     return [worlds.make("allocate", "mixed", 1, i) for i in range(60)]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("rule", RULES)
 def test_leaving_a_rule_out_changes_worlds_but_not_the_one_given(rule: str, mixed) -> None:
     before = repr(mixed)
@@ -112,6 +113,7 @@ def test_a_program_that_hangs_is_given_up() -> None:
         program.close()
 
 
+@pytest.mark.variation
 def test_no_world_leaves_anything_behind_for_the_next() -> None:
     alone = worlds.make("validate", "hard", 5, 400)
     for i in range(400):

@@ -56,6 +56,7 @@ def contents(folder):
     return {str(path.relative_to(folder)): path.read_text() for path in folder.rglob("*") if path.is_file()}
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 @pytest.mark.parametrize("kind", NAMES)
 def test_a_new_project_passes_its_tests(kind, tmp_path):
@@ -88,6 +89,7 @@ def wait_for_pod(config):
 SLOW = [pytest.mark.soak, pytest.mark.extended]
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 @pytest.mark.parametrize(
     "kind", ["device-node", pytest.param("link", marks=SLOW), pytest.param("link-plugin", marks=SLOW)]
@@ -121,6 +123,7 @@ def test_the_chart_entry_has_the_name_the_image_and_the_settings_key(kind, tmp_p
     assert 'serial-port = "dragoman_serial_port:plugin"' in files["pyproject.toml"]
 
 
+@pytest.mark.variation
 def test_a_wheel_that_is_built_from_the_sdist_writes_the_same_projects(tmp_path):
     (sdist,) = SdistBuilder(str(WORKSPACE / "core" / "testkit")).build(directory=str(tmp_path))
     subprocess.run(["tar", "--extract", f"--file={sdist}"], cwd=tmp_path, check=True)

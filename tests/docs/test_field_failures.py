@@ -24,6 +24,7 @@ def test_each_report_is_linked_and_has_a_test() -> None:
         assert named_tests(line), line
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("test", sorted({test for line in LINES for test in named_tests(line)}))
 def test_a_test_that_the_page_names_exists(test: str) -> None:
     path, _, name = test.partition("::")

@@ -122,6 +122,7 @@ def test_every_page_is_linked_from_its_index(index, folder):
     assert pages - {target for target, _ in links(index)} == set()
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("page", [page for page in TEXT if blocks(page, "yaml") and page != LINK_PLUGIN])
 def test_settings_and_manifests_pass_config_check(page, tmp_path):
     done = config_check(blocks(page, "yaml"), tmp_path)
@@ -130,6 +131,7 @@ def test_settings_and_manifests_pass_config_check(page, tmp_path):
     assert "0 faults" in done.stderr
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("page", ["docs/tutorial.md", "docs/rdma.md", "docs/parameters.md"])
 def test_config_check_would_find_a_misspelt_parameter_in_a_manifest_or_fragment(page, tmp_path):
     done = config_check([block.replace("podIfName", "podIfname") for block in blocks(page, "yaml")], tmp_path)

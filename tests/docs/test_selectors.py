@@ -82,6 +82,7 @@ def devices(selector):
         yield DRIVER, {"deviceManager": manager, **own}  # an older agent without pools
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     "path", [path for path in FILES if READ.search(path.read_text())], ids=lambda path: str(path.relative_to(ROOT))
 )

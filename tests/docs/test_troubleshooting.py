@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.docs.reasons import reasons_in
 from tests.faults.table import FAULTS
 
@@ -38,6 +40,7 @@ def entries():
     return {text for cell in cells for text in re.findall("`(.*?)`", cell)}
 
 
+@pytest.mark.variation
 def test_every_quoted_message_is_in_the_source():
     source = re.sub(r'"\n\s*f?"', "", "".join(path.read_text("utf-8") for path in SOURCES))
 
@@ -53,6 +56,7 @@ def test_every_row_of_the_table_of_faults_is_on_the_page():
     assert {(row.name, entry) for row in FAULTS for entry in row.entries if entry not in page} == set()
 
 
+@pytest.mark.variation
 def test_every_reason_of_a_warning_or_problem_is_on_the_page():
     sources = [path for path in SOURCES if not REPORTS_NOTHING.search(str(path))]
     found = {reason for path in sources for reason in reasons_in(path.read_text("utf-8"))}

@@ -3,6 +3,8 @@
 import ipaddress
 import shutil
 
+import pytest
+
 from tests.e2e.trial import eventually
 from tests.objects.addresses import address_pool
 
@@ -65,6 +67,7 @@ async def test_addresses_stay_unique_across_a_kill_a_lost_ledger_and_a_deleted_p
     await eventually(lambda: not trial.api.list("addressblocks"), "all blocks are back")
 
 
+@pytest.mark.variation
 async def test_an_old_copy_of_the_state_folder_frees_no_address_that_a_pod_has(make_trial, tmp_path):
     trial = await make_trial(pluginConfigs={"addressPools": {"waitSeconds": 0}})
     trial.apply(address_pool("storage", "192.0.2.0/30"))

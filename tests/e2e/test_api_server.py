@@ -13,6 +13,8 @@ from tests.e2e import objects
 from tests.e2e.setups.multus import reported
 from tests.e2e.trial import MakeTrial, Trial, eventually, holds
 
+pytestmark = pytest.mark.variation
+
 TIMEOUT = 20.0
 """Seconds for what the agent does after 1.2 at most, on a machine that has other things to do. What it may not do at
 once it does after 30."""

@@ -3,6 +3,8 @@
 import shutil
 import subprocess
 
+import pytest
+
 from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
 
@@ -40,6 +42,7 @@ async def test_pods_wait_for_a_bridge_that_comes_up_late_and_avoid_one_without_a
     assert len(sh("ip -oneline link show master br0").splitlines()) == 2
 
 
+@pytest.mark.variation
 async def test_an_old_state_folder_leaves_a_pod_its_port(make_trial, tmp_path):
     async def copy(*_):
         await trial.settled()

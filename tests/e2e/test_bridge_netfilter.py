@@ -163,6 +163,7 @@ def test_a_bridge_is_reported_exactly_if_the_rules_of_iptables_drop_its_packets(
         assert [problem.reason for problem in site.problems()] == ([] if passes else ["BridgeFiltered"]), name
 
 
+@pytest.mark.variation
 async def test_a_policy_sees_the_client_also_after_the_firewall_is_reloaded(make_trial):
     def connect(port, timeout=30):
         client, server = (str(trial.node.pods.netns(name)) for name in ("client", "server"))
@@ -194,6 +195,7 @@ async def test_a_policy_sees_the_client_also_after_the_firewall_is_reloaded(make
     check_policy()
 
 
+@pytest.mark.variation
 async def test_explain_names_the_chain_that_drops_a_pods_traffic_also_without_the_nodes_report(make_trial):
     def warnings():
         return trial.claim_of("web")["status"]["devices"][0]["data"].get("warnings")

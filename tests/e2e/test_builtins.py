@@ -8,6 +8,8 @@ from tests.e2e import objects
 from tests.e2e.setups.pod_network import ip_in_job
 from tests.e2e.trial import eventually
 
+pytestmark = pytest.mark.variation
+
 
 async def test_the_life_cycle_runs_with_all_built_ins_blocked(make_trial):
     trial = await make_trial(blockedPlugins=["builtin"])

@@ -16,6 +16,8 @@ import pytest
 from tests.e2e import objects, thirdparty
 from tests.e2e.trial import UPLINK
 
+pytestmark = pytest.mark.variation
+
 MODEM = """
 from dataclasses import dataclass
 from dragoman_hookspecs import Device, DeviceManager, Inventory, LinkSource

@@ -1,5 +1,7 @@
 """A network changes under its running pods."""
 
+import pytest
+
 from dragoman_kit.netlink import Netlink
 from dragoman_multus._definition import generated
 from dragoman_multus._definition.translate import translate
@@ -8,6 +10,8 @@ from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e.objects import DRIVER
 from tests.e2e.setups.multus import apply_converted, definition, pod
 from tests.e2e.trial import UPLINK
+
+pytestmark = pytest.mark.variation
 
 
 def lan(subnet, gateway):

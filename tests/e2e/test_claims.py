@@ -9,6 +9,8 @@ import uuid
 from collections.abc import Sequence
 from typing import Any
 
+import pytest
+
 from dragoman.kubelet._proto import dra_v1_pb2 as dra
 from dragoman.kubelet.rpc import call
 from dragoman.model.claims.claim import ClaimRef
@@ -252,6 +254,7 @@ async def test_pods_of_a_group_get_what_is_reserved_for_the_group(trial: Trial) 
         await runtime.remove_sandbox(sandbox)
 
 
+@pytest.mark.variation
 async def test_claims_of_pods_that_were_deleted_by_force_are_freed_after_a_while(make_trial: MakeTrial) -> None:
     trial = await make_trial(orphans={"graceTime": 0.5})
     await trial.start()

@@ -3,7 +3,11 @@
 import asyncio
 import json
 
+import pytest
+
 from dragoman.config import last_good
+
+pytestmark = pytest.mark.variation
 
 
 def reported(trial):

@@ -9,6 +9,8 @@ from tests.e2e import objects
 from tests.e2e.setups.configs import ATTRIBUTES, controller, fragment
 from tests.e2e.trial import UPLINK, eventually
 
+pytestmark = pytest.mark.variation
+
 FRAGMENTS = "dragoman.dev/fragments"
 CLASSES = {"a": "a", "b": "b", "c": "c", "added": FRAGMENTS}
 """Each class and its pool."""

@@ -2,12 +2,16 @@
 
 import contextlib
 
+import pytest
+
 from dragoman_testkit import netns
 from dragoman_testkit._dhcp_server import Offer, Received, serving
 from dragoman_testkit.sandbox import kernel
 from tests.e2e import objects
 from tests.e2e.trial import eventually
 from tests.iproute import ip
+
+pytestmark = pytest.mark.variation
 
 
 async def test_a_host_network_pod_changes_nothing_on_the_node(trial):

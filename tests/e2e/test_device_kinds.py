@@ -2,8 +2,12 @@
 
 import json
 
+import pytest
+
 from core.agent.tests.crash.card import Hardware
 from tests.e2e import objects, thirdparty
+
+pytestmark = pytest.mark.variation
 
 MODULE = "from core.agent.tests.crash.card import card as plugin\n"
 

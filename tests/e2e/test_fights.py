@@ -122,6 +122,7 @@ def delayed(api):
 
 
 # No template is written while its class is missing. A fight over both would wait out the class's growing pauses.
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("undo", "plurals"),
     [

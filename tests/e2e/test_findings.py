@@ -3,10 +3,14 @@
 import json
 import tarfile
 
+import pytest
+
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e.setups.multus import SELECTOR, apply_converted, definition, pod
 from tests.e2e.trial import UPLINK
+
+pytestmark = pytest.mark.variation
 
 ADDRESS = "198.51.100.10"
 IPAM = {"type": "host-local", "subnet": "198.51.100.0/24", "rangeStart": ADDRESS, "rangeEnd": ADDRESS}

@@ -9,8 +9,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+import pytest
+
 from dragoman_testkit.sandbox.node import DRIVER
 from tests.e2e.trial import MakeTrial, Trial, eventually
+
+pytestmark = pytest.mark.variation
 
 
 async def test_sockets_that_are_wiped_are_recreated(trial: Trial) -> None:

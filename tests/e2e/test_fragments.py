@@ -3,10 +3,14 @@
 import json
 import signal
 
+import pytest
+
 from tests.e2e import objects
 from tests.e2e.setups.configs import ATTRIBUTES, fragment
 from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK, eventually
+
+pytestmark = pytest.mark.variation
 
 
 async def test_fragments_come_and_go_beside_the_nodes_own_devices_and_its_pods(make_trial):

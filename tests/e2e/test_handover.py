@@ -7,6 +7,8 @@ import uuid
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from dragoman_testkit.sandbox.pods import Hold
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
@@ -62,6 +64,7 @@ async def is_draining(trial: Trial) -> bool:
     return bool((await trial.agent.ask("status"))["state"] == "draining")
 
 
+@pytest.mark.variation
 async def test_the_old_agent_takes_its_sockets_back_when_the_new_agent_is_killed(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     slow = trial.script("slow")
@@ -86,6 +89,7 @@ async def test_the_old_agent_takes_its_sockets_back_when_the_new_agent_is_killed
     assert await trial.agent.terminate() == 0
 
 
+@pytest.mark.variation
 async def test_a_handover_finishes_an_attach_and_a_pod_that_starts_meanwhile_has_its_device_first(
     make_trial: MakeTrial,
 ) -> None:
@@ -127,6 +131,7 @@ async def finds_new_devices(trial: Trial) -> None:
     await trial.until(lambda: "dummy5" in trial.published(), "the slice is back")
 
 
+@pytest.mark.variation
 async def test_agents_with_the_same_sockets_do_not_fight_over_them(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     await trial.start()
@@ -148,6 +153,7 @@ async def test_agents_with_the_same_sockets_do_not_fight_over_them(make_trial: M
     assert trial.slice_versions() == slices
 
 
+@pytest.mark.variation
 async def test_agents_are_not_active_together_after_the_state_folder_was_wiped(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     await trial.start()

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 
+import pytest
 import pytest_asyncio
 
 from dragoman_testkit.sandbox.node import DRIVER
 from tests.e2e import objects
 from tests.e2e.trial import Trial, eventually
 from tests.e2e.workplace import workplace
+
+pytestmark = pytest.mark.variation
 
 
 @pytest_asyncio.fixture(loop_scope="session", scope="module")

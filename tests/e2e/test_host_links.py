@@ -1,5 +1,7 @@
 """The host-link rule, default health and slice writes, with the whole agent and real links."""
 
+import pytest
+
 from dragoman_kit.netlink import Netlink
 from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
@@ -30,6 +32,7 @@ async def test_links_that_the_host_began_to_use_are_refused_at_prepare_and_withd
     assert trial.published() == {}
 
 
+@pytest.mark.variation
 async def test_a_device_is_unhealthy_while_its_parent_cannot_carry_traffic(make_trial):
     trial = await make_trial(deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK}]}})
     await trial.start()
@@ -43,6 +46,7 @@ async def test_a_device_is_unhealthy_while_its_parent_cannot_carry_traffic(make_
         await trial.until(lambda: trial.published()[f"{UPLINK}-mv0"].get("taints"), "the device is tainted")
 
 
+@pytest.mark.variation
 async def test_one_change_among_a_thousand_devices_writes_one_slice(make_trial):
     trial = await make_trial()
     trial.configure(deviceManagerConfigs={"dummy": trial.dummies(1000)})

@@ -4,6 +4,8 @@ import socket
 import subprocess
 from contextlib import contextmanager, suppress
 
+import pytest
+
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import host_links
@@ -11,6 +13,8 @@ from dragoman_testkit.contract.base import without_index
 from dragoman_testkit.netns import pod as machine
 from tests.e2e import objects, thirdparty
 from tests.e2e.trial import eventually
+
+pytestmark = pytest.mark.variation
 
 NICS = ("eth1", "eth2")
 PEERS = {"eth1": "192.0.2.1", "eth2": "192.0.2.2"}

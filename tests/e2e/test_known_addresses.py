@@ -2,7 +2,11 @@
 
 import subprocess
 
+import pytest
+
 from tests.objects.addresses import address_pool
+
+pytestmark = pytest.mark.variation
 
 POOLED = {"podIfName": "net1", "addressFrom": {"pool": "lan"}}
 

@@ -67,6 +67,7 @@ async def test_a_corrupt_ledger_is_set_aside_and_rebuilt_under_running_pods(make
     assert trial.slice_versions() == slices
 
 
+@pytest.mark.variation
 async def test_a_rebuild_serves_new_claims_until_pods_can_be_read_and_finds_an_unreported_attachment(
     make_trial: MakeTrial,
 ) -> None:
@@ -107,6 +108,7 @@ async def test_a_rebuild_serves_new_claims_until_pods_can_be_read_and_finds_an_u
     await trial.clean()
 
 
+@pytest.mark.variation
 async def test_where_no_status_was_kept_pods_run_on_and_no_link_is_left_of_them(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     on_host = trial.host_links()
@@ -124,6 +126,7 @@ async def test_where_no_status_was_kept_pods_run_on_and_no_link_is_left_of_them(
     assert trial.host_links() == on_host
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("copied", ["before the attach", "during the attach"])
 async def test_an_old_state_folder_leaves_a_link_in_its_pod_and_no_copy(make_trial, tmp_path, copied):
     trial = await make_trial()
@@ -157,6 +160,7 @@ async def test_an_old_state_folder_leaves_a_link_in_its_pod_and_no_copy(make_tri
     await trial.clean()
 
 
+@pytest.mark.variation
 async def test_without_cdi_specs_a_state_folder_from_during_an_attach_repeats_that_attach(make_trial, tmp_path):
     trial = await make_trial()
     slow = trial.script("slow")
@@ -182,6 +186,7 @@ async def test_without_cdi_specs_a_state_folder_from_during_an_attach_repeats_th
     await trial.clean()
 
 
+@pytest.mark.variation
 async def test_an_old_state_folder_leaves_no_link_of_a_claim_whose_device_has_a_new_pod(make_trial, tmp_path):
     trial = await make_trial()
     trial.configure(deviceManagerConfigs=trial.with_dummies(1))
@@ -214,6 +219,7 @@ async def test_an_old_state_folder_leaves_no_link_of_a_claim_whose_device_has_a_
     await trial.clean()
 
 
+@pytest.mark.variation
 async def test_a_ledger_of_a_newer_release_is_refused(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info"})
     Ledger.open(trial.node.state_dir, "boot").close()
@@ -225,6 +231,7 @@ async def test_a_ledger_of_a_newer_release_is_refused(make_trial: MakeTrial) -> 
     assert (trial.node.state_dir / "ledger.db").read_bytes() == before
 
 
+@pytest.mark.variation
 async def test_another_driver_name_is_refused_while_claims_are_prepared(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info"})
     await trial.start()
@@ -242,12 +249,14 @@ async def test_another_driver_name_is_refused_while_claims_are_prepared(make_tri
     assert {slice_["spec"]["driver"] for slice_ in trial.slices()} >= {"other.dragoman.dev"}
 
 
+@pytest.mark.variation
 async def test_a_ledger_that_cannot_be_opened_is_reported_in_one_line(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info"})
     (trial.node.state_dir / "ledger.db").mkdir()
     await refuses(trial, str(trial.node.state_dir))
 
 
+@pytest.mark.variation
 async def test_a_rebuild_after_a_take_back_waits_for_a_disconnected_runtime(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info"})
     await trial.start()

@@ -125,6 +125,7 @@ async def test_config_check_accepts_the_tutorials_manifest_and_names_each_mistak
         assert message in line
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("mistake", "code"), [("misspelt", 3), ("locked", 3), ("elsewhere", 0)])
 async def test_explain_names_each_mistake_but_only_warns_of_a_plugin_that_the_nodes_may_have(node, mistake, code):
     wrong, message = MISTAKES[mistake]

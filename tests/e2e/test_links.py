@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import pytest
+
 from dragoman_kit.netlink import Netlink
 from tests.e2e import objects
 from tests.e2e.setups.pod_network import inside, rename
 from tests.e2e.trial import Trial, eventually
+
+pytestmark = pytest.mark.variation
 
 
 async def test_a_link_that_its_pod_deleted_or_renamed_can_be_freed(trial: Trial) -> None:

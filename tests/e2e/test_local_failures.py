@@ -1,7 +1,11 @@
 """A slow API server, a hanging plugin or an absent agent affects only the pods that depend on it."""
 
+import pytest
+
 from tests.e2e import objects
 from tests.e2e.trial import eventually, holds
+
+pytestmark = pytest.mark.variation
 
 NIC = objects.devices([objects.request()], [objects.config({"podIfName": "net1"})])
 

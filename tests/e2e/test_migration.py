@@ -11,7 +11,7 @@ from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
 from tests.objects.addresses import address_pool
 
-pytestmark = pytest.mark.nftables
+pytestmark = [pytest.mark.nftables, pytest.mark.variation]
 
 MAC = "02:00:00:00:01:01"
 ADDRESSES = ("192.0.2.9", "2001:db8::9")

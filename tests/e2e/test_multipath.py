@@ -1,6 +1,10 @@
 """Two pods take the links of one multipath route, and the agent is killed between the steps."""
 
+import pytest
+
 from tests.iproute import ip
+
+pytestmark = pytest.mark.variation
 
 
 async def test_the_route_is_whole_after_the_first_link_taken_returns_first(make_trial):

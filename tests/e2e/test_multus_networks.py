@@ -4,11 +4,15 @@ import json
 import re
 import subprocess
 
+import pytest
+
 from dragoman_multus._definition.network import DefaultRouteMoved
 from dragoman_testkit.sandbox import kernel
 from tests.e2e.setups.multus import RESOURCE, SELECTOR, apply_converted, definition, pod
 from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK, eventually
+
+pytestmark = pytest.mark.variation
 
 DNS, INTERNET = "10.96.0.10", "198.51.100.7"
 DEFAULT, HALVES = {"dst": "0.0.0.0/0"}, [{"dst": "0.0.0.0/1"}, {"dst": "128.0.0.0/1"}]

@@ -3,10 +3,14 @@
 import json
 import sys
 
+import pytest
+
 from tests.e2e import objects
 from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK, eventually
 from tests.iproute import ip
+
+pytestmark = pytest.mark.variation
 
 
 def add_nics(count):

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import grpc
+import pytest
 
 from dragoman_numa._proto import kubelet_pb2 as messages
 from dragoman_testkit.sysfs import write_files
@@ -25,6 +26,7 @@ async def reports(trial, text):
     await eventually(has_it, f"the agent reports {text}")
 
 
+@pytest.mark.variation
 async def test_a_pinned_pod_with_a_distant_nic_is_warned(make_trial, tmp_path):
     write_files(tmp_path / "devices/system/node/node0", cpulist="0-3,8")
     write_files(tmp_path / "devices/system/node/node1", cpulist="4-7,9")
@@ -83,6 +85,7 @@ async def test_tokens_follow_the_devices_and_the_settings(make_trial):
     assert not sockets(trial)
 
 
+@pytest.mark.variation
 async def test_a_resource_that_was_removed_while_the_agent_was_down_stays_for_its_pod(make_trial):
     trial = await make_trial(pluginConfigs={"numa": {"resources": [FAST, "example.com/unused"]}})
     pod = objects.pod("app")

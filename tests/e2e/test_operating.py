@@ -11,6 +11,7 @@ import sys
 import tarfile
 from pathlib import Path
 
+import pytest
 import yaml
 
 from dragoman_kit import netns
@@ -46,6 +47,7 @@ def node_config(spec):
     return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeConfig", "metadata": {"name": "sandbox"}, "spec": spec}
 
 
+@pytest.mark.variation
 async def test_status_names_what_is_wrong_even_with_a_broken_settings_file(make_trial):
     trial = await make_trial(limits={"setupDevice": 0.2})
     trial.script("odd").play(setup_device="block")
@@ -106,6 +108,7 @@ async def test_metrics_verify_and_gather_agree_with_the_node(make_trial):
     assert b"hunter2" not in b"".join([*files.values(), trial.agent.log.read_bytes()])
 
 
+@pytest.mark.variation
 async def test_the_port_follows_the_active_agent_and_each_probe_reaches_its_own(make_trial):
     trial = await make_trial(podUid="old")
     trial.api.faults.fail(403, path="nodeconfigs", count=10**6)
@@ -125,6 +128,7 @@ async def test_the_port_follows_the_active_agent_and_each_probe_reaches_its_own(
     assert [await probe("new", "readyz"), await probe("old", "readyz"), await probe("old", "healthz")] == [0, 0, 0]
 
 
+@pytest.mark.variation
 async def test_a_status_that_another_program_keeps_removing_is_written_a_few_times_and_then_waits(make_trial):
     trial = await make_trial()
     trial.apply(node_config({}))
@@ -140,6 +144,7 @@ async def test_a_status_that_another_program_keeps_removing_is_written_a_few_tim
     assert 3 <= len(removed) <= 10
 
 
+@pytest.mark.variation
 async def test_a_new_driver_name_in_the_node_config_waits_while_claims_are_prepared(make_trial):
     trial = await make_trial()
     await trial.start()
@@ -155,6 +160,7 @@ async def test_a_new_driver_name_in_the_node_config_waits_while_claims_are_prepa
     assert "deviceManagerConfigs.dummy.count is 6 (from NodeConfig sandbox); on disk it is 4" in shown.err
 
 
+@pytest.mark.variation
 async def test_a_change_that_one_plugin_refuses_is_taken_back_from_the_others(trial):
     before = await trial.agent.ask("settings")
     trial.apply(node_config({"deviceManagerConfigs": {"dummy": {"count": 1}, "odd": {"count": 1001}}}))
@@ -165,6 +171,7 @@ async def test_a_change_that_one_plugin_refuses_is_taken_back_from_the_others(tr
     trial.api.delete("nodeconfigs", "sandbox")
 
 
+@pytest.mark.variation
 async def test_a_failed_attach_is_counted_and_shown(trial):
     trial.odd.play(attach_device="refuse")
     trial.start_pod("odd", request=objects.request(device_class_name="odd"))
@@ -177,6 +184,7 @@ async def test_a_failed_attach_is_counted_and_shown(trial):
     assert "dragoman_pods_waiting 1.0" in await trial.agent.ask("metrics")
 
 
+@pytest.mark.variation
 async def test_a_driver_name_that_the_node_config_drops_stays_while_claims_are_prepared(make_trial):
     trial = await make_trial(driverName="other.example.com")
     trial.apply(node_config({"driverName": "net.dragoman.dev"}))
@@ -191,6 +199,7 @@ async def test_a_driver_name_that_the_node_config_drops_stays_while_claims_are_p
         assert (status["driver"], status["settings"]["needRestart"]) == ("net.dragoman.dev", ["driverName"])
 
 
+@pytest.mark.variation
 async def test_an_agent_that_waits_for_the_lock_reports_its_rejected_settings(make_trial):
     trial = await make_trial()
     trial.apply(node_config({"deviceManagerConfigs": {"dummy": {"count": -1}}}))

@@ -3,7 +3,11 @@
 import json
 import signal
 
+import pytest
+
 from tests.e2e.trial import eventually
+
+pytestmark = pytest.mark.variation
 
 MODULE = """
 import json

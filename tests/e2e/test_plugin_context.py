@@ -1,7 +1,11 @@
 """A third-party node plugin watches the API server and exports metrics through its ``Context``."""
 
+import pytest
+
 from tests.e2e import thirdparty
 from tests.e2e.trial import eventually
+
+pytestmark = pytest.mark.variation
 
 COUNTER = """
 from dataclasses import dataclass

@@ -14,6 +14,8 @@ from tests.e2e.upgrading import NewAgent, handovers, readiness
 from tests.e2e.wheels import write_plugin, write_wheel
 from tests.e2e.workplace import workplace
 
+pytestmark = pytest.mark.variation
+
 MANAGER = """
 import dataclasses, dragoman_dummy
 plugin = dataclasses.replace(dragoman_dummy.plugin, type={type!r}, settings_key={key!r})

@@ -55,6 +55,7 @@ async def state_of(trial: Trial, name: str) -> str:
     return str(found[name])
 
 
+@pytest.mark.variation
 async def test_plugins_that_are_blocked_or_cannot_be_loaded_are_named_and_left_out(make_trial: MakeTrial) -> None:
     trial = await make_trial(blockedPlugins=["builtin.health", "dragoman-dumy"])
     folder = trial.node.folder / "site"
@@ -84,6 +85,7 @@ async def test_plugins_that_are_blocked_or_cannot_be_loaded_are_named_and_left_o
     assert "'dragoman-dumy' has no effect; did you mean dragoman-dummy?" in trial.agent.log.read_text()
 
 
+@pytest.mark.variation
 async def test_the_agent_does_not_start_without_a_plugin_that_is_required(make_trial: MakeTrial) -> None:
     trial = await make_trial(**QUIET, requiredPlugins=["dragoman-absent", "dragoman-broken", "dragoman-dummy"])
     folder = trial.node.folder / "site"
@@ -99,6 +101,7 @@ async def test_the_agent_does_not_start_without_a_plugin_that_is_required(make_t
     assert "Traceback" not in output.err
 
 
+@pytest.mark.variation
 async def test_the_agent_does_not_start_with_a_version_of_metadata_that_does_not_exist(make_trial: MakeTrial) -> None:
     trial = await make_trial(**QUIET, pluginConfigs={"metadata": {"versions": ["v1", "v2"]}})
     output = await trial.run("agent")
@@ -116,6 +119,7 @@ PARTS = [
 ]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("hook", "part"), PARTS)
 async def test_a_hook_that_misbehaves_costs_its_own_pod_only(limited: Trial, hook: str, part: str) -> None:
     trial = limited
@@ -208,6 +212,7 @@ async def test_a_pod_that_is_deleted_while_its_device_hangs_on_the_way_in_leaves
     await trial.ended("odd")
 
 
+@pytest.mark.variation
 async def test_a_device_that_cannot_be_brought_back_is_not_created_twice(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     trial.script("odd")
@@ -229,6 +234,7 @@ async def test_a_device_that_cannot_be_brought_back_is_not_created_twice(make_tr
     await trial.clean()
 
 
+@pytest.mark.variation
 async def test_devices_of_a_plugin_that_was_uninstalled_can_be_released(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     trial.script("odd")
@@ -273,6 +279,7 @@ async def test_a_plugin_that_is_switched_off_serves_what_it_has_until_that_is_fr
     await trial.until(lambda: "odd0" not in trial.published(), "the other one goes when it is free")
 
 
+@pytest.mark.variation
 async def test_the_agent_ends_although_a_plugin_hangs(make_trial: MakeTrial) -> None:
     trial = await make_trial(limits={"stop": 0.3})
     script = trial.script("odd")

@@ -59,6 +59,7 @@ async def test_a_pod_whose_rules_cannot_be_loaded_gets_no_link_and_no_container(
     await site.running(db)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("change", ["ingress rule", "egress rule", "label"])
 async def test_a_connection_that_becomes_forbidden_is_cut_and_the_others_stay(site, change):
     site.put(policy("db", app("db") | {"ingress": [{"from": [app("web"), app("other")]}]}))
@@ -79,6 +80,7 @@ async def test_a_connection_that_becomes_forbidden_is_cut_and_the_others_stay(si
         assert [delivered(ends[each], 0.05) for each in cut] == [0, 0]
 
 
+@pytest.mark.variation
 async def test_an_address_that_passes_to_another_pod_loses_its_access(site):
     site.put(FROM_WEB)
     await site.start(pod("db", DB), web := pod("web", WEB))
@@ -90,6 +92,7 @@ async def test_an_address_that_passes_to_another_pod_loses_its_access(site):
     await site.expect(forbidden=flows(WEB, DB, 5432), now=True)
 
 
+@pytest.mark.variation
 async def test_rules_that_are_removed_or_changed_are_repaired_and_reported(site):
     site.put(FROM_WEB)
     await site.start(db := pod("db", DB), other := pod("other", OTHER, "db"), pod("web", WEB))
@@ -112,6 +115,7 @@ async def test_rules_that_are_removed_or_changed_are_repaired_and_reported(site)
     await site.trial.attached("db", "other")
 
 
+@pytest.mark.variation
 async def test_no_container_starts_while_the_rules_cannot_be_repaired(site):
     def can_start():
         node = site.trial.node
@@ -133,6 +137,7 @@ async def test_no_container_starts_while_the_rules_cannot_be_repaired(site):
     await site.expect(forbidden=flows(OUTSIDE, DB, 80), now=True)
 
 
+@pytest.mark.variation
 async def test_dhcp_and_neighbour_discovery_work_on_an_isolated_link(site):
     site.put(DENY_ALL)
     db = Pod("default", "db", {"app": "db"}, [], {LAN: []})
@@ -159,6 +164,7 @@ async def test_dhcp_and_neighbour_discovery_work_on_an_isolated_link(site):
         assert [each.type for each in server.received].count("DISCOVER") == 1
 
 
+@pytest.mark.variation
 async def test_an_icmp_error_reaches_the_sender_of_an_allowed_flow(site):
     site.put(DENY_ALL)
     site.put(policy("dns", app("db") | {"egress": [{"ports": [{"port": 53, "protocol": "UDP"}]}]}))
@@ -173,6 +179,7 @@ async def test_an_icmp_error_reaches_the_sender_of_an_allowed_flow(site):
                 client.recv(1)
 
 
+@pytest.mark.variation
 async def test_dropped_packets_are_counted_for_each_pod_and_direction_across_updates(site):
     async def counts(of, expected):
         async def is_so():
@@ -195,6 +202,7 @@ async def test_dropped_packets_are_counted_for_each_pod_and_direction_across_upd
     await counts(db, {})
 
 
+@pytest.mark.variation
 async def test_with_refuse_a_selected_pod_that_could_remove_its_rules_does_not_start(site):
     site.put(on_ports(5432))
     admin = {"securityContext": {"capabilities": {"add": ["NET_ADMIN"]}}}

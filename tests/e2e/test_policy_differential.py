@@ -15,7 +15,7 @@ from tests.policy.generate import HOSTS, NAMESPACES, Generator
 from tests.policy.scenario import Scenario
 from tests.policy.sites import make_site
 
-pytestmark = pytest.mark.nftables
+pytestmark = [pytest.mark.nftables, pytest.mark.variation]
 
 FLOWS = int(os.environ.get("DRAGOMAN_POLICY_FLOWS", "4000"))
 SEED = int(os.environ.get("DRAGOMAN_POLICY_SEED", "1"))

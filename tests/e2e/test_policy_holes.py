@@ -14,7 +14,7 @@ from tests.policy.connections import connection, delivered
 from tests.policy.reference import Flow
 from tests.policy.sites import ADMIN, LAN, WAN, addresses, app, flows, pod, policy
 
-pytestmark = pytest.mark.nftables
+pytestmark = [pytest.mark.nftables, pytest.mark.variation]
 
 NO_INGRESS = policy("deny", app("db") | {"policyTypes": ["Ingress"]})
 IP_FREEBIND = 15

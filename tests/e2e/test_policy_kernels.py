@@ -9,7 +9,7 @@ from tests.e2e.upgrading import NewAgent, handovers, readiness
 from tests.policy.kernels import OPTIONAL, install_nft
 from tests.policy.sites import flows, make_site, pod, policy
 
-pytestmark = pytest.mark.nftables
+pytestmark = [pytest.mark.nftables, pytest.mark.variation]
 
 OUTSIDE, EARLY, LATE = 1, 10, 20
 

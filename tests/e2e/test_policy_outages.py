@@ -34,6 +34,7 @@ async def restarted_without_api(site):
     await site.api.start()
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("kinds", [KINDS, ()], ids=["no policy", "no CRD"])
 async def test_without_policies_pods_start_without_nft_the_controller_or_the_api_server(kinds):
     async with make_site(kinds=kinds, blocked=NEEDS_API, required=True) as site:
@@ -48,6 +49,7 @@ async def test_without_policies_pods_start_without_nft_the_controller_or_the_api
             await site.expect(allowed=flows(WEB, DB, 80))
 
 
+@pytest.mark.variation
 @pytest.mark.nftables
 async def test_a_node_that_never_had_a_list_holds_pods_back_and_says_why():
     async with make_site() as site:
@@ -94,6 +96,7 @@ async def test_during_an_outage_rules_stay_and_the_stored_list_serves_new_pods_a
         await eventually(is_reported, "status shows the problem")
 
 
+@pytest.mark.variation
 @pytest.mark.nftables
 async def test_a_new_agent_does_not_replace_rules_with_those_of_an_older_stored_list():
     async with make_site() as site:
@@ -110,6 +113,7 @@ async def test_a_new_agent_does_not_replace_rules_with_those_of_an_older_stored_
         await site.expect(allowed=flows(OUTSIDE, DB, 80))
 
 
+@pytest.mark.variation
 @pytest.mark.nftables
 async def test_an_agent_that_lost_its_state_keeps_the_rules_until_it_has_read_the_pods_labels():
     async with make_site() as site:
@@ -147,6 +151,7 @@ def revision(number, choices):
     return policy("db", app("db") | {"ingress": ingress, "egress": [{"to": web + outside, "ports": ports}]})
 
 
+@pytest.mark.variation
 @pytest.mark.nftables
 @pytest.mark.timeout(600 + 2 * UPDATES)
 async def test_under_traffic_updates_and_crashes_pass_no_forbidden_packet_and_drop_no_allowed_one():

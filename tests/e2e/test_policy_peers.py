@@ -16,7 +16,7 @@ from tests.policy import packets
 from tests.policy.reference import Flow, Pod
 from tests.policy.sites import ADMIN, LAN, POLICIES, WAN, addresses, app, make_site, policy
 
-pytestmark = pytest.mark.nftables
+pytestmark = [pytest.mark.nftables, pytest.mark.variation]
 
 OUTSIDE, DB, WEB, OTHER = 1, 10, 20, 30
 BOTH = "lan,infra/wan"

@@ -68,6 +68,7 @@ async def test_specs_status_and_slices_follow_an_rdma_device_through_a_rename_an
     await trial.attached("app")
 
 
+@pytest.mark.variation
 async def test_only_the_pod_whose_containers_list_no_claim_gets_one_warning(make_trial, tmp_path):
     trial, _, _ = await with_rdma_device(make_trial, tmp_path)
     trial.start_pod("listed")
@@ -81,6 +82,7 @@ async def test_only_the_pod_whose_containers_list_no_claim_gets_one_warning(make
     assert "/dev/infiniband/uverbs0 of claim nic (request net); add {name: nic}" in event["message"]
 
 
+@pytest.mark.variation
 async def test_a_container_with_a_device_list_from_each_of_two_claims_is_warned(make_trial, tmp_path):
     trial, _, _ = await with_rdma_device(make_trial, tmp_path, count=2)
     lists = objects.config({"linkPlugins": {"rdma": {"deviceLists": ["nccl"]}}})

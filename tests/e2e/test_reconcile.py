@@ -1,5 +1,7 @@
 """The agent repairs or reports what changes behind its back."""
 
+import pytest
+
 from tests.e2e import objects
 from tests.e2e.setups.pod_network import inside, rename
 from tests.e2e.trial import eventually
@@ -44,6 +46,7 @@ async def test_a_pod_may_name_the_generated_claim_of_another(trial):
     await trial.ended("guest")
 
 
+@pytest.mark.variation
 async def test_files_of_a_claim_that_ended_while_the_writer_was_blocked_are_removed(trial):
     trial.start_pod("server")
     await trial.running("server")

@@ -1,9 +1,13 @@
 """Source routing for pooled addresses through the whole agent. The kit's tests send the packets."""
 
+import pytest
+
 from tests.e2e import objects
 from tests.e2e.setups.pod_network import ip_in_job
 from tests.e2e.trial import eventually
 from tests.objects.addresses import address_pool
+
+pytestmark = pytest.mark.variation
 
 
 def routed_by_source(trial):

@@ -129,6 +129,7 @@ def test_the_controller_answers_a_pool_status_request_whose_spec_is_immutable(no
         node.apply(request | {"spec": {"driver": "other.example.com"}})
 
 
+@pytest.mark.variation
 def test_closing_the_terminal_during_the_start_leaves_nothing():
     with terminal("starting the agent") as node:
         assert node.options.config.exists()

@@ -4,8 +4,12 @@ import asyncio
 import json
 import tarfile
 
+import pytest
+
 from tests.e2e import objects, thirdparty
 from tests.e2e.trial import eventually
+
+pytestmark = pytest.mark.variation
 
 MARK = "Zq9secret"
 

@@ -85,6 +85,7 @@ async def test_many_reloads_at_once_end_with_the_last_settings(trial: Trial) -> 
     assert len(trial.published()) == 8
 
 
+@pytest.mark.variation
 async def test_slices_are_withdrawn_when_asked_for_and_not_beside_an_agent(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     await trial.start()
@@ -176,6 +177,7 @@ async def test_a_signal_writes_all_stacks_to_the_log(trial: Trial) -> None:
     await trial.agent.ready()
 
 
+@pytest.mark.variation
 async def test_a_raised_log_level_traces_a_device_with_claim_plugin_pod_and_request(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "error"})
     await trial.start()

@@ -5,12 +5,16 @@ import json
 import signal
 import sys
 
+import pytest
+
 from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.e2e import objects, thirdparty
 from tests.e2e.setups.configs import populate
 from tests.e2e.thirdparty import Script
 from tests.e2e.trial import eventually
+
+pytestmark = pytest.mark.variation
 
 
 async def test_a_holder_outlives_the_removal_of_its_section_and_a_restart_with_broken_files(make_trial):

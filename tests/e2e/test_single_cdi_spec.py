@@ -2,10 +2,14 @@
 
 import shutil
 
+import pytest
+
 from dragoman_testkit.sandbox.pods import Hold
 from tests.e2e import objects, thirdparty
 from tests.e2e.setups.cdi_files import metadata_file, spec_classes
 from tests.e2e.trial import eventually
+
+pytestmark = pytest.mark.variation
 
 WRITER_WITH_OWN_SPEC = """
 from dragoman_hookspecs import ContainerEdits, Writer, WrittenMetadata, hookimpl

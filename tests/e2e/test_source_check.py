@@ -87,6 +87,7 @@ async def test_a_class_demands_the_check_and_it_outlasts_the_agent_damage_and_a_
     assert not misjudged(node, "app")
 
 
+@pytest.mark.variation
 async def test_leased_link_local_autoconfigured_and_temporary_addresses_are_the_pods_own(node):
     def ipv6():
         found = link_of(node, "leased")["addr_info"]
@@ -122,6 +123,7 @@ async def test_leased_link_local_autoconfigured_and_temporary_addresses_are_the_
         await node.node.drain()
 
 
+@pytest.mark.variation
 async def test_a_pod_waits_if_it_could_get_past_the_check(node):
     setup = [{"name": "setup", "image": "any", "securityContext": {"privileged": True}}]
     dropped = {"capabilities": {"drop": ["ALL"]}}
@@ -143,6 +145,7 @@ async def test_a_pod_waits_if_it_could_get_past_the_check(node):
         await waits(node, name, reason)
 
 
+@pytest.mark.variation
 @pytest.mark.extended
 async def test_a_pod_that_manages_its_own_addresses_is_checked_at_its_bridge_port(node):
     create(node, "vrrp", "port", security=NET_ADMIN, hostUsers=False)
@@ -156,6 +159,7 @@ async def test_a_pod_that_manages_its_own_addresses_is_checked_at_its_bridge_por
         assert not misjudged(node, "vrrp", "addresses", "macs", wire="port", **options)
 
 
+@pytest.mark.variation
 async def test_an_ephemeral_container_with_net_admin_is_reported_and_gains_no_address(node):
     create(node, "debugged")
     await node.running("debugged")
@@ -170,6 +174,7 @@ async def test_an_ephemeral_container_with_net_admin_is_reported_and_gains_no_ad
     await eventually(lambda: not misjudged(node, "debugged"), "the rules are back, without the new address")
 
 
+@pytest.mark.variation
 async def test_a_rule_for_multus_tenants_demands_the_check(node):
     ipam = {"type": "static", "addresses": [{"address": each} for each in STATIC["addresses"]]}
     config = json.dumps({"type": "macvlan", "master": UPLINK, "ipam": ipam})

@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 import signal
 
+import pytest
+
 from dragoman_testkit.sandbox.node import DRIVER
 from dragoman_testkit.sandbox.pods import Hold
 from tests.e2e import objects
@@ -52,6 +54,7 @@ async def test_a_restart_changes_nothing_of_what_pods_have(make_trial: MakeTrial
     assert await trial.agent.terminate() == 0
 
 
+@pytest.mark.variation
 async def test_the_registration_goes_first_and_calls_in_progress_are_answered(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     slow = trial.script("slow")
@@ -74,6 +77,7 @@ async def test_the_registration_goes_first_and_calls_in_progress_are_answered(ma
     await trial.clean()
 
 
+@pytest.mark.variation
 async def test_an_agent_that_starts_without_api_server_serves_what_it_knows_and_writes_pending_status(
     make_trial: MakeTrial,
 ) -> None:
@@ -104,6 +108,7 @@ async def test_an_agent_that_starts_without_api_server_serves_what_it_knows_and_
     assert trial.slice_versions() == slices
 
 
+@pytest.mark.variation
 async def test_an_agent_that_starts_without_runtime_prepares_and_is_not_ready(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     await trial.node.runtime.nri.stop()

@@ -10,6 +10,8 @@ from dragoman_multus._controller.settings import MultusSettings
 from tests.e2e import objects, tenants
 from tests.e2e.trial import UPLINK
 
+pytestmark = pytest.mark.variation
+
 SEEDS = range(int(os.environ.get("DRAGOMAN_TENANT_SEEDS", "1")))
 
 

@@ -6,6 +6,7 @@ import threading
 import uuid
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
+import pytest
 import pytest_asyncio
 
 from tests.e2e import objects, thirdparty
@@ -72,12 +73,14 @@ async def test_other_wrong_paths_and_another_driver_name(node):
     await is_refused(node, new, *causes, "is served as net.dragoman.dev")
 
 
+@pytest.mark.variation
 async def test_other_state_and_run_folders_do_not_give_two_active_agents(node):
     new = NewAgent(node, {"stateDir": "state3", "runDir": "run3"})
     await is_refused(node, new, "set paths.runDir", in_status=False)
     assert not (node.node.folder / "state3" / "ledger.db").exists()
 
 
+@pytest.mark.variation
 async def test_a_wrong_pod(node, tmp_path):
     new = NewAgent(node, {"runtimeSocket": "cri.sock"})
     mounts = 'mount -t tmpfs none "$0" && mount -t tmpfs -o ro none "$1" && shift && exec "$@"'
@@ -127,6 +130,7 @@ async def test_a_wrong_api_server_and_cdi_folder_and_a_manager_that_cannot_be_lo
         await is_refused(node, new, *causes, "plugin odd cannot be loaded")
 
 
+@pytest.mark.variation
 async def test_an_agent_on_its_last_good_settings_waits_until_the_file_is_corrected(make_trial):
     trial = await serving(make_trial)
     file, new = trial.node.settings_file, NewAgent(trial)
@@ -145,6 +149,7 @@ async def test_an_agent_on_its_last_good_settings_waits_until_the_file_is_correc
         await new.process.close()
 
 
+@pytest.mark.variation
 async def test_a_new_agent_that_crashes_does_not_take_over_again_at_once(make_trial):
     trial = await serving(make_trial)
     new = NewAgent(trial)
@@ -162,6 +167,7 @@ async def test_a_new_agent_that_crashes_does_not_take_over_again_at_once(make_tr
     await NewAgent(trial).process.start()  # the pod of a corrected upgrade does not wait
 
 
+@pytest.mark.variation
 async def test_a_new_agent_that_fails_after_the_handover_gives_the_node_back(make_trial):
     trial = await serving(make_trial)
     trial.odd.play(recover_devices="raise")
@@ -176,6 +182,7 @@ async def test_a_new_agent_that_fails_after_the_handover_gives_the_node_back(mak
     await new.waits("odd could not recover its devices")
 
 
+@pytest.mark.variation
 async def test_a_good_agent_replaces_one_that_is_not_ready(make_trial):
     trial = await make_trial()
     right = trial.settings()["paths"]
@@ -186,6 +193,7 @@ async def test_a_good_agent_replaces_one_that_is_not_ready(make_trial):
     await NewAgent(trial, {"nriSocket": right["nriSocket"]}).process.start()
 
 
+@pytest.mark.variation
 async def test_a_problem_that_the_old_agent_has_too_does_not_hold_an_upgrade_up(make_trial):
     trial = await serving(make_trial)
     await trial.node.runtime.nri.stop()

@@ -1,6 +1,10 @@
 """The agent learns from the kernel which pods have a user namespace, and mounts only what can be ID-mapped there."""
 
+import pytest
+
 from tests.e2e import objects
+
+pytestmark = pytest.mark.variation
 
 
 async def test_only_a_pod_without_a_user_namespace_mounts_nsfs(make_trial):

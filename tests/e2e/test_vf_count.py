@@ -1,7 +1,11 @@
 """The count of VFs with the whole agent. Links that a pool gives a resource stand for the VFs."""
 
+import pytest
+
 from dragoman_testkit.sandbox import kernel
 from tests.e2e.setups.vf_count import NICS, SETTINGS, count, start_pod
+
+pytestmark = pytest.mark.variation
 
 
 async def test_only_claims_without_the_count_lower_it(make_trial):

@@ -83,6 +83,7 @@ def test_an_rdma_device_is_found_by_name_and_refused_while_it_is_open(sysfs, tmp
     assert "process 42" in obstacle
 
 
+@pytest.mark.variation
 def test_the_suite_runs_restores_the_link_and_prints_a_summary(sysfs):
     ip("link set pf0 mtu 1400 down alias spare")
     before = without_index(host_links())

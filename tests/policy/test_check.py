@@ -3,12 +3,15 @@
 import collections
 import json
 
+import pytest
 from click.testing import CliRunner
 
 from dragoman_policy._commands.plugin import command
 from plugins.policy.tests import cluster as bodies
 from tests.policy.generate import HOSTS, NAMESPACES, Generator
 from tests.policy.reference import Cluster
+
+pytestmark = pytest.mark.variation
 
 
 def dump(cluster):

@@ -36,6 +36,7 @@ def deny_all(pod, *missing):
     link_filter.write(pod.netns, "net1", tables, {}, earlier_ports=(), in_use=False)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("option", OPTIONAL)
 def test_a_missing_option_is_named_and_stops_an_upgrade_only_if_a_pod_would_lose_rules(kernel_without, option):
     kernel = kernel_without(option)

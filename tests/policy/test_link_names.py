@@ -17,7 +17,7 @@ from dragoman_policy._policy import Direction
 from dragoman_testkit import netns
 from tests.policy import packets
 
-pytestmark = [pytest.mark.kernel, pytest.mark.nftables]
+pytestmark = [pytest.mark.kernel, pytest.mark.nftables, pytest.mark.variation]
 
 SPECIAL = ["a\\*", "a*", "*", "\\*", "a\\", "abcdefghijklmn*", "@net", "@link", "sctp", "tcp", "drop", "1", '"', "$x"]
 DENY_ALL = link_tables(compile_ruleset(dict.fromkeys(Direction, ())), Addresses(), allow_icmp=False)

@@ -160,6 +160,7 @@ def test_without_the_check_every_frame_arrives(rig, send):
     assert rig.arrivals(send=send) == set(FRAMES)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("parameter", [None, *frames.ALLOWANCES])
 def test_a_packet_socket_sends_only_what_is_the_pods_own_or_allowed(rig, parameter):
     add_macvlan(1)
@@ -250,6 +251,7 @@ def test_af_xdp_is_checked_at_a_bridges_port(rig, parameters):
     assert rig.arrivals(send=xdp_socket) == passing(FRAMES, *parameters)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("name", NAMES)
 def test_the_links_name_is_only_a_name(rig, name):
     add_macvlan(1)
@@ -320,6 +322,7 @@ def test_a_pod_cannot_configure_an_address_from_its_own_router_advertisement(rig
     assert not advertise("2001:db8:b::")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("place", [pytest.param("in the pod", marks=pytest.mark.extended), "on the node"])
 @pytest.mark.parametrize(
     "command",

@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 import jsonschema
+import pytest
 import yaml
 
 from dragoman.cli import descriptors
@@ -57,6 +58,7 @@ def disagreements(documents):
     ]
 
 
+@pytest.mark.variation
 def test_types_ranges_choices_and_nulls_get_the_same_verdict():
     assert disagreements(variants(SCHEMA)) == [], "correct _RULES in tools/chart_files.py"
 

@@ -45,6 +45,7 @@ def texts():
     return {path.relative_to(WORKSPACE): path.read_text("utf-8", errors="replace") for path in files}
 
 
+@pytest.mark.variation
 def test_no_message_or_page_advises_installing_by_name(texts):
     assert any("pip install ." in text for text in texts.values())
     assert [f"{path}: {found[0]}" for path, text in texts.items() for found in BY_NAME.finditer(text)] == []
@@ -64,6 +65,7 @@ def left_to_the_index(arguments):
     return {name for name in needed - given if name.startswith("dragoman")}
 
 
+@pytest.mark.variation
 def test_a_command_that_names_a_folder_also_names_those_of_its_dependencies(texts):
     commands = [" ".join(folders) for folders in COMMAND_FOLDERS.values()]
     commands += re.findall(r"pip install ([^`\n]*)", "\n".join(texts.values()))

@@ -3,6 +3,7 @@
 import subprocess
 from pathlib import Path
 
+import pytest
 from hatchling.builders.wheel import WheelBuilder
 
 from tools.hatch_metadata import WorkspaceDependencies
@@ -28,6 +29,7 @@ def test_in_a_release_it_pins_versions_because_an_index_takes_no_urls(monkeypatc
     assert {"dragoman==7.8.9", "dragoman-testkit[sandbox]==7.8.9"} < set(metadata["dependencies"])
 
 
+@pytest.mark.variation
 def test_a_wheel_of_a_pinned_commit_does_not_refer_to_pips_temporary_clone(tmp_path):
     clone, metadata = tmp_path / "pip-req-build-1", {}
     subprocess.run(["git", "clone", "--quiet", "--depth=1", WORKSPACE.as_uri(), clone], check=True)

@@ -49,6 +49,7 @@ def test_entering_moves_the_calling_thread_only(pod: Pod) -> None:
     assert seen == [home]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("path", ["/nowhere/at/all", "/dev/null", "/proc", "17", "", "x" * 5000, "/dev/null/x"])
 def test_a_path_that_names_no_namespace_is_a_missing_file(path: str) -> None:
     before = held()

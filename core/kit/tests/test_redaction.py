@@ -48,6 +48,7 @@ SPELLINGS = [
 WRAPPERS = [str, json.dumps, repr, lambda text: json.dumps({"error": text}), lambda text: f"login failed: {text}"]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("seed", range(4))
 def test_no_part_of_a_secret_survives_in_any_spelling(seed):
     rng = random.Random(seed)
@@ -102,6 +103,7 @@ def test_data_loses_secrets_by_key_by_name_and_after_a_flag():
     }
 
 
+@pytest.mark.variation
 def test_no_repeated_text_takes_quadratic_time():
     """Processor time, with a wide margin: 100 kB take hundredths of a second, or a minute if quadratic."""
     parts = [

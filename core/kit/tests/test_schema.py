@@ -261,6 +261,7 @@ JSON = st.recursive(
 )
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=100, deadline=None)
 @given(
     st.builds(Root, pools=st.lists(POOLS, max_size=3).map(tuple), by_name=st.dictionaries(TEXT, FILTERS, max_size=2))
@@ -271,6 +272,7 @@ def test_what_was_encoded_decodes_to_an_equal_object(root: Root) -> None:
     assert decode(Root, data) == root
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=200, deadline=None)
 @given(st.dictionaries(st.sampled_from([*keys(Pool), "other", "pools"]), JSON, max_size=4))
 def test_any_json_is_decoded_or_refused_with_paths_into_it(data: dict[str, Any]) -> None:

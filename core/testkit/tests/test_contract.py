@@ -91,6 +91,7 @@ def failures(tmp_path_factory: pytest.TempPathFactory) -> Mapping[str, set[str]]
     return found
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("manager", KEEPING)
 def test_a_manager_that_keeps_the_contract_passes(failures: Mapping[str, set[str]], manager: str) -> None:
     assert failures[manager] == set()

@@ -11,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.variation
+
 TESTS = """
 import os
 import socket

@@ -164,6 +164,7 @@ ENTRIES = VALUES | st.lists(
 )
 
 
+@pytest.mark.variation
 @given(ENTRIES | st.just([{"address": "192.0.2.9/24"}]), ENTRIES)
 def test_a_result_is_valid_or_refused(ips, routes):
     try:
@@ -202,6 +203,7 @@ def answers(running, request):
         time.sleep(0.1)
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 def test_an_add_on_the_link_that_fails_is_pending_until_it_succeeds(tmp_path, on_link):
     (tmp_path / "ipam.fails").touch()
@@ -210,6 +212,7 @@ def test_an_add_on_the_link_that_fails_is_pending_until_it_succeeds(tmp_path, on
     assert next(answer for answer in answers(*on_link) if not isinstance(answer, str)).addresses == ("192.0.2.9/24",)
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 def test_source_routing_covers_an_address_that_arrives_on_the_link(tmp_path, on_link):
     running, request = on_link
@@ -225,6 +228,7 @@ def test_source_routing_covers_an_address_that_arrives_on_the_link(tmp_path, on_
     assert routes == {("192.0.2.0", None), (None, "192.0.2.1")}
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 def test_a_detach_does_not_wait_for_an_add_on_the_link(tmp_path, on_link):
     running, request = on_link

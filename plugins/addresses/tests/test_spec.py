@@ -169,6 +169,7 @@ HOST = st.integers(1, 12)
 SMALL_POOLS = st.tuples(HOST, HOST, st.sets(HOST, max_size=4), st.sampled_from(["", "blue"]), st.booleans())
 
 
+@pytest.mark.variation
 @given(st.lists(SMALL_POOLS, max_size=6))
 def test_a_pool_is_refused_exactly_if_it_shares_an_address_without_both_allowing_it(drawn):
     bodies, accepted = [], {}

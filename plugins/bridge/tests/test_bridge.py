@@ -167,6 +167,7 @@ def test_frames_from_another_mac_are_dropped_before_the_bridge_learns_it(host, t
         assert not set(forged) & {each["mac"] for each in json.loads(subprocess.check_output(["bridge", "-j", "fdb"]))}
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("damage", "drift"),
     [

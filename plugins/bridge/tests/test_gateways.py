@@ -100,6 +100,7 @@ V4, V6 = "via 10.1.0.1 dev eth0 onlink", "via 2001:db8:1::1 dev eth0 onlink"
 OTHER = "via 203.0.113.1 dev eth0 onlink"
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("routes", "gateway", "reason"),
     [

@@ -87,6 +87,7 @@ def test_a_sound_node_whose_peers_are_all_cut_off_is_not_blamed():
     assert set(only(report(nodes(40), fault(silent, touching(*peers)))).groups[0]) == peers
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize(("result", "cause"), [(silent, "NetworkSplit"), (small, "MtuTooSmall")])
 def test_any_rack_behind_a_bad_trunk_is_found_as_one_group(seed, result, cause):

@@ -112,6 +112,7 @@ def explains(defects, paths):
     return True
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("seed", range(NETWORKS))
 def test_no_more_faults_than_were_planted_explain_all_counts(seed):
     """So they are the planted ones, unless another set that small fits too."""

@@ -36,6 +36,7 @@ def test_a_healthy_network_is_one_sentence_its_limits_and_a_row_for_each_node():
     assert [row.split()[0] for row in rows.splitlines() if "2/2 ok" in row] == ["node-1", "node-2", "node-3"]
 
 
+@pytest.mark.variation
 def test_a_large_cluster_fits_a_screen_with_the_worst_node_first():
     lines = _output.text(large(), "table").splitlines()
     assert len(lines) < 40

@@ -137,6 +137,7 @@ def test_link_local_addresses_can_be_tested(lan):
     assert (result.passed, result.largest) == ((ICMP,), 9000)
 
 
+@pytest.mark.variation
 def test_a_probe_that_keeps_pausing_causes_no_loss_and_no_small_mtu(lan):
     def stutter():
         while not done.wait(0.3):
@@ -164,6 +165,7 @@ def dropping(lan, hook, *matches):
         shell(lan.switch, "nft delete table bridge acl")
 
 
+@pytest.mark.variation
 @pytest.mark.nftables
 @pytest.mark.parametrize(("sides", "percent", "direction"), [("i", 10, "from"), ("io", 50, "both")])
 def test_loss_is_named_with_its_port_direction_and_rate_and_as_nothing_else(lan, sides, percent, direction):
@@ -173,6 +175,7 @@ def test_loss_is_named_with_its_port_direction_and_rate_and_as_nothing_else(lan,
     assert finding.loss == pytest.approx(percent / 100, abs=0.05)
 
 
+@pytest.mark.variation
 @pytest.mark.nftables
 def test_a_gateway_that_limits_pings_is_no_fault(lan):
     with dropping(lan, "input", "icmp type echo-request limit rate over 30/second"):
@@ -184,6 +187,7 @@ def test_a_lookup_returns_the_mac_of_a_host_and_none_for_a_free_address(lan):
     assert {address: macs for address, macs in reply.macs.items() if macs} == {GATEWAYS[0]: ("02:00:00:00:00:fe",)}
 
 
+@pytest.mark.variation
 def test_a_small_port_a_dead_gateway_and_a_filter_are_told_apart_at_once(lan):
     shell(lan.switch, f"ip link set node-3 mtu 1500; ip address delete {GATEWAYS[1]}/64 dev lan")
     shell(lan.pods["node-2"], "echo 1 >/proc/sys/net/ipv4/icmp_echo_ignore_all")
@@ -194,6 +198,7 @@ def test_a_small_port_a_dead_gateway_and_a_filter_are_told_apart_at_once(lan):
     assert dropped.message.startswith("a filter drops ICMP over IPv4 to node-2")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("change", "names_the_port"),
     [("nomaster", True), ("type bridge_slave learning off flood off fdb_flush", False)],
@@ -207,6 +212,7 @@ def test_a_node_that_is_cut_off_is_named_with_the_causes_that_remain(lan, change
     assert ("switch port" in finding.advice, "unknown MAC" in finding.advice) == (names_the_port, True)
 
 
+@pytest.mark.variation
 def test_a_port_that_gets_no_broadcasts_is_named(lan):
     shell(lan.switch, "ip link set node-2 type bridge_slave bcast_flood off mcast_flood off")
     lan.forget_neighbours()
@@ -218,6 +224,7 @@ def test_a_port_that_gets_no_broadcasts_is_named(lan):
     ]
 
 
+@pytest.mark.variation
 @pytest.mark.nftables
 @pytest.mark.parametrize(("frames", "families"), [("", ("IPv4", "IPv6")), ("ether type arp", ("IPv4",))])
 def test_a_port_that_sends_no_broadcasts_is_named_and_the_gateway_is_not(lan, frames, families):
@@ -227,6 +234,7 @@ def test_a_port_that_sends_no_broadcasts_is_named_and_the_gateway_is_not(lan, fr
     assert finding.families == families
 
 
+@pytest.mark.variation
 def test_a_carrier_that_flaps_is_named_although_every_packet_passes(tmp_path):
     with contextlib.ExitStack() as stack:
         lan = Lan(stack, tmp_path)  # its own, because the probes keep counting

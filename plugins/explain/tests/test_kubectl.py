@@ -6,6 +6,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 _MAIN = "import sys; sys.argv = sys.argv[1:]; from dragoman_explain.kubectl import main; main()"
 
 
@@ -22,6 +24,7 @@ def program(folder: Path) -> Path:
     return made
 
 
+@pytest.mark.variation
 def test_the_program_of_the_same_installation_runs_with_the_arguments(tmp_path: Path) -> None:
     beside, elsewhere = program(tmp_path / "bin"), program(tmp_path / "other")
     result = ran(tmp_path / "bin" / "kubectl-dragoman", "explain", "claim/a b", path=elsewhere.parent)
@@ -34,6 +37,7 @@ def test_the_program_on_the_path_is_the_fallback(tmp_path: Path) -> None:
     assert (result.stdout, result.returncode) == (f"{elsewhere} explain\n", 3)
 
 
+@pytest.mark.variation
 def test_without_the_program_it_says_what_to_install(tmp_path: Path) -> None:
     result = ran(tmp_path / "kubectl-dragoman", "explain", path=tmp_path)
     assert result.returncode == 127

@@ -73,6 +73,7 @@ class TestMacvlan(ManagerContract):
         assert attached.interface == "eth1-mv0"
 
 
+@pytest.mark.variation
 class TestSharedMacvlan(ManagerContract):
     descriptor = plugin
 
@@ -99,6 +100,7 @@ class TestSharedMacvlan(ManagerContract):
         assert str(second.plan["name"]) in host_links()
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 class TestSeveralParents(ManagerContract):
     descriptor = plugin

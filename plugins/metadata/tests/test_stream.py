@@ -156,6 +156,7 @@ DEVICES = st.builds(
 )
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=60, deadline=None)
 @given(
     st.builds(

@@ -104,6 +104,7 @@ class TestSharedMode(ManagerContract):
         assert (bench.recover(prepared)[0].prepared.target is None) is self.exclusive
 
 
+@pytest.mark.variation
 class TestExclusiveMode(TestSharedMode):
     exclusive = True
 

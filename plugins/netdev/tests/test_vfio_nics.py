@@ -140,6 +140,7 @@ class TestUnderVfio(ManagerContract):
         self.host.bind(Binding("igb"))
 
 
+@pytest.mark.variation
 class TestRestingOnVfio(TestUnderVfio):
     resting = Binding(VFIO_PCI, override=VFIO_PCI)
 

@@ -95,6 +95,7 @@ LEAVES = st.none() | st.booleans() | st.integers() | st.text(max_size=4) | st.sa
 JSON = st.recursive(LEAVES, lambda inner: st.lists(inner, max_size=3) | st.dictionaries(KEYS, inner, max_size=3))
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=300, deadline=None)
 @given(JSON)
 def test_any_spec_isolates_some_direction(spec):

@@ -2,10 +2,13 @@
 
 from ipaddress import ip_address, ip_network
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from dragoman_policy._policy import read_policy
+
+pytestmark = pytest.mark.variation
 
 SUBNETS = st.builds(
     lambda n, bits: ip_network((f"192.0.2.{n}", bits), strict=False), st.integers(0, 63), st.integers(26, 32)

@@ -146,6 +146,7 @@ def random_selector(rng, key):
     return LabelSelector(match_expressions=(LabelRequirement(key=key, operator=operator, values=values),))
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("seed", range(5))
 def test_every_change_names_the_queries_whose_answer_it_changes(seed):
     rng, topology, namespaces = random.Random(seed), Topology(), ["shop", "other"]

@@ -96,6 +96,7 @@ async def test_shutdown_waits_for_a_handlers_cleanup(tmp_path: Path) -> None:
     writer.close()
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("turns", range(6))
 async def test_a_connection_accepted_during_shutdown_is_not_leaked(turns: int, tmp_path: Path) -> None:
     connections = ServerConnections(never)

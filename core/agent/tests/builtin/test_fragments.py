@@ -108,6 +108,7 @@ def test_a_bad_fragment_is_left_out_as_a_whole_and_alone(bad, words):
     assert words in left_out(result)["bad"]
 
 
+@pytest.mark.variation
 def test_a_few_conflicts_among_hundreds_cost_no_other_fragment():
     bodies = [body(f"f{n}", entry(f"e{n}") if n % 100 else entry("e1", count=n + 2)) for n in range(1, 501)]
     _, result = composed(*bodies)

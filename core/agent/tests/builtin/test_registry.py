@@ -92,6 +92,7 @@ async def test_a_failure_of_a_created_object_lasts_until_its_hook_succeeds(load)
     assert builtins.failures == {}
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("code", "unwanted"),
     [

@@ -90,6 +90,7 @@ def test_our_own_values_pass(check, file):
     assert yaml.safe_load((ROOT / file).read_text()).keys() <= chart.VALUE_KEYS
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("named", ["a.yaml", "."])
 @pytest.mark.parametrize("wrap", [dict, helm_release, application, lambda values: {"dragoman": values}])
 @pytest.mark.parametrize(

@@ -167,6 +167,7 @@ def test_a_class_is_checked_without_a_claim(check, content, path):
     assert [fault.path for fault in check({"c.yaml": content}).faults] == ([path] if path else [])
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("name", "words"),
     [

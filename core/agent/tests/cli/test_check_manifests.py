@@ -174,6 +174,7 @@ STORAGE = address_pool("storage", "192.0.2.0/24")
 STATIC = template(entry(addresses=["192.0.2.5/24"]))
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("objects", "warning"),
     [
@@ -196,6 +197,7 @@ def test_a_probable_mistake_with_addresses_is_a_warning(objects, warning):
     assert warning in result.stderr
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("key", ["addresses", "requestedAddresses"])
 @pytest.mark.parametrize("value", [5, [5], {"a": 1}])
 def test_malformed_addresses_of_replicas_are_a_fault(key, value):

@@ -15,6 +15,7 @@ def warnings(*objects):
     return [line for line in result.stderr.splitlines() if line.startswith("Warning:")]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("holder", [template, device_class])
 @pytest.mark.parametrize(
     ("parameters", "words"),
@@ -45,6 +46,7 @@ def test_explain_does_not_take_a_managers_warning_for_a_refusal():
 APP = {"name": "app", "image": "i"}
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("test", "parameters", "path"),
     [
@@ -65,6 +67,7 @@ def test_device_nodes_that_no_container_gets_are_a_warning(test, parameters, pat
     assert [f"no container gets {path} of claim c0" in each for each in found] == [True] * bool(path)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("test", "container", "words"),
     [

@@ -23,6 +23,7 @@ def check(version, kind, **spec):
     return CliRunner().invoke(main, ["config", "check", "-"], json.dumps(body))
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("words", MISTAKES)
 def test_a_mistake_is_an_error_in_a_known_kind_and_a_warning_in_another(words):
     jobs = [{"template": {"spec": {"template": MISTAKES[words]}}}]

@@ -5,6 +5,8 @@ from click.testing import CliRunner
 
 from dragoman.cli.main import main
 
+pytestmark = pytest.mark.variation
+
 
 @pytest.mark.parametrize(
     ("line", "offered"),

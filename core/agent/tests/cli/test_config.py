@@ -90,6 +90,7 @@ TEXTS = st.text(min_size=1, max_size=8) | st.sampled_from(
 )
 
 
+@pytest.mark.variation
 @hypothesis.settings(derandomize=True, max_examples=20, deadline=None)
 @given(section=st.dictionaries(TEXTS, TEXTS | st.lists(TEXTS, max_size=2), max_size=3))
 def test_show_as_yaml_is_read_as_what_was_set_and_drives_no_terminal(section: dict[str, object]) -> None:
@@ -157,6 +158,7 @@ def test_check_of_nothing_is_wrong_usage(args: list[str]) -> None:
     assert CliRunner().invoke(main, ["config", "check", *args]).exit_code == 2
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("name", "code"), [("settings.yaml", 0), ("conf.d/20.yml", 0), ("node-1.yaml", 1)])
 def test_check_allows_host_paths_in_a_node_config_that_is_a_settings_file(folder: Path, name: str, code: int) -> None:
     (folder / name).write_text("apiVersion: dragoman.dev/v1alpha1\nkind: NodeConfig\nspec: {paths: {cdiDir: /cdi}}\n")
@@ -176,6 +178,7 @@ def test_check_takes_a_whole_node_config(tmp_path: Path) -> None:
     assert result.stdout.startswith(f"{path}: NodeConfig n: nri.index: ")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     "second", ["driverName: net.example.com", "kind: NodeConfig\nspec: {}", "kind: DeviceClass\nmetadata: {name: c}"]
 )
@@ -233,6 +236,7 @@ def manifest(path: Path, text: str, parameters: str, driver: str = "net.dragoman
     return path
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("text", "place"),
     [
@@ -250,12 +254,14 @@ def test_check_finds_errors_in_the_parameters_of_our_driver(tmp_path: Path, text
     assert Path(file).read_text().splitlines()[int(row) - 1][int(column) - 1 :].startswith("mtu: text")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("text", [CLAIM, TEMPLATE, CLASS])
 def test_check_accepts_good_parameters(tmp_path: Path, text: str) -> None:
     result = check(manifest(tmp_path / "m.yaml", text, "{mtu: 1400, podIfName: net1}"))
     assert (result.exit_code, result.stdout) == (0, "")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("parameters", ["{podIfname: x}", "{podIfName: a/b}", "text", "[]", ""])
 def test_check_refuses_unknown_keys_and_impossible_values(tmp_path: Path, parameters: str) -> None:
     assert check(manifest(tmp_path / "m.yaml", TEMPLATE, parameters)).exit_code == 1
@@ -293,6 +299,7 @@ def test_check_reads_several_documents_and_lists_and_reports_what_it_skips(tmp_p
     assert len(check(path).stdout.splitlines()) == 2
 
 
+@pytest.mark.variation
 def test_driver_of_the_settings_files_is_the_one_whose_parameters_are_checked(tmp_path: Path) -> None:
     path = manifest(tmp_path / "m.yaml", CLASS, "{mtu: x}", driver="net.example.com")
     settings = tmp_path / "s.yaml"
@@ -302,6 +309,7 @@ def test_driver_of_the_settings_files_is_the_one_whose_parameters_are_checked(tm
     assert check(path, args=("--driver", "net.example.com")).exit_code == 1
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("spec", ["spec: {devices: []}", "spec: {devices: {config: {}}}", "spec: text"])
 def test_a_malformed_claim_is_an_error(tmp_path: Path, spec: str) -> None:
     (tmp_path / "m.yaml").write_text(f"kind: ResourceClaim\nmetadata: {{name: a}}\n{spec}\n")
@@ -310,6 +318,7 @@ def test_a_malformed_claim_is_an_error(tmp_path: Path, spec: str) -> None:
     assert "ResourceClaim a: spec" in result.stdout
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("spec", ["", "spec:", "spec: {devices: {requests: []}}"])
 def test_claim_without_parameters_is_fine(tmp_path: Path, spec: str) -> None:
     (tmp_path / "m.yaml").write_text(
@@ -318,6 +327,7 @@ def test_claim_without_parameters_is_fine(tmp_path: Path, spec: str) -> None:
     assert check(tmp_path / "m.yaml").exit_code == 0
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("kind", ["{a: 1}", "[a]", "7"])
 def test_a_non_string_kind_is_an_error(tmp_path: Path, kind: str) -> None:
     file = tmp_path / "m.yaml"
@@ -327,6 +337,7 @@ def test_a_non_string_kind_is_an_error(tmp_path: Path, kind: str) -> None:
     assert "a: kind: is required" in result.output
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("document", "fault"),
     [
@@ -359,6 +370,7 @@ def test_node_configs_in_a_list_are_checked_as_settings(tmp_path: Path) -> None:
     assert result.stdout.startswith(f"{file}: podUid: ")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("entry", "fault"),
     [

@@ -137,6 +137,7 @@ async def test_helms_whole_output_restarts_agents_and_prunes_classes(diff):
     assert "default/on-c" in output
 
 
+@pytest.mark.variation
 async def test_a_new_cluster_config_loses_to_an_older_one_unless_that_is_deleted(api, diff):
     api.create(config("old", {}, RACK))
     output = await diff(config("new", BACKUP))
@@ -193,6 +194,7 @@ async def test_definitions_that_lose_their_service_are_named_with_their_pods(api
     assert "team-0/" not in output
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("given", "words"),
     [

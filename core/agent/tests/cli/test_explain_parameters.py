@@ -51,6 +51,7 @@ def explain(tmp_path):
     return run
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("parameters", "more", "words"),
     [
@@ -72,6 +73,7 @@ def test_a_claim_that_the_node_would_refuse_is_stuck(explain, parameters, more, 
     assert (code, words in text) == (3, True), text
 
 
+@pytest.mark.variation
 def test_valid_parameters_get_no_remark(explain):
     assert explain({"vlan": 100}, of_class=POLICY) == (0, "would be allocated on node n", "")
 
@@ -85,12 +87,14 @@ def test_a_key_of_a_manager_that_is_not_installed_here_is_no_error(explain):
     assert (code, "third-party is not installed here" in notes) == (0, True)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("driver", "noted"), [("net.dragomna.dev", True), ("gpu.example.com", False)])
 def test_a_misspelt_driver_is_noted(explain, driver, noted):
     code, _, notes = explain({"mtu": "large"}, driver=driver)
     assert (code, f"did you mean {DRIVER}?" in notes) == (0, noted)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("is_same", [True, False])
 def test_an_error_that_the_node_has_reported_is_shown_once(explain, is_same):
     parameters = {"addresses": ["10.13.0.5/24"], "routes": [{"destination": "10.99.0.0/16", "gateway": "10.113.0.1"}]}
@@ -100,6 +104,7 @@ def test_an_error_that_the_node_has_reported_is_shown_once(explain, is_same):
     assert (text.count("is in no subnet"), "xyzzy" in text) == (1, True)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("before", "now", "is_corrected"),
     [

@@ -11,6 +11,8 @@ from core.agent.tests.cli.large_cluster import DEFINITIONS, cluster, put, runnin
 from dragoman.cli.main import main
 from dragoman_testkit.sandbox.apiserver import ApiServer
 
+pytestmark = pytest.mark.variation
+
 POD = "pod/team-0/pod-0"
 LARGE = {"nodes": 101, "networks": 2, "pods": 60}
 

@@ -9,6 +9,8 @@ from click.testing import CliRunner
 
 from dragoman.cli.main import main
 
+pytestmark = pytest.mark.variation
+
 COMMANDS = ["config check", "explain -f", "pools -f", "addresses -f"]
 DEEP = '{"a":' * 900 + "1" + "}" * 900
 LIST_BOMB = "\n".join(["a0: &a0 x", *(f"a{n + 1}: &a{n + 1} [{f'*a{n}, ' * 10}]" for n in range(6))])

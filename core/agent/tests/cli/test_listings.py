@@ -146,6 +146,7 @@ async def test_the_table_counts_the_holders_that_json_lists(run, tmp_path):
         await server.close()
 
 
+@pytest.mark.variation
 async def test_a_command_names_the_built_in_that_the_agent_lacks(run, tmp_path):
     settings = {"blockedPlugins": ["builtin.listings", "builtin.check"], "paths": {"runDir": str(tmp_path / "r")}}
     (tmp_path / "s.yaml").write_text(json.dumps(settings))

@@ -77,6 +77,7 @@ def test_wrong_usage_is_exit_code_2() -> None:
     assert program("other")[0] == 2
 
 
+@pytest.mark.variation
 def test_help_names_every_command_with_a_line_and_imports_none() -> None:
     script = (
         "import sys\n"
@@ -89,6 +90,7 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
         assert any(command.path in printed and command.help in printed for printed in done.stdout.splitlines())
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     "module", ["dragoman.cli.main", "dragoman.cli.commands.check", "dragoman.plugins", "dragoman.config"]
 )
@@ -121,6 +123,7 @@ def test_program_reports_its_version() -> None:
     assert result.stdout.startswith("dragoman, version ")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("arguments", "lines"), [(["--help"], 0), (["no-such-command"], 4)])
 def test_a_plugin_that_cannot_be_created_prints_one_line_for_any_command(
     tmp_path: Path, arguments: list[str], lines: int
@@ -145,6 +148,7 @@ def test_a_plugin_that_cannot_be_created_prints_one_line_for_any_command(
     assert len(printed) == 1 + lines
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("unbuffered", ["", "1"], ids=["buffered", "unbuffered"])
 @pytest.mark.parametrize("arguments", [["--help"], ["config", "show"]], ids=" ".join)
 def test_output_on_a_full_disk_is_one_line_and_exit_code_1(arguments: list[str], unbuffered: str) -> None:
@@ -155,6 +159,7 @@ def test_output_on_a_full_disk_is_one_line_and_exit_code_1(arguments: list[str],
     assert (done.returncode, done.stderr) == (1, "Error: cannot write: No space left on device\n")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("arguments", [["--help"], ["config", "show"]], ids=" ".join)
 def test_a_broken_pipe_exits_silently_with_code_1(arguments: list[str]) -> None:
     reader, writer = os.pipe()
@@ -176,6 +181,7 @@ def test_slices_are_not_withdrawn_beside_an_agent_that_runs_and_does_not_answer(
     assert "an agent runs on this node" in result.stderr
 
 
+@pytest.mark.variation
 def test_a_command_of_a_plugin_that_is_not_installed_names_its_folder(tmp_path) -> None:
     # A distribution without entry points, earlier on the path, hides the installed one.
     (info := tmp_path / "dragoman_explain-0.dist-info").mkdir()

@@ -35,6 +35,7 @@ def test_only_a_near_miss_counts(install, groups, states):
     assert [status.state for status in discover() if status.name == "serial"] == states
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("command", ["--config {} plugins", "config check {}"])
 def test_commands_name_both_groups(install, command, tmp_path):
     install("dragoman.plugin")

@@ -15,6 +15,8 @@ import pytest
 
 from ..kube.execplugin import kubeconfig  # noqa: TID252 - tests have no package of their own
 
+pytestmark = pytest.mark.variation
+
 
 def start(folder: Path, *arguments: str, **more: str) -> subprocess.Popen[str]:
     """Start the program with settings of this folder."""

@@ -29,6 +29,7 @@ def test_a_command_that_needs_the_agent_reports_it_in_one_line(run, command):
     assert (result.exit_code, "control.sock" in line, "is dragoman agent running?" in line) == (1, True, True), line
 
 
+@pytest.mark.variation
 def test_the_installed_plugins_are_listed(run):
     result = run("plugins -o json")
     assert result.exit_code == 0

@@ -130,6 +130,7 @@ def test_origin_of_what_no_layer_mentions_is_that_of_what_is_around_it(path: str
     assert origin(known, path, "defaults") == layer
 
 
+@pytest.mark.variation
 def test_variables_of_the_loader_itself_run_nothing(tmp_path: Path) -> None:
     (tmp_path / "evil.py").write_text("from pathlib import Path\nPath('ran').touch()\nA = 1\n")
     (tmp_path / "dynaconf_hooks.py").write_text("from pathlib import Path\nPath('ran').touch()\n")

@@ -131,6 +131,7 @@ class Node:
         return self.hooks.statuses()[0].state, self.plugins.loaded[0].settings.site
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("manager", REFUSALS)
 @pytest.mark.parametrize(
     ("files", "rest"), [("", {}), ("", {"acme": {"enabled": False}}), ("deviceManagerConfigs: {acme: {port: 1}}", {})]

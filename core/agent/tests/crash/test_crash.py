@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 
-pytestmark = [pytest.mark.kernel, pytest.mark.timeout(1800)]
+pytestmark = [pytest.mark.kernel, pytest.mark.timeout(1800), pytest.mark.variation]
 
 ROOT = Path(__file__).parents[4]
 MEMORY = Path("/dev/shm")

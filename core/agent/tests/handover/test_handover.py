@@ -59,6 +59,7 @@ async def test_the_holder_releases_everything_before_the_new_agent_opens_the_led
     assert old.handover.reason == "another agent is the active one of this node"
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("ended_by", ["old", "new"])
 async def test_after_its_standby_the_old_agent_is_unready_but_still_takes_a_free_lock(
     world: World, ended_by: str

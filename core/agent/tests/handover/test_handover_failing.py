@@ -113,6 +113,7 @@ async def test_the_lock_falls_back_when_the_new_agent_dies_later(world: World) -
     assert (old.state, old.lock.held) == (State.ACTIVE, True)
 
 
+@pytest.mark.variation
 async def test_a_cut_line_alone_does_not_make_two_active_agents(world: World) -> None:
     old = await world.active()
     new = world.agent(old)

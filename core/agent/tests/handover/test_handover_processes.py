@@ -8,6 +8,8 @@ import pytest
 
 from .processes import Agents
 
+pytestmark = pytest.mark.variation
+
 CLAIM = {"uid": "u1", "namespace": "default", "name": "c1"}
 
 

@@ -13,7 +13,7 @@ from dragoman_kit import netns
 
 from .processes import Agents, Process
 
-pytestmark = pytest.mark.kernel
+pytestmark = [pytest.mark.kernel, pytest.mark.variation]
 
 OTHER_NETWORK = ("unshare", "--net")
 OWN_MOUNTS = ("unshare", "--mount")

@@ -150,6 +150,7 @@ async def test_a_plugin_shows_as_degraded_with_the_call_that_hangs_until_it_retu
     assert [status.state for status in node.hooks.statuses()] == [PluginState.LOADED]
 
 
+@pytest.mark.variation
 async def test_many_calls_leave_no_thread_no_key_and_no_memory_behind(make: Any, alloc: Any, record: Any) -> None:
     node = make(dummy="plain", concurrent=2)
 
@@ -253,6 +254,7 @@ async def test_abandoned_calls_leak_no_thread(make: Any, gate: Any, alloc: Any) 
     assert set(threading.enumerate()) <= before
 
 
+@pytest.mark.variation
 def test_a_hook_that_hangs_does_not_keep_the_process_alive_nor_make_noise() -> None:
     program = textwrap.dedent("""
         import asyncio, threading

@@ -81,6 +81,7 @@ async def test_a_cable_that_negotiates_twice_is_one_outage():
         assert 9 <= await node.seconds_until_clear() <= 11
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("offered", [CHILD, NIC], ids=["parent", "own link"])
 @pytest.mark.parametrize("gaps", [[3] * 5, [15] * 5, [60] * 5, [15, 60, 15, 110, 200], [280] * 3], ids=str)
 @pytest.mark.parametrize("seen", [True, False], ids=["seen", "between scans"])

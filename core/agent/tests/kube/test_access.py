@@ -22,6 +22,7 @@ print(*sys.modules)
 """
 
 
+@pytest.mark.variation
 def test_the_typed_models_of_the_official_client_are_not_imported(tmp_path):
     (tmp_path / "config").write_text(kubeconfig())
     imported = set(subprocess.check_output([sys.executable, "-c", PROGRAM, tmp_path / "config"], text=True).split())

@@ -137,6 +137,7 @@ async def test_a_redirect_is_not_followed(echo, tmp_path):
     assert len(echo.seen) == 1
 
 
+@pytest.mark.variation
 def test_an_exec_plugin_may_prompt_on_a_terminal_while_the_output_is_piped(echo, tmp_path):
     config = write_config(tmp_path, echo, plugin(tmp_path, token="t"))
     program = "import sys\nfrom dragoman.kube.client import access\n"

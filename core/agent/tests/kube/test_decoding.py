@@ -29,6 +29,7 @@ def nested(levels: int, value: Any, *, text: str = "") -> Any:
     return value
 
 
+@pytest.mark.variation
 @given(value=VALUES, levels=st.integers(LEVELS - 8, LEVELS + 2), text=TEXTS, in_ascii=st.booleans())
 def test_it_is_cut_exactly_where_it_is_nested_more_deeply_than_is_read(
     value: Any, levels: int, text: str, in_ascii: bool

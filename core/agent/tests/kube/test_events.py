@@ -78,6 +78,7 @@ async def test_an_expired_event_is_recreated(server: ApiServer, events: EventWri
     assert [found["count"] for found in written(server)] == [1]
 
 
+@pytest.mark.variation
 async def test_a_flood_is_bounded_and_counted(server: ApiServer, events: EventWriter) -> None:
     for number in range(300):
         events.enqueue(event(str(number)))

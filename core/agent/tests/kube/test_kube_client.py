@@ -131,6 +131,7 @@ async def test_a_closed_client_fails_at_once(server: ApiServer, client: KubeClie
     assert server.requests == []
 
 
+@pytest.mark.variation
 async def test_a_hundred_clients_with_watches_leave_no_thread_behind(server: ApiServer) -> None:
     others = set(threading.enumerate())  # those of earlier tests may wait for an answer still
     for _ in range(100):
@@ -160,6 +161,7 @@ async def test_stopping_ends_an_idle_watch_at_once(server: ApiServer) -> None:
     assert seen == []
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("what", ["request", "watch"])
 def test_a_process_with_a_pending_call_ends_without_waiting_for_it(what: str, tmp_path: Path) -> None:
     script = tmp_path / "pending.py"

@@ -156,6 +156,7 @@ async def test_too_deeply_nested_parameters_fail_their_claim_at_once(
     assert merge(found.config, "gpu.example.com", "r") == {}
 
 
+@pytest.mark.variation
 @odd
 async def test_odd_data_of_another_driver_keeps_no_status_from_being_written(
     server: ApiServer, client: KubeClient, versions: Versions, clock: VirtualClock, spelling: bytes

@@ -84,6 +84,7 @@ CHANGES = {
 }
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("revision", ["behind", "passed", "bumped"])
 @pytest.mark.parametrize("change", CHANGES)
 async def test_a_change_that_a_restore_has_undone_is_undone_in_the_cache(server, caches, change, revision):
@@ -179,6 +180,7 @@ async def test_new_claims_wait_after_a_restore_or_a_long_outage(clock, outage, r
     assert claim.done()
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("then", ["time passes", "a restore is noticed"])
 async def test_agents_list_in_turn_when_a_restarted_server_cannot_resume_their_watches(server, clock, then):
     agents, pods = 20, 300

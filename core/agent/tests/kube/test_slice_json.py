@@ -121,6 +121,7 @@ def test_the_partition_type_attribute_belongs_to_the_slice() -> None:
 DOMAINS = st.from_regex(r"[a-z]([a-z0-9-]{0,20}[a-z0-9])?(\.[a-z]([a-z0-9-]{0,20}[a-z0-9])?){0,9}", fullmatch=True)
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=100)
 @given(DOMAINS, DOMAINS, st.integers(0, 2**22), st.integers(0, 3))
 def test_a_slice_name_is_a_dns_subdomain_that_carries_its_index(

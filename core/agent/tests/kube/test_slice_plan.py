@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -85,6 +86,7 @@ def after(got: SlicePlan, wanted: int, existing: list[StoredSlice]) -> list[Stor
     return kept + [stored(index, generation=got.generation, count=wanted) for index in fresh]
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=200)
 @given(st.integers(1, 4), st.lists(SLICES, max_size=6, unique_by=lambda s: s.name))
 def test_a_plan_makes_the_pool_complete_and_is_then_done(wanted: int, existing: list[StoredSlice]) -> None:
@@ -95,6 +97,7 @@ def test_a_plan_makes_the_pool_complete_and_is_then_done(wanted: int, existing: 
     assert (again.deletes, again.updates, again.creates) == ((), (), ())
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=200)
 @given(st.integers(1, 4), st.lists(SLICES, max_size=6, unique_by=lambda s: s.name))
 def test_more_than_one_write_never_keeps_the_generation(wanted: int, existing: list[StoredSlice]) -> None:

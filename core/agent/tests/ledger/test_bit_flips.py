@@ -46,6 +46,7 @@ def contents(folder: Path, boot: str = "boot-1") -> tuple[bool, set[object], set
         return ledger.rebuilt, set(map(repr, ledger.allocations())), set(map(repr, ledger.attachments()))
 
 
+@pytest.mark.variation
 def test_a_flip_anywhere_in_the_file_leaves_each_row_as_it_was_or_has_it_looked_for(written: Path) -> None:
     _, allocations, attachments = contents(written)
     whole = (written / "ledger.db").read_bytes()
@@ -66,6 +67,7 @@ def test_a_flip_anywhere_in_the_file_leaves_each_row_as_it_was_or_has_it_looked_
         assert rebuilt or (found, attached) == (allocations, attachments), index
 
 
+@pytest.mark.variation
 @given(columns=COLUMNS, document=st.binary(min_size=1).map(lambda inner: b"{%b}" % inner), data=st.data())
 @settings(derandomize=True, max_examples=200, deadline=None)
 def test_a_document_is_opened_as_it_was_sealed_and_no_other(

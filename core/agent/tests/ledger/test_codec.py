@@ -166,6 +166,7 @@ def typed(value: Any) -> Any:
     return (type(value), value)
 
 
+@pytest.mark.variation
 @SETTINGS
 @given(allocation_rows)
 def test_an_allocation_is_read_back_as_it_was_written(row: AllocationRow) -> None:
@@ -175,6 +176,7 @@ def test_an_allocation_is_read_back_as_it_was_written(row: AllocationRow) -> Non
     assert typed(back.parameters) == typed(row.parameters)
 
 
+@pytest.mark.variation
 @SETTINGS
 @given(attachment_rows)
 def test_an_attachment_is_read_back_as_it_was_written(row: AttachmentRow) -> None:

@@ -86,6 +86,7 @@ def test_tables_whose_making_is_no_text_set_the_whole_file_aside(filled: Path) -
     assert (filled / "ledger.db.corrupt-1").exists()
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     "statement",
     [
@@ -118,6 +119,7 @@ def test_a_damaged_row_goes_with_its_attachment_and_costs_no_other(
     assert not (filled / "ledger.db.corrupt-1").exists()
 
 
+@pytest.mark.variation
 def test_a_file_cut_anywhere_is_whole_or_set_aside(filled: Path) -> None:
     whole = (filled / "ledger.db").read_bytes()
     results = set()

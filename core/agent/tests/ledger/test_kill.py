@@ -15,6 +15,8 @@ import pytest
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
 
+pytestmark = pytest.mark.variation
+
 SCRIPT = Path(__file__).with_name("agent_process.py")
 Start = Callable[[str], "subprocess.Popen[str]"]
 

@@ -75,6 +75,7 @@ async def test_a_waiter_times_out(tmp_path: Path) -> None:
     holder.release()
 
 
+@pytest.mark.variation
 async def test_a_waiter_follows_a_release(tmp_path: Path) -> None:
     clock = VirtualClock()
     holder, lock = NodeLock(tmp_path, clock), NodeLock(tmp_path, clock)

@@ -186,6 +186,7 @@ def test_standard_error_is_looked_up_when_a_record_is_written(monkeypatch: pytes
     assert [entry["message"] for entry in entries(later)] == ["x"]
 
 
+@pytest.mark.variation
 def test_signal_writes_the_stacks_of_all_threads() -> None:
     script = (
         "import os, signal, threading\n"

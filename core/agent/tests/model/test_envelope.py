@@ -153,6 +153,7 @@ def claim_and_result(row: AllocationRow) -> tuple[Claim, AllocationResult]:
     return claim, result
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=150, deadline=None)
 @given(row=rows)
 def test_a_row_is_restored_from_its_entry_and_the_claim(row: AllocationRow) -> None:
@@ -161,6 +162,7 @@ def test_a_row_is_restored_from_its_entry_and_the_claim(row: AllocationRow) -> N
     assert decoded.attachment is None
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=60, deadline=None)
 @given(row=rows, seen=st.none() | attached, snapshot=st.none() | json_objects)
 def test_an_attachment_is_restored_with_its_boot_id(
@@ -173,6 +175,7 @@ def test_an_attachment_is_restored_with_its_boot_id(
     assert decoded.attachment == attachment
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=60, deadline=None)
 @given(row=rows, seen=attached)
 def test_the_kit_decodes_what_the_agent_writes(row: AllocationRow, seen: Attached) -> None:
@@ -227,6 +230,7 @@ def full_entry() -> JsonObject:
     return envelope.encode(row, attachment_of(row, seen, {"name": "eth1"}), "boot-1")
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=200, deadline=None)
 @given(data=json_values, key=st.sampled_from([*full_entry(), envelope.CUT]))
 def test_any_entry_is_parsed_or_rejected(data: object, key: str) -> None:

@@ -256,6 +256,7 @@ CAPACITY = st.dictionaries(
 )
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=80, deadline=None)
 @given(ATTRIBUTES, CAPACITY)
 def test_what_fits_keeps_every_limit_and_fits_again_without_a_warning(attributes: Any, capacity: Any) -> None:

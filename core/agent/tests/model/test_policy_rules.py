@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -10,6 +11,8 @@ from dragoman_allocator.features import Features
 from dragoman_allocator.quantity import parse
 from dragoman_allocator.validation import validate
 from dragoman_hookspecs import Capacity, JsonObject, RequestPolicy
+
+pytestmark = pytest.mark.variation
 
 AMOUNTS = ["-1", "0", "1n", "1m", "500m", "1", "1000m", "1500m", "2", "2500m", "3", "4", "8Ei", "9E"]
 OFF = Features.of({"DRAConsumableCapacity": True, "DRAFractionalCapacityRange": False})

@@ -83,6 +83,7 @@ def explain(tmp_path):
     return run
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("attribute", "value", "of_node", "words"),
     [

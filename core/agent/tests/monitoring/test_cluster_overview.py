@@ -48,6 +48,7 @@ def test_one_problem_on_many_nodes_is_one_line_without_control_characters():
     assert line.endswith(r"node a, b, c and 2 more: \x1b[2J")
 
 
+@pytest.mark.variation
 async def test_watch_outlives_an_api_error_and_shows_the_next_state(tmp_path):
     async with ApiServer() as server, asyncio.timeout(120):
         server.faults.fail(503, path="resourceslices")

@@ -117,6 +117,7 @@ def test_the_runtimes_message_for_a_running_pod_has_all_needed_fields() -> None:
     assert container.pid
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("piece", [1, 3, 65536])
 async def test_the_agent_answers_a_runtime_to_the_byte_as_it_was_recorded(tmp_path: Path, piece: int) -> None:
     service, clock = Service(), VirtualClock()

@@ -7,6 +7,8 @@ from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
+import pytest
+
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID
@@ -14,6 +16,8 @@ from dragoman.nri.plugin import RUNTIME_SERVICE, NriPlugin
 from dragoman.nri.ttrpc import Call, CallError, Code
 from dragoman_testkit.sandbox.streams import listening
 from tests.fakes.clock import VirtualClock
+
+pytestmark = pytest.mark.variation
 
 KNOWN = {"RegisterPlugin", "UpdateContainers"}
 """The calls that a runtime has."""

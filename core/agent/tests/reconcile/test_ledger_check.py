@@ -155,6 +155,7 @@ async def test_a_prepare_that_cannot_wait_any_longer_names_the_cause(world):
     assert "waits for the runtime to list its sandboxes" in await starting
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("seed", range(2))
 async def test_no_address_is_doubled_or_lost_whatever_happens_to_the_state_folder(world, seed):
     dice = random.Random(seed)

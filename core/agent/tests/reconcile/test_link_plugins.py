@@ -76,6 +76,7 @@ async def test_a_plugin_for_all_links_acts_with_and_without_parameters(world):
     assert list(world.painters["paint"].painted.values()) == ["clear", "blue"]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("hook", ["plan_link", "before_attach", "after_attach"])
 @pytest.mark.parametrize("error", [DeviceError("no brush"), KeyError("no brush"), AttachPending("no brush")])
 async def test_no_container_starts_while_a_plugin_fails(world, hook, error):

@@ -145,6 +145,7 @@ class Hanging(Sink):
         await super().write(status)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("hangs", [False, True])
 @pytest.mark.parametrize(("failing", "since"), [(1, 0), (5, 0), (1, 600), (5, 600), (100, 600)])
 async def test_claims_that_keep_failing_do_not_delay_a_healthy_one(failing: int, since: int, *, hangs: bool) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from hypothesis import given, settings
 
 from dragoman_allocator.allocation import Check, DeviceId
@@ -17,6 +18,7 @@ STABLE = Features.of("1.34")
 RANDOM = settings(max_examples=60, derandomize=True, deadline=None)
 
 
+@pytest.mark.variation
 @RANDOM
 @given(worlds())
 def test_a_result_obeys_every_rule(world: World) -> None:
@@ -25,6 +27,7 @@ def test_a_result_obeys_every_rule(world: World) -> None:
         assert faults(world.slices, world.allocated, world.claims, [to_json(one) for one in results]) == []
 
 
+@pytest.mark.variation
 @RANDOM
 @given(worlds())
 def test_the_same_question_has_the_same_answer(world: World) -> None:
@@ -37,6 +40,7 @@ def test_the_same_question_has_the_same_answer(world: World) -> None:
     assert (again.steps, again.results is None) == (before.steps, before.results is None)
 
 
+@pytest.mark.variation
 @RANDOM
 @given(worlds())
 def test_the_order_of_slices_and_slices_of_other_nodes_change_nothing(world: World) -> None:
@@ -45,6 +49,7 @@ def test_the_order_of_slices_and_slices_of_other_nodes_change_nothing(world: Wor
     assert Cluster([*far, *reversed(world.slices)], world.allocated).outcome(*world.claims) == plain
 
 
+@pytest.mark.variation
 @RANDOM
 @given(worlds())
 def test_assuming_one_claim_after_the_other_never_uses_anything_twice(world: World) -> None:

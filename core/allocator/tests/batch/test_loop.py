@@ -103,6 +103,7 @@ def test_a_line_too_long_to_read_is_refused() -> None:
 COMMAND = [sys.executable, "-m", "dragoman_allocator"]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("arguments", [(), ("batch",)])
 def test_the_command_answers_a_line_while_its_input_stays_open(arguments: tuple[str, ...]) -> None:
     pipe = subprocess.PIPE
@@ -117,6 +118,7 @@ def test_the_command_answers_a_line_while_its_input_stays_open(arguments: tuple[
     assert (process.returncode, complaints) == (0, b"")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("redirected", "code", "why"),
     [("<&-", 2, "must be open"), (">&-", 2, "must be open"), (">/dev/full", 1, "No space")],
@@ -129,6 +131,7 @@ def test_without_usable_input_and_output_the_command_says_so(redirected: str, co
     assert "Traceback" not in process.stderr
 
 
+@pytest.mark.variation
 def test_the_command_ends_quietly_when_nobody_reads_its_answers(tmp_path: Path) -> None:
     (tmp_path / "input").write_bytes((GOOD + b"\n") * 10_000)
     with (tmp_path / "input").open("rb") as source:

@@ -28,6 +28,7 @@ def bound(first: str, step: str, last: str, times: int = 40) -> str:
     return f"cel.bind(a0, {first}, {last.replace('LAST', f'a{times}')})"
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     "expression",
     [
@@ -43,11 +44,13 @@ def test_the_cost_limit_ends_an_evaluation(expression: str) -> None:
     assert verdict(expression) == COST
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("absorbs", ["({}) || true", "!({}) || true", "({}) && false", "[1].exists(z, {} || z == 1)"])
 def test_nothing_absorbs_the_cost_limit(absorbs: str) -> None:
     assert verdict(absorbs.format(nested(7, "true"))) == COST
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     "expression",
     [
@@ -63,6 +66,7 @@ def test_values_do_not_grow_without_bound(expression: str) -> None:
     assert verdict(expression) == SIZE
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("make", "deepest"),
     [
@@ -118,6 +122,7 @@ def test_what_costs_one_unit_for_any_length_is_done_a_bounded_number_of_times(re
     assert str(verdict(LONG.format(loop))).startswith("run: operation cancelled: ")
 
 
+@pytest.mark.variation
 def test_an_evaluation_that_was_ended_leaves_nothing_to_the_next_expression() -> None:
     with pytest.raises(Aborted, match="cost limit"):
         STORED.compile(nested(7, "true")).evaluate(DRIVER, DEVICE)
@@ -126,6 +131,7 @@ def test_an_evaluation_that_was_ended_leaves_nothing_to_the_next_expression() ->
         assert verdict(expression) is True
 
 
+@pytest.mark.variation
 def test_a_cost_that_is_passed_ends_the_evaluation_before_a_later_error_does() -> None:
     assert verdict(LONG.format("a.matches(a) || device.attributes[D].nope")) == COST
 

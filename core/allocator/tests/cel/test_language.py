@@ -23,6 +23,7 @@ WORDS = (
 )  # fmt: skip
 
 
+@pytest.mark.variation
 @given(st.lists(st.sampled_from(WORDS), max_size=25))
 @settings(max_examples=400, derandomize=True, deadline=None)
 def test_no_text_ends_in_anything_but_a_verdict_or_an_error(words: list[str]) -> None:
@@ -31,6 +32,7 @@ def test_no_text_ends_in_anything_but_a_verdict_or_an_error(words: list[str]) ->
             assert STORED.compile(text).evaluate(DRIVER, DEVICE) in (True, False)
 
 
+@pytest.mark.variation
 @given(st.text(max_size=60))
 @settings(max_examples=200, derandomize=True, deadline=None)
 def test_texts_survive_as_literals(text: str) -> None:
@@ -40,6 +42,7 @@ def test_texts_survive_as_literals(text: str) -> None:
     assert verdict(f'bytes("{quoted}").size() == {len(plain.encode())}') is True
 
 
+@pytest.mark.variation
 @given(st.integers(-(2**63), 2**63 - 1), st.integers(-(2**63), 2**63 - 1))
 @settings(max_examples=200, derandomize=True, deadline=None)
 def test_integers_are_exact_or_overflow(a: int, b: int) -> None:
@@ -60,6 +63,7 @@ def test_division_truncates_and_the_rest_makes_up_for_it(a: int, b: int) -> None
     assert verdict(f"({a} / {b}) * {b} + {a} % {b} == {a}") is True
 
 
+@pytest.mark.variation
 @given(st.lists(st.integers(-50, 50), max_size=20), st.randoms(use_true_random=False))
 @settings(max_examples=100, derandomize=True, deadline=None)
 def test_list_functions_agree_with_python(values: list[int], source: random.Random) -> None:

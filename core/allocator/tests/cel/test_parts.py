@@ -38,6 +38,7 @@ def test_an_error_is_blamed_on_the_operand_that_raises_it():
     assert (part.text, part.error) == (f"{A}.pool == 'a'", "no such key: pool")
 
 
+@pytest.mark.variation
 def test_the_parts_of_a_random_selector_are_its_leaves_and_share_its_outcome():
     rng = random.Random(1)
     leaves = {f"{A}.mtu in [1500, 1]": True, f"{A}.kind == ')?:'": False, f"{A}.pool == 'a'": "error"}

@@ -9,6 +9,8 @@ from dragoman_allocator.decode import decode, decode_list, encode, to_json
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.objects import DeviceClass, Pod, ResourceClaim, ResourceClaimTemplate, ResourceSlice, Struct
 
+pytestmark = pytest.mark.variation
+
 KINDS: list[type[Struct]] = [ResourceSlice, ResourceClaim, ResourceClaimTemplate, DeviceClass, Pod]
 NAMES = [
     *(

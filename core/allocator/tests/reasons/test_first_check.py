@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -25,6 +26,8 @@ from ..allocation.clusters import (  # noqa: TID252 - tests have no package of t
     slice_,
 )
 from .explained import explained
+
+pytestmark = pytest.mark.variation
 
 TAINT = {"key": "hot", "effect": "NoSchedule"}
 

@@ -204,6 +204,7 @@ def spoil(value: Any, steps: list[int], spoiler: Any) -> Any:
     return value
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=300, deadline=None)
 @given(st.sampled_from(GOOD), st.lists(st.integers(0, 9), min_size=1, max_size=9), SPOILERS, st.booleans())
 def test_whatever_stands_in_an_object_it_is_told_or_good(

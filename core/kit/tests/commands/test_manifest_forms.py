@@ -153,6 +153,7 @@ VALUES = st.recursive(
 )
 
 
+@pytest.mark.variation
 @settings(derandomize=True, max_examples=150, deadline=None)
 @given(VALUES, st.booleans())
 def test_written_yaml_reads_back_as_pyyaml_reads_it(value, json_scalars):

@@ -34,6 +34,7 @@ def place(content, location):
     return last.place(Fault("other", "", location=location) if location else Fault("", ""))
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("encoding", "newline"), [("utf-8", "\n"), ("utf-8-sig", "\r\n"), ("utf-16", "\r\n")])
 @pytest.mark.parametrize(("marked", "location"), CASES, ids=range(len(CASES)))
 def test_an_error_is_placed_where_its_value_is_written(marked, location, encoding, newline):

@@ -80,6 +80,7 @@ def add_group(family: int, weights: dict[int, int], options: str = "") -> None:
     ip(f"route add {DESTINATION[family]} nhid 9")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("add", [add_multipath, add_group])
 @pytest.mark.parametrize("weights", [{1: 1, 2: 1}, {1: 3, 2: 256}, {1: 2, 2: 5, 3: 7}], ids=str)
 @pytest.mark.parametrize("family", [4, 6])
@@ -273,6 +274,7 @@ def test_proxy_neighbours_return_with_their_link(pod: Pod) -> None:
     assert sorted(ip("neighbour show proxy").splitlines()) == before
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("taken", [(1,), (2,), (1, 2), (2, 1)])
 @pytest.mark.parametrize("reverse", [False, True])
 def test_the_host_uses_the_same_link_of_a_shared_subnet_afterwards(pod: Pod, taken, reverse) -> None:

@@ -56,6 +56,7 @@ def reason(host, name):
     return host_use(host, host.links())[name].reason
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("commands", "essential", "by_name"),
     [
@@ -173,6 +174,7 @@ def test_the_links_with_the_node_addresses_are_essential_even_when_down(host):
 SOURCE_RULE = ["route add 192.0.2.0/24 via 10.0.2.1 table 7", "rule add from 10.0.1.2 table 7"]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("server", "commands", "essential"),
     [

@@ -120,6 +120,7 @@ def conflicts(routes, address):
     return {network for network in networks if address.ip in network}, near
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("seed", "compatible"), [(1, 1), (2, 0)])
 def test_after_random_changes_the_view_equals_a_fresh_dump(host, other, seed, compatible):
     Path("/proc/sys/net/ipv4/nexthop_compat_mode").write_text(str(compatible))

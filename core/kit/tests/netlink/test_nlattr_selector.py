@@ -1,5 +1,6 @@
 """``Selector`` returns what ``split`` returns, whichever shapes it has seen before."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -10,6 +11,7 @@ ATTRIBUTE = st.builds(nlattr.pack, st.sampled_from([1, 2, 3, 3 | nlattr.NESTED])
 MESSAGE = st.lists(ATTRIBUTE | st.binary(max_size=5), max_size=4).map(lambda parts: b"head" + b"".join(parts))
 
 
+@pytest.mark.variation
 @given(st.lists(MESSAGE, min_size=5, max_size=30))
 def test_selected_attributes_equal_split_ones_even_in_malformed_messages(messages):
     selector = nlattr.Selector({1, 3}, 4)

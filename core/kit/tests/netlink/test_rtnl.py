@@ -105,6 +105,7 @@ def test_an_error_has_the_kernels_errno_and_message(host: Netlink) -> None:
         host.add_link("x0", "ifb")
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 def test_a_thousand_handles_inside_a_namespace_leave_no_descriptor(pod: Pod) -> None:
     before = held()
@@ -117,6 +118,7 @@ def test_a_thousand_handles_inside_a_namespace_leave_no_descriptor(pod: Pod) -> 
     assert held() - before == set()
 
 
+@pytest.mark.variation
 @pytest.mark.kernel
 def test_thousands_of_lookups_leave_nothing_unread_and_nothing_in_memory(host: Netlink) -> None:
     def look_up() -> None:

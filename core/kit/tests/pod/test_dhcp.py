@@ -81,6 +81,7 @@ def networks(draw):
     return ipaddress.IPv4Network((draw(st.integers(0, 2**32 - 1)), draw(st.integers(0, 32))), strict=False)
 
 
+@pytest.mark.variation
 @settings(max_examples=100, derandomize=True)
 @given(st.lists(st.tuples(networks(), st.ip_addresses(v=4)), min_size=1, max_size=80), st.randoms(use_true_random=True))
 def test_a_lease_is_the_same_however_its_options_are_split_and_spread(routes, random):
@@ -106,6 +107,7 @@ def test_a_lease_is_the_same_however_its_options_are_split_and_spread(routes, ra
     assert lease.routes == [(str(to), str(via) if int(via) else "") for to, via in routes]
 
 
+@pytest.mark.variation
 @settings(max_examples=200, derandomize=True)
 @given(st.dictionaries(st.integers(0, 280), st.integers(0, 255), max_size=6), st.integers(0, 300))
 def test_a_damaged_reply_gives_a_consistent_lease_or_none(damage, length):

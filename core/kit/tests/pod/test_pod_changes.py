@@ -103,6 +103,7 @@ def passes_traffic(host: Netlink) -> bool:
     return False
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("dies", [False, True], ids=["pod stops", "namespace dies"])
 @pytest.mark.parametrize("held", [False, True], ids=["direct", "BPF link"])
 @pytest.mark.parametrize("hook", ATTACH_TYPES)

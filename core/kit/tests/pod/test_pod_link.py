@@ -205,6 +205,7 @@ def test_no_more_addresses_are_reported_than_a_claim_holds(pod):
         assert (len(result.ips), len(ip("-4 address show net1", pod)[0]["addr_info"])) == (16, 17)
 
 
+@pytest.mark.variation
 def test_a_snapshot_sees_a_change_of_any_sysctl_since_the_previous_one():
     changed, missed = [], []
     for path in Path("/proc/sys/net").glob("ipv?/conf/eth1/*"):

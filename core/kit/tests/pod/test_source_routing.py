@@ -190,6 +190,7 @@ def test_a_written_table_gets_the_links_subnets(site):
     assert site.state() == before
 
 
+@pytest.mark.variation
 def test_sixteen_links_of_one_network_keep_their_addresses_apart(site):
     before, numbers = site.state(), range(1, 17)
     routes = (
@@ -246,6 +247,7 @@ def test_a_route_that_eth0_has_is_refused(site):
         site.attach(1, routes=(Route(destination="10.244.1.0/24", gateway=GATEWAYS[0]),))
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("site", CLUSTER_DEFAULTS, indirect=True)
 def test_the_cluster_stays_on_eth0_when_the_default_route_leaves(site):
     before = site.state()
@@ -277,6 +279,7 @@ def test_a_node_in_the_subnet_of_a_link_gets_its_replies_over_eth0(site):
     assert {site.way(each)[0] for each in REMOTE} == {"eth0"}
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("site", CLUSTER_DEFAULTS, indirect=True)
 def test_confined_routes_leave_the_cluster_and_replies_to_eth0_and_go_with_their_link(site):
     before = site.state()
@@ -291,6 +294,7 @@ def test_confined_routes_leave_the_cluster_and_replies_to_eth0_and_go_with_their
     assert site.state() == before
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("site", CLUSTER_DEFAULTS, indirect=True)
 def test_a_removed_default_route_never_returns_and_the_kept_routes_outlast_the_link(site):
     states = []

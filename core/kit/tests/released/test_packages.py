@@ -3,6 +3,10 @@
 import subprocess
 import sys
 
+import pytest
+
+pytestmark = pytest.mark.variation
+
 THREADS = """
 import sys, threading
 from concurrent.futures import ThreadPoolExecutor

@@ -231,6 +231,7 @@ async def test_a_lost_answer_has_had_its_effect(http: aiohttp.ClientSession, ser
     assert len(server.list("resourceslices")) == 1
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("turns", range(8))
 async def test_a_client_that_comes_while_the_server_stops_leaves_no_connection_behind(turns: int) -> None:
     with socket.socket() as client, warnings.catch_warnings(record=True) as leaks:

@@ -20,6 +20,8 @@ from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.command import NoSandbox, _settings, sandbox
 from dragoman_testkit.sandbox.command._view import render
 
+pytestmark = pytest.mark.variation
+
 DRAGOMAN = (sys.executable, "-m", "dragoman")
 
 

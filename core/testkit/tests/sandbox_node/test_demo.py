@@ -10,7 +10,7 @@ import pytest
 
 from dragoman_testkit import netns
 
-pytestmark = pytest.mark.kernel
+pytestmark = [pytest.mark.kernel, pytest.mark.variation]
 
 
 def run(*arguments: str) -> subprocess.CompletedProcess[str]:

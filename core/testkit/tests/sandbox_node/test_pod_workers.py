@@ -17,7 +17,7 @@ from dragoman_testkit.sandbox.pods import Pauses
 from tests.e2e import thirdparty
 from tests.forks import ForkedAgent
 
-pytestmark = pytest.mark.kernel
+pytestmark = [pytest.mark.kernel, pytest.mark.variation]
 
 QUICK = Pauses(prepare=0.05, sandbox=0.05, container=0.05, unprepare=0.05)
 

@@ -34,6 +34,7 @@ def without_right(world, verbs, path):
     return cluster
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("network", "subnet", "ours", "later", "node", "theirs"),
     [

@@ -42,6 +42,7 @@ def waiting(threads, agent, *requests):
     return calls
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("new_node", "ab")
 @pytest.mark.parametrize("stable", [False, True])
 def test_the_new_pod_gets_the_address_once_the_old_one_has_ended(world, threads, new_node, stable):
@@ -71,6 +72,7 @@ def test_the_new_pod_gets_the_address_that_whereabouts_releases(world, threads):
     assert new.result().assigned.addresses == (f"{address}/30",)
 
 
+@pytest.mark.variation
 def test_many_pods_are_replaced_at_once_beside_those_of_an_exhausted_pool(world, threads):
     world.api.create(POOLS, address_pool("full", "203.0.113.16/29"))
     world.api.create(POOLS, address_pool("exhausted", ONE))

@@ -44,6 +44,7 @@ MEANWHILE = {
 }
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("event", "holders"), MEANWHILE.values(), ids=MEANWHILE)
 def test_a_node_that_returns_does_not_take_its_reservation_back(world, caplog, event, holders):
     _, lease = left_behind(world)
@@ -203,6 +204,7 @@ class RefusedWrites:
         return write if verb in ("create", "update") else getattr(self._api, verb)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("statuses", "message"),
     [

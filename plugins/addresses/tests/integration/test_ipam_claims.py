@@ -56,6 +56,7 @@ def migrating(world):
     return (a, run(world, a, "source", "a")), (b, run(world, b, "target", "b"))
 
 
+@pytest.mark.variation
 def test_the_addresses_survive_migrations_and_a_restart_and_are_freed_with_the_claim(world):
     world.controller()
     (a, source), (b, target) = migrating(world)
@@ -85,6 +86,7 @@ def test_the_addresses_survive_migrations_and_a_restart_and_are_freed_with_the_c
     until(lambda: not world.api.list(RESERVATIONS), "the reservation is gone")
 
 
+@pytest.mark.variation
 def test_a_claim_that_is_deleted_in_use_keeps_its_addresses_until_both_pods_have_ended(world):
     world.controller()
     (a, source), (b, target) = migrating(world)
@@ -101,6 +103,7 @@ def test_a_claim_that_is_deleted_in_use_keeps_its_addresses_until_both_pods_have
     until(lambda: len(world.api.list(RESERVATIONS)) == 1, "the reservation of the deleted claim is gone")
 
 
+@pytest.mark.variation
 def test_a_status_that_a_tenant_wrote_gives_no_address_and_is_corrected(world):
     world.controller()
     agent = world.agent("a")
@@ -118,6 +121,7 @@ def test_a_status_that_a_tenant_wrote_gives_no_address_and_is_corrected(world):
     until(lambda: status(world)["ips"] == list(ours), "it is corrected")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("claim", "pod", "message"),
     [
@@ -136,6 +140,7 @@ def test_a_pod_of_another_namespace_network_or_owner_is_refused(world, claim, po
     assert not world.api.list(RESERVATIONS)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("network", "pod", "message"),
     [
@@ -165,6 +170,7 @@ NO_MIGRATION = {
 }
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("first", "second", "event"), NO_MIGRATION.values(), ids=NO_MIGRATION)
 def test_a_second_pod_waits_unless_it_is_the_target_of_a_migration(world, first, second, event):
     create_claim(world)
@@ -195,6 +201,7 @@ def test_two_pods_without_a_controller_share_the_addresses_on_one_node_and_end_s
     end(world, agent, target, "target", [])
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("dead", "pod", "left"), [("a", "source", "b"), ("b", "target", "a")])
 def test_a_node_that_dies_in_a_migration_holds_the_addresses_until_it_is_out_of_service(world, dead, pod, left):
     world.controller()
@@ -229,6 +236,7 @@ def test_a_target_keeps_an_address_that_was_excluded_meanwhile_but_needs_its_ran
     assert world.agent("b", target.lease).assign(target).assigned.addresses == source.assigned.addresses
 
 
+@pytest.mark.variation
 def test_an_agent_that_crashes_before_each_write_finishes_with_one_address_of_each_family(world):
     create_claim(world, VM)
     whereabouts, answers = Whereabouts(world.api), []
@@ -255,6 +263,7 @@ def test_an_agent_that_crashes_before_each_write_finishes_with_one_address_of_ea
     assert holders(world) == ["a", "b"]
 
 
+@pytest.mark.variation
 def test_whereabouts_skips_the_address_of_a_stopped_machine_until_its_claim_is_deleted(world):
     world.controller()
     whereabouts, agent = Whereabouts(world.api), world.agent("a")

@@ -71,6 +71,7 @@ def node(api, request):
     node.entries.close()
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("node", [300], indirect=True)
 def test_a_node_at_rest_lists_nothing_of_whereabouts_and_a_new_pod_only_its_range(api, node):
     Whereabouts(api).add("far", "10.0.7.0/24")

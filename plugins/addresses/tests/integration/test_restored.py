@@ -51,6 +51,7 @@ def wait_until_kept(world, blocks=2):
     until(lambda: world.holders() == [None] and len(owned()) == blocks, "it is free and has its blocks")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("paths", [[RESERVATIONS], [BLOCKS, RESERVATIONS]], ids=["alone", "with its blocks"])
 def test_a_pod_without_an_owner_takes_its_restored_reservation_which_is_then_freed_as_usual(world, paths):
     before, backup = back_up_and_delete(world)
@@ -89,6 +90,7 @@ def test_other_pods_do_not_count_as_members(metadata):
     assert stateful_set_member({"metadata": metadata}) is None
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("options", [{}, GUEST], ids=["StatefulSet", "IPAMClaim"])
 def test_a_reservation_whose_owner_never_comes_is_freed_after_the_retention_time(world, options):
     create_claim(world)
@@ -117,6 +119,7 @@ def test_the_controller_removes_the_label_that_an_older_agent_leaves(world):
     until(lambda: not Reservation(*world.api.list(RESERVATIONS)).is_restored, "it is an ordinary reservation")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("claim", [None, "theirs"], ids=["ordinary", "stable"])
 def test_an_address_that_was_assigned_again_since_the_backup_stays_with_its_new_pod(world, claim):
     world.edit(f"{POOLS}/stable", ranges=[{"cidr": "192.0.2.0/24"}])
@@ -150,6 +153,7 @@ def test_an_ipam_claim_with_a_new_uid_gets_its_addresses_back(world):
     assert world.holders() == ["b"]
 
 
+@pytest.mark.variation
 def test_an_ipam_claim_does_not_inherit_from_its_namesake_in_another_namespace(world):
     create_claim(world)
     before, backup = back_up_and_delete(world, **GUEST)

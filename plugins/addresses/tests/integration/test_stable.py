@@ -18,6 +18,7 @@ from tests.objects.addresses import NODES, OUT_OF_SERVICE
 from .world import CLAIMS, DRIVER, OWNER, PODS, SETS, identity, until
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("claim", [None, "uplink"])
 def test_each_device_keeps_its_addresses_and_mac_on_another_node(world, claim):
     a, b = world.agent("a"), world.agent("b", wait=20)
@@ -32,6 +33,7 @@ def test_each_device_keeps_its_addresses_and_mac_on_another_node(world, claim):
     assert list(map(identity, reversed(second))) == list(map(identity, first))
 
 
+@pytest.mark.variation
 def test_a_pod_without_an_identity_gets_an_ordinary_address_that_is_not_reserved(world):
     a, b = world.agent("a"), world.agent("b")
     kept = a.assign(*world.schedule("db-0", "a"))
@@ -125,6 +127,7 @@ class Crashing:
         return getattr(self._api, verb) if verb == "watch" else call
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("writes", [1, 2, 3, 4])
 def test_an_agent_that_dies_at_any_write_leaks_nothing(world, writes):
     (request,) = world.schedule("db-0", "a")
@@ -182,6 +185,7 @@ def test_of_nodes_that_race_for_one_owner_only_one_wins(world):
     ]
 
 
+@pytest.mark.variation
 def test_addresses_are_freed_when_their_owner_is_scaled_down_or_gone_but_not_while_in_use(world):
     world.controller(retention_seconds=0)
     a = world.agent("a")

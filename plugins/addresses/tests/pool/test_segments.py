@@ -80,6 +80,7 @@ def test_a_new_address_changes_one_segment_of_one_pool(api, controller):
     assert controller.tallies.by_pool["lan4"].counts()[4].used == 4
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("seed", range(4))
 def test_counts_and_duplicates_equal_those_of_a_scan(api, controller, seed):
     choose = random.Random(seed).choice

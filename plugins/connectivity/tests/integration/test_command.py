@@ -89,6 +89,7 @@ async def test_a_dry_run_says_what_the_test_takes_and_creates_nothing(server):
     assert (server.list("pods"), server.list("jobs")) == ([], [])
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("words", "message"),
     [

@@ -32,6 +32,7 @@ def explain(tmp_path):
     return lambda *objects: run("claim/mine", "-f", save(tmp_path / "a.yaml", node(), *objects)).stdout.splitlines()
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("selector", "written", "hint"),
     [

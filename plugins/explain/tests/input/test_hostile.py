@@ -29,6 +29,8 @@ from plugins.explain.tests.cluster_folder import (
     template,
 )
 
+pytestmark = pytest.mark.variation
+
 CONTAINERS: list[Json] = [
     {
         "name": "c",

@@ -5,6 +5,10 @@ from __future__ import annotations
 import subprocess
 import sys
 
+import pytest
+
+pytestmark = pytest.mark.variation
+
 KILLED = """
 import os, signal
 from dragoman_allocator.objects import Node

@@ -83,6 +83,7 @@ def state(objects, forbidden):
     return json.loads(result.stdout)["subjects"][0]["state"]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("objects", "truth"), WORLDS.values(), ids=WORLDS)
 def test_no_lack_of_rights_gives_a_wrong_verdict(objects, truth):
     assert state(objects, ()) == truth

@@ -4,6 +4,8 @@ import pytest
 
 from plugins.explain.tests.cluster_folder import claim, device, device_class, node, pod, request, run, save, slice_
 
+pytestmark = pytest.mark.variation
+
 TIMEOUT = 'running "DynamicResources" filter plugin: node short: timed out trying to allocate devices'
 
 

@@ -40,6 +40,7 @@ def tuned(**keys):
     return {"plugins": [MACVLAN, {"type": "tuning", **keys}]}
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("config", "words", "change"),
     [

@@ -362,6 +362,7 @@ OBJECTS = st.recursive(
 )
 
 
+@pytest.mark.variation
 @settings(max_examples=60, derandomize=True)
 @given(
     st.sampled_from(["macvlan", "vlan", "bridge", "host-device", "sriov"]),

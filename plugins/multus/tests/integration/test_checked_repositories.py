@@ -16,6 +16,7 @@ def check(folder, **files):
     return CliRunner().invoke(main, ["config", "check", write(folder, **files)], catch_exceptions=False)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("place", PLACES)
 def test_an_annotation_is_checked_wherever_it_stands(tmp_path, place):
     assert check(tmp_path, blue=BLUE, user=PLACES[place]("blue")).output == "2 checked, 0 faults\n"
@@ -38,6 +39,7 @@ def test_all_that_is_skipped_takes_one_line(tmp_path):
     assert all(words in note for words in ("5 Secret, 1 Policy", "chart.yaml", "helper.yaml"))
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("text", "code"),
     [
@@ -65,6 +67,7 @@ def test_of_a_patch_only_the_annotation_is_checked(tmp_path):
     assert "trailing comma" in fault
 
 
+@pytest.mark.variation
 def test_a_fixed_mac_under_a_rolling_update_gets_a_warning_before_and_after_conversion(tmp_path):
     annotated = check(tmp_path, blue=BLUE, web=deployment(json.dumps([{"name": "blue", "mac": MAC}])))
     converted = CliRunner().invoke(main, ["multus", "convert", "-f", str(tmp_path)])
@@ -101,6 +104,7 @@ def test_a_definition_stays_while_a_template_of_another_language_names_it(tmp_pa
     assert f"still named in {tmp_path / name}" in result.stderr
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(("name", "code"), [("${APP}-gpu", 0), ("{{.Name}}", 0), ("APP-gpu", 1)])
 def test_a_variable_in_a_repository_is_no_error_but_is_named(tmp_path, name, code):
     devices = {"requests": [{"name": "gpu", "exactly": {"deviceClassName": name}}]}

@@ -59,6 +59,7 @@ def manifests():
     }
 
 
+@pytest.mark.variation
 def test_the_output_for_every_plugin_passes_config_check(tmp_path):
     results = convert([Manifest("file", body) for body in manifests()], Options(driver="net.dragoman.dev"))
     assert [fault for result in results for fault in result.errors] == []

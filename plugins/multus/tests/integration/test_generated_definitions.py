@@ -153,6 +153,7 @@ def accepted(bodies):
     return [each for each in results if not each.errors]
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_output_passes_config_check(tmp_path, seed):
     generator = Generator(seed)
@@ -210,6 +211,7 @@ GROWING = {
 }
 
 
+@pytest.mark.variation
 def test_the_largest_definitions_that_are_accepted_pass_config_check(tmp_path):
     results = []
     for number, (what, create) in enumerate(GROWING.items()):

@@ -1,5 +1,7 @@
 """The objects that the controller generates, and its reasons for a pod to wait."""
 
+import pytest
+
 from dragoman_multus._controller.settings import NamespaceRule
 
 from .world import DEFINITIONS, DRIVER, LAN, TEMPLATES
@@ -40,6 +42,7 @@ async def test_a_pods_sysctls_reach_its_claim_once_the_definition_has_those_that
     assert config["opaque"]["parameters"] == {"podIfName": "net1", "interfaceSysctlIPv4": {"arp_ignore": "1"}}
 
 
+@pytest.mark.variation
 async def test_running_pods_keep_their_devices_and_pool_whatever_happens_to_the_definition(world):
     world.define(LAN)
     world.pod("web", "default/lan")
@@ -101,6 +104,7 @@ async def test_a_network_whose_pool_is_refused_takes_no_new_pods(world):
         await world.until(lambda: world.status() == "Ready" and world.names(TEMPLATES))
 
 
+@pytest.mark.variation
 async def test_only_permitted_namespaces_define_and_use_networks(world):
     world.define(LAN, namespace="a")
     world.define(LAN, "other", "b")

@@ -3,6 +3,7 @@
 import json
 from ipaddress import ip_network
 
+import pytest
 from hypothesis import given, reject
 from hypothesis import strategies as st
 
@@ -11,6 +12,8 @@ from dragoman_addresses.spec import read_pool
 from dragoman_hookspecs import InvalidConfig
 from dragoman_multus._definition import address_spans, generated
 from dragoman_multus._definition.translate import translate
+
+pytestmark = pytest.mark.variation
 
 
 @st.composite

@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 import yaml
 
 from .world import TEMPLATES
@@ -30,6 +31,7 @@ def kept_on(world):
     return [name for selector in selectors for term in selector.get("matchExpressions", ()) for name in term["values"]]
 
 
+@pytest.mark.variation
 async def test_pods_get_the_old_device_until_every_node_offers_the_shared_one(world):
     as_release_0_1_3_left_it(world, "a", "b")
     # No timeout passes. Each start of the controller is one pass.

@@ -90,6 +90,7 @@ async def test_the_claim_of_a_waiting_pod_is_gone_before_the_corrected_class_fit
         assert "does not exist" not in world.events("bound")
 
 
+@pytest.mark.variation
 async def test_a_deleted_claim_that_kubernetes_does_not_replace_returns_under_its_name(world):
     world.define(with_route("eth9", "10.201.0.0/16"))
     for name in ("bound", "replaced", "waiting"):
@@ -140,6 +141,7 @@ async def test_a_new_class_waits_until_no_further_node_offers_its_device(world):
         await world.until(lambda: world.status() == "Ready" and world.names(TEMPLATES))
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("coexist", "networks", "scopes"),
     [(True, ["one"], []), (False, ["one"], ["NotTerminating"]), (False, ["one", "two"], [])],

@@ -57,6 +57,7 @@ async def test_the_first_pod_with_many_vfs_turns_counting_on_for_all(world):
         await world.until(lambda: NAME in world.names("deviceclasses"))
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("setting", "queued", "other"),
     [("auto", "net1", "vf-count"), ("always", "vf-count", "vf-count"), ("never", "net1", "net1")],
@@ -71,6 +72,7 @@ async def test_a_namespace_with_a_queue_counts_only_if_asked_to(world, setting, 
         await first_requests_become(world, queued)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("careless", ["true", f'device.attributes["{DRIVER}"].pfName == "ens1"'])
 async def test_counting_waits_for_a_class_that_it_would_break(world, careless):
     def device_class(expression):

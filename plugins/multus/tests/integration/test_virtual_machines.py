@@ -2,11 +2,14 @@
 
 import json
 
+import pytest
+
 from .world import LAN, TEMPLATES
 
 LAUNCHER = {"kubevirt.io": "virt-launcher"}
 
 
+@pytest.mark.variation
 async def test_beside_multus_it_waits_unlike_other_pods_and_otherwise_it_runs_with_a_warning(world):
     world.define(LAN | {"allowPersistentIPs": True})
     referenced = json.dumps([{"name": "lan", "namespace": "default", "ipam-claim-reference": "db.lan"}])

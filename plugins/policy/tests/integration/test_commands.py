@@ -55,6 +55,7 @@ async def check(*words):
     return result.exit_code, result.stdout or result.stderr or str(result.exception)
 
 
+@pytest.mark.variation
 async def test_a_support_bundle_gives_the_clusters_answer_also_while_the_peer_sets_lag(server, kubeconfig, tmp_path):
     async with running(server, tmp_path):
         await server.until(lambda: answers(server) == [["192.0.2.2"]])

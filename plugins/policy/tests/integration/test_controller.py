@@ -45,6 +45,7 @@ async def test_a_set_follows_pods_and_namespaces_and_pods_are_watched_only_for_a
         await server.until(lambda: answers(server) == [])
 
 
+@pytest.mark.variation
 async def test_a_large_set_is_complete_with_its_first_shard_and_a_restart_changes_only_what_differs(server, tmp_path):
     for number in range(70):
         start(server, pod(f"web-{number}", "web"), *(f"10.0.{number}.{host}/16" for host in range(1, 17)))

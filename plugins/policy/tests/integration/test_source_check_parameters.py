@@ -30,6 +30,7 @@ def test_a_vrrp_pair_passes(tmp_path):
     assert done.exit_code == 0, done.output
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("of_class", "of_claim", "words"),
     [

@@ -30,6 +30,7 @@ def reported_mac(node, record):
     return node.metadata(record).network_data.hardware_address
 
 
+@pytest.mark.variation
 @ETHERNET
 @pytest.mark.parametrize("values", [{"mac": MAC}, {"driver": "vfio-pci"}], ids=str)
 def test_the_next_pod_can_set_its_own_mac(node, values):
@@ -40,6 +41,7 @@ def test_the_next_pod_can_set_its_own_mac(node, values):
     assert node.card.request_mac(0, OTHER_MAC)
 
 
+@pytest.mark.variation
 @CLAIMS
 @pytest.mark.parametrize("rebound", [False, True])
 def test_a_mac_that_the_administrator_set_is_used_and_stays_set(node, values, rebound):
@@ -59,6 +61,7 @@ def test_a_vf_that_rests_under_vfio_is_not_locked_by_a_claim_for_its_interface(n
     assert node.state() == before
 
 
+@pytest.mark.variation
 @ETHERNET
 def test_a_vfio_workload_gets_the_reported_mac_also_after_a_reboot(node):
     record = node.prepare(driver="vfio-pci")
@@ -101,6 +104,7 @@ def test_an_interface_gets_an_admin_mac_only_for_mlx5s_rdma_and_spoof_check(node
     assert not profile.rdma or node.rdma()[1].strip("0:")
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("profile", [INFINIBAND])
 @pytest.mark.parametrize("previous", [NO_GUID, "02:00:00:00:00:00:00:09"])
 @pytest.mark.parametrize("guid", [None, GUID])
@@ -148,6 +152,7 @@ def test_a_vf_is_usable_where_the_host_does_not_manage_the_switch(node):
     node.bench.free(node.prepare())
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("profile", "values"),
     [(INFINIBAND, {}), (IGB, {"mac": MAC})],
@@ -241,6 +246,7 @@ class Udev:
                 self.node.card.path(0)
 
 
+@pytest.mark.variation
 def test_a_rename_by_udev_at_any_moment_fails_no_step(node):
     sys.addaudithook(Udev.audit)
     before = node.state()

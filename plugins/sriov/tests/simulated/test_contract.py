@@ -60,6 +60,7 @@ class TestLink(OnSimulatedCard):
         reconfigure_link(record, pod)
 
 
+@pytest.mark.variation
 class TestVfio(OnSimulatedCard):
     __test__ = True
 
@@ -76,6 +77,7 @@ class TestVfio(OnSimulatedCard):
             self.card.request_mac(0, MAC)
 
 
+@pytest.mark.variation
 class TestRdmaOnly(OnSimulatedCard):
     __test__ = True
     profile = INFINIBAND_WITHOUT_IPOIB

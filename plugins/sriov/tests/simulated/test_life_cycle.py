@@ -174,6 +174,7 @@ def test_the_vf_count_changes_only_after_a_complete_recovery_and_once_no_vf_is_h
     assert (provision(), len(bench.scan().devices)) == ("", 1)
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("claimed", "driver", "mac"),
     [("kernel", "vfio-pci", NO_MAC), ("vfio-pci", "vfio-pci", OTHER_MAC), ("kernel", "igbvf", OTHER_MAC)],

@@ -98,6 +98,7 @@ def test_a_loss_has_its_reason(node, driver, event, reason):
     assert reason in node.bench.verify(record)[0].lost
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("values", [{}, {"mac": MAC}, {"driver": "vfio-pci"}], ids=str)
 @pytest.mark.parametrize("recovered", [True, False])
 def test_a_recreated_vf_gets_back_its_own_state_and_not_its_predecessors(node, values, recovered):
@@ -121,6 +122,7 @@ def test_a_recreated_vf_gets_back_its_own_state_and_not_its_predecessors(node, v
     assert node.state() == before
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("values", [{"mac": MAC}, {"driver": "vfio-pci"}], ids=str)
 def test_a_recovery_that_died_does_not_take_the_claims_settings_for_the_vfs_own(node, values):
     for changes in range(20):

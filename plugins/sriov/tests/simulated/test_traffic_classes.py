@@ -57,6 +57,7 @@ def test_a_late_device_has_the_nodes_classes_during_the_claim_and_after_it(node,
     assert classes(node) == OF_THE_NODE
 
 
+@pytest.mark.variation
 @DRIVERS
 def test_a_crash_at_any_change_loses_nothing(node, values):
     allocation = allocate(node.bench.scan().devices[0], claim(**values))
@@ -72,6 +73,7 @@ def test_a_crash_at_any_change_loses_nothing(node, values):
             break
 
 
+@pytest.mark.variation
 @DRIVERS
 def test_a_crash_in_the_recovery_after_a_reboot_loses_nothing(node, values):
     for changes in itertools.count():
