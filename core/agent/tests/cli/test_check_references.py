@@ -7,6 +7,7 @@ import pytest
 import yaml
 
 from core.agent.tests.cli.config_objects import network
+from core.agent.tests.cli.edited_objects import written
 from dragoman.cli import command_plugins, descriptors
 from dragoman.cli.check.files import check_files
 from dragoman_kit.commands.manifests import File
@@ -124,6 +125,10 @@ WARNINGS = {
     "write resourceClaimTemplateName": [pod(field="resourceClaimName"), template()],
     "there is the device pool storage": [template("storage"), values()],
     "give the pod a claim": [ANNOTATED_POD, values()],
+    "did you mean network/lan?": [ANNOTATED_POD.replace(": lan", ": network/lann"), definition()],
+    "did you mean pool?": [read(ROOT / "deploy/examples/storage.yaml").replace("].pool ==", "].pol ==")],
+    "spec.config: shops is not": [device_class("a", namespaces=["shops"]), deny("lan")],
+    "spec.namespaces[0]: shops is not": [yaml.safe_dump(written("AddressPool", namespaces=["shops"])), deny("lan")],
     "did you mean vlan100?": [template("vlan010"), device_class("vlan100")],
     "plugins.sriov.enabled": [values(plugins={"sriov": {"enabled": False}}), read(ROOT / "deploy/examples/dpdk.yaml")],
     "plugins.macvlan.enabled": [values(plugins={"macvlan": {"enabled": False}})],
@@ -142,6 +147,8 @@ VALID = {
     "a definition that may be in the cluster": [deny("backup"), definition()],
     "a namespace that Kustomize sets": [deny("lan"), definition()],
     "a class that stands for a definition": [deny("lan"), device_class("lan", reportAs={"name": "shop/lan"})],
+    "the next team": [device_class("a", namespaces=["team-b"]), definition(namespace="team-a")],
+    "another project's kind": [manifest("metallb.io/v1beta1", "AddressPool", "a", {})],
     "the next VLAN": [template("vlan200"), device_class("vlan100")],
     "another last label": [template("multus.shop.backup"), device_class("multus.shop.storage")],
     "a plugin without settings is off": [values(plugins={"sriov": {"enabled": False}})],

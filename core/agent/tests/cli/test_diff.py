@@ -205,6 +205,8 @@ async def test_definitions_that_lose_their_service_are_named_with_their_pods(api
         (agents(DRIVER_NAME="other.example.com"), f"has the driver {DRIVER}"),
         (written("DeviceClass", config=[opaque(mtu="big")]), "mtu: must be"),
         (written("AddressPool", ranges=[{"cidr": "192.0.2.0/33"}]), "spec.ranges[0].cidr"),
+        (written("AddressPool") | {"apiVersion": "dragoman.io/v1alpha1"}, "must be dragoman.dev/v1alpha1"),
+        (written("MultiNetworkPolicy") | {"kind": "MultiNetworkPolcy"}, "must be MultiNetworkPolicy"),
         (None, "nothing to compare"),
     ],
 )
@@ -320,3 +322,13 @@ async def test_only_the_newest_generation_of_a_nodes_slices_counts(api, diff):
     put(api, [newer])
     output = await diff(config("rack", BACKUP, {"matchLabels": {"rack": "2"}}))
     assert "devices no longer offered on node c: eth1-mv0\n" in output
+
+
+@pytest.mark.parametrize(
+    ("content", "words"),
+    [({"settings": STORAGE}, "holds chart values"), (STORAGE, "holds settings"), (storage_class(), "is empty")],
+)
+async def test_what_would_go_uncompared_beside_other_input_is_an_error(diff, tmp_path, content, words):
+    (folder := tmp_path / "repository").mkdir()
+    (folder / "a.yaml").write_text(yaml.safe_dump(content))
+    assert words in await diff(options=[str(folder)], code=2)

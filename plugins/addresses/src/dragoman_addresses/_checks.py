@@ -9,6 +9,7 @@ from dragoman_addresses.settings import pool_name_error
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, is_on_link_default, read_pool
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, Reference, RegisterChecks
 from dragoman_kit.commands import kinds
+from dragoman_kit.json_access import list_at
 from dragoman_kit.schema import unknown_key
 
 LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024}
@@ -22,6 +23,13 @@ def register(request: RegisterChecks) -> None:
     """Add the check of pools, and have their names followed."""
     request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, check_pools)
     request.add_references(_pool_references)
+    request.add_references(_served_namespaces)
+
+
+def _served_namespaces(body: JsonObject) -> Iterator[Reference]:
+    if body.get("kind") == kinds.ADDRESS_POOLS.kind:
+        for index, name in enumerate(list_at(body, "spec", "namespaces")):
+            yield Reference(path=f"spec.namespaces[{index}]", name=str(name), kinds=("Namespace",))
 
 
 def _pool_references(body: JsonObject) -> Iterator[Reference]:

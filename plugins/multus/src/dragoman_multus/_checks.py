@@ -191,8 +191,10 @@ class _Checker:
     def _advice(self, name: NetworkName) -> str:
         self._suggestions += 1
         names = {each.name: each for each in self._networks} if self._suggestions <= _SUGGESTIONS else {}
-        close = similar_names(name.name, names)
-        return f"did you mean {names[close[0]]}?" if close else "the pod waits unless the cluster has it"
+        if not (close := similar_names(name.name, names)):
+            return "the pod waits unless the cluster has it"
+        meant = NetworkName(name.namespace, close[0]) if close[0] in self._without_namespace else names[close[0]]
+        return f"did you mean {meant}?"
 
 
 def _repeated_address(template: PodTemplate, attachment: Attachment, network: Network | None) -> str:

@@ -59,6 +59,9 @@ def check_files(
     checker = _Checker(installed, checks)
     checker.results.is_repository = all(file.in_folder for file in given)
     for file in given:
+        if file.path == manifests.STDIN and not file.content.strip():
+            checker.results.add(file.name, [Fault("", "is empty; did the command before the pipe fail?")])
+            continue
         with manifests.within_limits(file.name):
             checker.read(file)
     if summary := checker.skipped.summary():

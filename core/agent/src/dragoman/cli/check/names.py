@@ -63,9 +63,11 @@ def selector_errors(selectors: Sequence[DeviceSelector], drivers: Sequence[str],
 
 
 def of_selectors(path: str, selectors: Sequence[DeviceSelector], drivers: Sequence[str]) -> Iterator[Reference]:
-    """Yield the pools, entries and parents that the selectors below ``path`` ask for."""
+    """Yield the attributes, pools, entries and parents that the selectors below ``path`` ask for."""
     for driver in drivers:
         selection = selection_of(selectors, driver)
+        for attribute in selection.attributes:
+            yield Reference(path=f"{path}.selectors", name=attribute, kinds=("attribute",))
         for attribute, kind in ATTRIBUTES.items():
             for value in selection.wanted(attribute):
                 yield Reference(path=f"{path}.selectors", name=str(value), kinds=(kind,))

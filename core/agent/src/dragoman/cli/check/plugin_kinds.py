@@ -10,6 +10,7 @@ from typing import Final
 from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
 from dragoman.cli.command_plugins import KindCheck, PluginCheck, ReferenceFinder
+from dragoman.model.spelling import is_typo, near_miss
 from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest
@@ -110,4 +111,12 @@ def _is_for(check: KindCheck, body: JsonObject) -> bool:
 def _is_meant(api_version: str, kind: str, body: JsonObject) -> bool:
     """Another group may have a kind of the same name, as MetalLB has AddressPool."""
     group = str(body.get("apiVersion")).rpartition("/")[0]
-    return str(body.get("kind")).lower() == kind.lower() and group in {"", api_version.rpartition("/")[0]}
+    written = str(body.get("kind"))
+    own_group = api_version.rpartition("/")[0]
+    if written.lower() == kind.lower() and group in {"", own_group}:
+        return True
+    if "." not in own_group:  # the names of built-in kinds and groups are too short to guess at
+        return False
+    if written != kind and not is_typo(written, kind):
+        return False
+    return group.rsplit(".", 1)[0] == own_group.rsplit(".", 1)[0] or bool(near_miss(group, [own_group]))

@@ -32,6 +32,7 @@ _NETWORK_KINDS: Final = (
     *ATTRIBUTES.values(),
 )
 """People think of each of these as "the network"."""
+_COUNTER: Final = re.compile(r"\d|\b[a-z]\b")
 _SUFFIX: Final = re.compile(r"-(net|network|link|pool|class|claim|template|conf)$")
 """Says what a thing is, and not which."""
 _MAX_COMPARISONS: Final = 200_000
@@ -49,6 +50,8 @@ class References:
         self._places: dict[tuple[Reference, str], list[str | Manifest]] = defaultdict(list)
         """By reference and the kind of the object that has it."""
         self._comparisons = 0
+        for attribute in (*ATTRIBUTES, "deviceManager"):
+            self._define("attribute", attribute)
 
     def add(self, place: str | Manifest, references: Iterable[Reference]) -> None:
         """Add the references of one file or object."""
@@ -65,7 +68,10 @@ class References:
         # Kustomize gives a namespace to the cluster-wide kinds that it does not know.
         namespace = "" if kind == kinds.DEVICE_CLASSES.kind else text_at(body, "metadata", "namespace")
         self._define(kind, text_at(body, "metadata", "name"), namespace)
+        self._define("Namespace", namespace)
         for entry in objects_at(body, "spec", "config"):
+            for served in map(str, list_at(entry, "opaque", "parameters", "namespaces")):
+                self.add(manifest, [Reference(path="spec.config", name=served, kinds=("Namespace",))])
             # A class stands for the definition that it reports.
             reported_namespace, _, name = text_at(entry, "opaque", "parameters", "reportAs", "name").partition("/")
             self._define(kinds.NETWORK_DEFINITIONS.kind, name, reported_namespace)
@@ -140,8 +146,8 @@ class References:
 
 def _is_near(name: str, known: str) -> bool:
     if is_typo(name, known):
-        # vlan100 and vlan200 are two networks, but vlan010 has swapped digits.
-        return re.sub(r"\d", "0", name) != re.sub(r"\d", "0", known) or sorted(name) == sorted(known)
+        # vlan100 and vlan200 are two things, as are team-a and team-b, but vlan010 has swapped digits.
+        return _COUNTER.sub("0", name) != _COUNTER.sub("0", known) or sorted(name) == sorted(known)
     return _SUFFIX.sub("", name) == _SUFFIX.sub("", known)
 
 

@@ -12,12 +12,11 @@ from dragoman.cli.diff.report import Field
 from dragoman.config import files
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIGS, NODE_CONFIGS
 from dragoman.config.layers import Layer
-from dragoman.model.installed import Installed
+from dragoman.model.installed import MANAGER_PART, Installed
 from dragoman_hookspecs import DragomanError, JsonObject, ObjectKind, ObjectReader
 from dragoman_kit.commands import kinds, manifests
 from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import STATUS_ANNOTATION
-from dragoman_kit.wording import some
 
 CONFIG_KINDS: Final = (CLUSTER_CONFIGS, NODE_CONFIGS, kinds.CONFIG_FRAGMENTS)
 _ANNOTATED_KINDS: Final = (kinds.NETWORK_DEFINITIONS, kinds.NETWORK_POLICIES)
@@ -60,33 +59,40 @@ class Change(NamedTuple):
 def read(given: Iterable[manifests.File], installed: Installed, namespace: str) -> Inputs:
     """Sort the files into objects and settings. Raises ``DragomanError`` for input that cannot be compared."""
     inputs, found = Inputs(namespace), list[manifests.Manifest]()
-    skipped: list[str] = []
+    skipped: list[manifests.Contents] = []
     for file in given:
         if file.in_folder and file.path.suffix.lower() not in manifests.SUFFIXES:
             continue
         if files.is_drop_in(file.path):
             raise DragomanError(f"{file.name}: the cluster does not show a node's conf.d; use dragoman config check")
         is_toml = file.path.suffix == ".toml"
-        objects = [] if is_toml else list(file.objects({kind.kind for kind in CONFIG_KINDS}, skipped))
-        if any(
-            chart.find_values(manifest.body, installed, is_named="kind" not in manifest.body) for manifest in objects
-        ):
-            advice = "helm template RELEASE CHART -f VALUES | dragoman config diff -"
-            raise DragomanError(f"{file.name} holds chart values, which Helm has to render: {advice}")
+        contents = manifests.Contents() if is_toml else file.contents({kind.kind for kind in CONFIG_KINDS})
+        _refuse_unusable(file, contents, installed)
+        skipped.append(contents)
+        objects = contents.objects
         if not is_toml and all("kind" in manifest.body for manifest in objects):
             found += objects
         elif inputs.main:
             raise DragomanError(f"a node has one main file, but {inputs.main.name} and {file.name} are both settings")
         else:
             inputs.main = Layer(file.name, files.spec(files.parse(file.content, file.name), file.name))
-    if skipped:
-        manifests.note(f"skipped, as not Kubernetes objects: {some(skipped)}")
+    manifests.note_skipped(skipped)
     for manifest in manifests.unique(found, namespace):
         is_ours = _group(text_at(manifest.body, "apiVersion")) == _group(API_VERSION)
         if is_ours and not text_at(manifest.body, "metadata", "name"):
             raise DragomanError(f"{manifest.source}: metadata.name: is required")
         inputs.objects.append(manifest.body)
     return inputs
+
+
+def _refuse_unusable(file: manifests.File, contents: manifests.Contents, installed: Installed) -> None:
+    """Skipping our values or settings would hide their changes."""
+    for manifest in (*contents.objects, *contents.others):
+        if chart.find_values(manifest.body, installed, is_named=not file.in_folder and "kind" not in manifest.body):
+            advice = "helm template RELEASE CHART -f VALUES | dragoman config diff -"
+            raise DragomanError(f"{file.name} holds chart values, which Helm has to render: {advice}")
+    if any(MANAGER_PART in manifest.body for manifest in contents.others):
+        raise DragomanError(f"{file.name} holds settings; to compare them as every node's, name files, not the folder")
 
 
 class Proposed:
