@@ -69,10 +69,11 @@ def test_only_a_file_is_advised_to_use_it(load):
     assert MERGE not in str(of_node_config)
 
 
-@pytest.mark.parametrize("layer", [{"node_config": {"pools": [MERGE]}}, {"DRAGOMAN_POOLS": json.dumps([MERGE])}])
-def test_it_means_nothing_in_other_layers(load, layer):
-    with pytest.raises(SettingsError, match=r"pools\[0\].*only in a settings file"):
-        load([], [STORAGE], **layer)
+def test_it_is_refused_in_other_layers(load):
+    with pytest.raises(SettingsError, match=r"NodeConfig: pools\[0\].*only in a settings file"):
+        load([], [STORAGE], {"pools": [MERGE]})
+    with pytest.raises(SettingsError, match=r"DRAGOMAN_POOLS: pools\[0\]"):
+        load([], [STORAGE], DRAGOMAN_POOLS=json.dumps([MERGE]))
 
 
 def test_the_editors_schema_takes_it_and_still_checks_the_other_items():
