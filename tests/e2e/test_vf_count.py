@@ -2,8 +2,11 @@
 
 import pytest
 
+from dragoman_multus._pod import vf_count
 from dragoman_testkit.sandbox import kernel
+from tests.e2e import objects
 from tests.e2e.setups.vf_count import NICS, SETTINGS, count, start_pod
+from tests.iproute import ip
 
 pytestmark = pytest.mark.variation
 
@@ -27,3 +30,18 @@ async def test_only_claims_without_the_count_lower_it(make_trial):
     assert count(trial) == "4"
     start_pod(trial, "large", 5)
     assert "vfs_fast has 4 of the 5 needed" in (await trial.run("explain", "pod/large")).out
+
+
+async def test_a_node_has_a_slice_only_while_it_has_vfs(make_trial):
+    trial = await make_trial(**SETTINGS)
+    trial.apply(*vf_count.objects(objects.DRIVER))
+    kernel.furnish(NICS[:1])
+    await trial.start()
+    await trial.until(lambda: count(trial) == "1", "the link is counted")
+    ip(f"link delete {NICS[0]}")
+    await trial.until(lambda: not trial.api.list("resourceslices"), "the last slice is removed")
+    status = await trial.run("status")
+    assert "vf-count" not in status.out
+    assert "nodeTag" not in status.out
+    kernel.furnish(NICS[:1])
+    await trial.until(lambda: count(trial) == "1", "the count is back")

@@ -24,6 +24,7 @@ from dragoman.kubelet import rpc
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.claims.status import Event
+from dragoman.model.devices.publication import Unneeded
 from dragoman.model.errors import Failure
 from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
@@ -179,7 +180,7 @@ def device_taints() -> Mapping[str, Taint]:
 
 
 @hookspec
-def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Mapping[str, Device]:
+def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Mapping[str, Device | Unneeded]:
     """Return replacements, by name, for devices that are about to be published. They must fit the API's limits."""
 
 

@@ -75,7 +75,7 @@ def diagnose(facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Ite
     chain = NodeChain(plugins=plugins, managers=manager_progress.managers(facts), in_pod=facts.in_pod)
 
     publishing = {manager.type for manager in chain.managers if manager.publishes}
-    served = {decision.pool for decision in facts.decisions if not decision.refusal and decision.manager in publishing}
+    served = {decision.pool for decision in facts.decisions if decision.is_usable and decision.manager in publishing}
     stops: dict[str, Stop | None] = dict.fromkeys(filter(None, served))
     of_node = _Candidates(own.devices, of_fragments.devices, _OF_A_FRAGMENT)
     added = _Candidates(of_fragments.devices, own.devices, _OF_THE_NODE)

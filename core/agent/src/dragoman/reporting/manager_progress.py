@@ -107,7 +107,7 @@ def _imported(plugin: PluginStatus, facts: ManagerFacts) -> Manager:
         # Devices in use stay published, but no further pod gets them.
         publishes, stops = False, [_for_section(stop, plugin.settings_key, facts)]
     else:
-        publishes = any(not decision.refusal for decision in decisions)
+        publishes = any(decision.is_usable for decision in decisions)
         stops = [*_replaced(plugin, facts), *_not_found(plugin, facts), *_not_published(plugin.type, decisions)]
     if has_section and not publishes and not stops:
         advice = f"list devices that the node has in {MANAGER_PART}.{plugin.settings_key}"

@@ -3,6 +3,9 @@
 The scheduler subtracts what claims have consumed of a capacity. So its value is the free, healthy VFs plus what the
 node's claims have consumed, and a claim that asks for the count changes no slice. Any other claim lowers the value once
 it is prepared. The counts come from the same publication as the VFs and their taints, and are never stored.
+
+The settings offer the device on every node, but only a node with VFs publishes it. Cluster Autoscaler measures a node
+that has any slice by its devices alone, and would take a busy node without VFs for idle.
 """
 
 from __future__ import annotations
@@ -14,6 +17,7 @@ from typing import Final
 
 from dragoman.builtin_registry import hookimpl
 from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.devices.publication import Unneeded
 from dragoman.model.slices.capacities import amount
 from dragoman.model.slices.limits import ENTRIES_PER_DEVICE
 from dragoman_hookspecs import Capacity, Device, RequestPolicy
@@ -25,13 +29,16 @@ _ONLY_IF_REQUESTED: Final = RequestPolicy(default="0", minimum="0")
 
 
 @hookimpl
-def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Mapping[str, Device]:
+def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Mapping[str, Device | Unneeded]:
     """Return the counting device, unless it has no room for all resources."""
     counter = published.get(VfCount.DEVICE)
     if counter is None or not counter.allow_multiple_allocations:
         return {}
     holding = [row for row in rows if not row.admin_access]
-    free, consumed = _free(published, holding), _consumed(holding)
+    free = _free(published, holding)
+    consumed = _consumed(holding)
+    if not free and not consumed:
+        return {counter.name: Unneeded("the node has no VFs to count")}
     attributes = {**counter.attributes, VfCount.ATTRIBUTE: True}
     if len(attributes) + len(counter.capacity) + len(free) > ENTRIES_PER_DEVICE:
         return {}

@@ -25,6 +25,7 @@ class Intended(enum.StrEnum):
 
     DRAINING = "Draining"
     NO_POOL = "NoPool"
+    UNNEEDED = "Unneeded"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -36,6 +37,11 @@ class Decision:
     pool: str | None = None
     refusal: str = ""
     intended: Intended | None = None
+
+    @property
+    def is_usable(self) -> bool:
+        """Whether it is published, or will be as soon as the node needs it."""
+        return not self.refusal or self.intended is Intended.UNNEEDED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,7 +70,14 @@ class Publishing:
         return (self.own_pools and self.own_pools(item.device, item.manager)) or self.pools
 
 
-Amend = Callable[[Mapping[str, Device]], Mapping[str, Device]]
+@dataclass(frozen=True, slots=True)
+class Unneeded:
+    """Replaces a device that has no use on this node, which is then not published."""
+
+    why: str
+
+
+Amend = Callable[[Mapping[str, Device]], Mapping[str, Device | Unneeded]]
 """Given all devices that are about to be published, by name, returns replacements for some."""
 
 DecisionCache = dict[str, tuple[object, Decision, Sequence[SliceWarning]]]
@@ -102,8 +115,11 @@ def _amended(decisions: Sequence[Decision], amend: Amend) -> list[Decision]:
     changed = amend({decision.device.name: decision.device for decision in decisions if not decision.refusal})
     amended = list(decisions)
     for index, decision in enumerate(decisions):
-        if not decision.refusal and decision.device.name in changed:
-            amended[index] = replace(decision, device=changed[decision.device.name])
+        replacement = None if decision.refusal else changed.get(decision.device.name)
+        if isinstance(replacement, Unneeded):
+            amended[index] = replace(decision, refusal=replacement.why, intended=Intended.UNNEEDED)
+        elif replacement:
+            amended[index] = replace(decision, device=replacement)
     return amended
 
 
