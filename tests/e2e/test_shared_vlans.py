@@ -45,15 +45,13 @@ async def test_a_bridge_or_trunk_is_one_device_which_leaves_other_managers_their
 
 
 @pytest.mark.parametrize(
-    ("plugin", "config", "has_untagged"),
+    ("plugin", "config", "wishes"),
     [
-        (dragoman_bridge.plugin, {"bridge": "br1", "vlan": 100}, True),
-        (dragoman_macvlan.plugin, {"master": f"{UPLINK}.100"}, False),
+        (dragoman_bridge.plugin, {"bridge": "br1", "vlan": 100}, [{}, {"vlan": 5}, {"vlanTrunk": [5]}]),
+        (dragoman_macvlan.plugin, {"master": f"{UPLINK}.100"}, [{}, {"vlan": 5}]),
     ],
 )
-async def test_a_class_that_happens_to_select_the_device_gets_no_vlan(
-    make_trial, tmp_path, plugin, config, has_untagged
-):
+async def test_a_class_that_happens_to_select_the_device_gets_nothing(make_trial, tmp_path, plugin, config, wishes):
     await make_trial()
     network = served("lan", type=plugin.type, **config).network
     bench = Bench.of(plugin, decode(plugin.settings, network.link.settings[plugin.type]), tmp_path, 120)
@@ -64,8 +62,8 @@ async def test_a_class_that_happens_to_select_the_device_gets_no_vlan(
         return bench.manager.check_config(CheckConfig(device=device, allocation=allocation))
 
     assert refusal(class_parameters(network)) is None
-    assert "only the VLANs of Multus definitions" in str(refusal({"vlan": 5}))
-    assert (refusal({}) is None) == has_untagged
+    for given in wishes:
+        assert "only the VLANs of Multus definitions" in str(refusal(given))
 
 
 @pytest.mark.parametrize("config", [{"vlan": 100}, {"vlanTrunk": [{"id": 100}]}])

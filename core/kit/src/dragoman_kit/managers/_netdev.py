@@ -115,7 +115,7 @@ class NetdevManager(Generic[S]):
     @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
         """Check the common parameters, also for callers other than the agent."""
-        if request.allocation.parameters.vlan and (error := foreign_class_error(request)):
+        if error := foreign_class_error(request):
             return error
         faults = check_parameters(request.allocation.parameters)
         return InvalidConfig(faults) if faults else None

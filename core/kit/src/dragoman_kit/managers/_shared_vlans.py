@@ -18,11 +18,11 @@ def has_shared_vlans(device: Device) -> bool:
 
 
 def foreign_class_error(request: CheckConfig) -> InvalidConfig | None:
-    """Refuse such a device to a class that names no network. A claim cannot set ``reportAs``."""
+    """Refuse such a device to a class that names no network, whatever it asks for. A claim cannot set ``reportAs``."""
     if not has_shared_vlans(request.device) or request.allocation.parameters.report_as:
         return None
     return InvalidConfig.at(
-        "vlan",
+        "",
         f"device {request.device.name} serves only the VLANs of Multus definitions; use a definition's class, or let "
         "this class select its own devices by pool or entry",
     )

@@ -45,7 +45,6 @@ from dragoman_kit.host import created_links, host_links, identity, parents, tags
 from dragoman_kit.managers._netdev import NetdevManager
 from dragoman_kit.managers._occupancy import Occupancy
 from dragoman_kit.managers._parent_state import ParentReader, ParentState, parent_name, usable_rdma_devices, wants_rdma
-from dragoman_kit.managers._shared_vlans import foreign_class_error
 from dragoman_kit.managers._stacked_settings import (
     BANDWIDTH,
     NamedParent,
@@ -206,7 +205,7 @@ class StackedManager(NetdevManager[Settings[P]]):
 
     @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
-        """Refuse a VLAN that the settings do not offer, and any use of a shared trunk by a foreign class."""
+        """Refuse a VLAN that the settings do not offer."""
         vlan, offered = request.allocation.parameters.vlan, request.device.private.get("vlans", ())
         if vlan and vlan not in vlan_ids(offered):
             has = f"VLANs {', '.join(map(str, offered))}" if offered else "no VLANs"
@@ -214,7 +213,7 @@ class StackedManager(NetdevManager[Settings[P]]):
                 f"add it to vlans of parent {request.device.attributes['parentIfName']} in the {self.type} settings"
             )
             return InvalidConfig.at("vlan", f"device {request.device.name} offers {has}; to use {vlan}, {advice}")
-        return foreign_class_error(request) or super().check_config(request)
+        return super().check_config(request)
 
     @hookimpl
     def plan_device(self, request: PlanDevice) -> JsonObject:
