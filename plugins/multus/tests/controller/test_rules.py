@@ -110,6 +110,27 @@ def test_the_untagged_network_needs_permission_too(config):
     assert "namespace other may not define networks" in refusal(config, "other")
 
 
+@pytest.mark.parametrize("vlans", [[0], [200], [100], []])
+@pytest.mark.parametrize("parent", ["eth2.200", "eth2*"])
+@pytest.mark.parametrize("kind", ["macvlan", "ipvlan"])
+def test_a_vlan_link_is_permitted_by_its_name_alone(kind, parent, vlans):
+    assert refusal({"type": kind, "master": "eth2.200"}, rule={"parents": [parent], "vlans": vlans}) == ""
+
+
+@pytest.mark.parametrize("config", [MACVLAN | {"master": "eth2.200"}, {"type": "host-device", "device": "eth2.200"}])
+def test_the_advice_for_a_vlan_link_opens_no_untagged_network(config):
+    rule = advised(refusal(config, rule={"bridges": ["br0"], "devices": ["*"], "vlans": [100]}))
+    assert refusal(config, rule=rule) == ""
+    assert "untagged" in refusal(BRIDGE, rule=rule)
+    assert refusal(config, "default") == ""
+
+
+def test_a_name_with_a_dot_exempts_neither_a_bridge_nor_a_second_tag():
+    rule = {"parents": ["*"], "bridges": ["*"], "vlans": [200]}
+    assert "untagged" in refusal(BRIDGE | {"bridge": "br0.200"}, rule=rule)
+    assert "VLAN 5" in refusal({"type": "vlan", "master": "eth2.200", "vlanId": 5}, rule=rule)
+
+
 @pytest.mark.parametrize(
     "keys", [{"capabilities": {"infinibandGUID": True}}, {"args": {"cni": {"guid": "02:" * 7 + "01"}}}]
 )

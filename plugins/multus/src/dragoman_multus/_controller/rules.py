@@ -18,6 +18,7 @@ from dragoman_multus._definition import address_spans, node_access
 from dragoman_multus._definition.address_spans import Span, span, without
 from dragoman_multus._definition.generated import class_parameters
 from dragoman_multus._definition.main_plugins import UNTAGGED
+from dragoman_multus._definition.names import split_vlan_link
 from dragoman_multus._definition.network import Link, Network
 
 _ALL_IPV4: Final = span(ip_network("0.0.0.0/0"))
@@ -69,14 +70,29 @@ def _device(link: Link) -> tuple[str, str]:
     return _LISTS.get(link.plugin, "devices"), link.parent
 
 
+def _is_on_vlan_link(link: Link) -> bool:
+    """Return whether its only network is a VLAN link of the node, such as ``eth1.100``. A rule permits that by name."""
+    _, vlan = split_vlan_link(link.parent)
+    return bool(vlan) and link.plugin in ("macvlan", "ipvlan", "host-device")
+
+
+def _permits_device(link: Link, rule: NamespaceRule) -> bool:
+    key, name = _device(link)
+    # Without the untagged network, a wildcard in devices is meant for VFs, and must not lead past the rule's VLANs.
+    if key == "devices" and _is_on_vlan_link(link) and not any(0 in vlans for vlans in rule.vlan_ranges()):
+        return glob.escape(name) in rule.devices
+    return any(_matches(name, entry) for entry in getattr(rule, key))
+
+
 def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
     if not network.link.members:  # A bond is on the wires of its members, whose own definitions are checked.
         key, name = _device(network.link)
-        if not any(_matches(name, each) for each in getattr(rule, key)):
+        if not _permits_device(network.link, rule):
             what = f"{key.removesuffix('s')} {name}" if name else "the link of the default route"
             # The tenant chose the name, so it must not become a wildcard.
             yield _Violation(what, key, [glob.escape(name) or ALL])
-        yield from _vlans_outside(network, rule)
+        if not _is_on_vlan_link(network.link):
+            yield from _vlans_outside(network, rule)
     subnets = [span(ip_network(each)) for each in rule.subnets]
     yield from _addresses_outside(network, subnets)
     for pool in network.ipam.pools:
