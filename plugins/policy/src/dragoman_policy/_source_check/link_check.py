@@ -120,11 +120,13 @@ class LinkCheck:
             return _State(given, {}, None)
         self._devices |= {each.name for each in (observed.link, *observed.members)}
         present = {name: index for name, index in observed.indexes.items() if name in self._devices}
-        return _State(
-            SourceAddresses(given.macs | observed.own.macs, given.addresses | observed.own.addresses),
-            present,
-            observed.link.index,
+        has_lease = any(":" not in address for address in observed.own.addresses - given.addresses)
+        own = SourceAddresses(
+            given.macs | observed.own.macs,
+            given.addresses | observed.own.addresses,
+            awaits_lease=given.awaits_lease and not has_lease,
         )
+        return _State(own, present, observed.link.index)
 
     def _wanted(self, state: _State, outside: str) -> Iterator[tuple[Table, Wanted]]:
         allowed = self.link.parameters

@@ -59,7 +59,8 @@ def assigned(attachment: Attachment, mac: str | None) -> SourceAddresses:
     """Return what Dragoman gives the link. ``mac`` is the one that it has on the host."""
     parameters = attachment.record.allocation.parameters
     macs = filter(None, [parameters.mac or mac])
-    return SourceAddresses(frozenset(macs), frozenset(str(ip_interface(each).ip) for each in parameters.addresses))
+    addresses = frozenset(str(ip_interface(each).ip) for each in parameters.addresses)
+    return SourceAddresses(frozenset(macs), addresses, awaits_lease=bool(parameters.dhcp))
 
 
 def link_local(mac: str) -> str:

@@ -49,10 +49,14 @@ class Reason(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class SourceAddresses:
-    """The MACs and the addresses, without prefix lengths, that a pod has on a link."""
+    """The MACs and the addresses, without prefix lengths, that a pod has on a link.
+
+    ``awaits_lease``: the link uses DHCP, and has no address from it now.
+    """
 
     macs: frozenset[str]
     addresses: frozenset[str]
+    awaits_lease: bool = False
 
 
 def frame_rules(own: SourceAddresses, allowed: SourceCheckParameters, vlan: int | None = None) -> Chains:
@@ -74,8 +78,8 @@ def loopback_rules(index: int) -> Chains:
     return {ENTRY: [rule("router advertisement", match(meta("oif"), index), *is_one, *_drop(Reason.ROUTER))]}
 
 
-def _drop(reason: Reason) -> _Matches:
-    return [{"counter": reason.value}, DROP]
+def _drop(reason: Reason | None) -> _Matches:
+    return [{"counter": reason.value}, DROP] if reason else [DROP]
 
 
 def _goto(chain: str) -> JsonObject:
@@ -95,7 +99,7 @@ class _Compiler:
         tagged = [] if vlan is None else [*self._is(-6, 2, _DOT1Q), *self._is(-4, 2, vlan, mask=0xFFF)]
         self._add(ENTRY, "from the pod", *tagged, _goto("frame"))
         self._frame()
-        self._arp()
+        self._arp(awaits_lease=own.awaits_lease)
         self._ipv4()
         self._ipv6()
         self._extensions()
@@ -115,14 +119,17 @@ class _Compiler:
         for value, mask in ((0, 0xFC00), (0x400, 0xFE00)):
             self._add("frame", "LLC", *self._is(-2, 2, value, mask=mask), *_drop(Reason.UNREADABLE))
 
-    def _arp(self) -> None:
+    def _arp(self, *, awaits_lease: bool) -> None:
         chain = "arp_packet"
         for offset, size, value in ((0, 4, 0x0001_0800), (4, 2, 0x0604)):
             other = self._is(offset, size, value, operator="!=")
             self._add(chain, "not for IPv4 on Ethernet", *other, *_drop(Reason.UNREADABLE))
         self._add(chain, "sender MAC", self._require_mac("arp_mac", 8, Reason.NEIGHBOUR))
         self._add(chain, "probe", *self._is(6, 2, 1), *self._is(14, 4, 0), ACCEPT)
-        self._add(chain, "sender", self._require_ip("arp_address", 14, 4, self._held, Reason.NEIGHBOUR))
+        # The agent's DHCP client announces a lease before these rules can know it. That is no fault of the pod, so
+        # it is not counted, and the announcement is repeated once the rules have the address.
+        reason = None if awaits_lease else Reason.NEIGHBOUR
+        self._add(chain, "sender", self._require_ip("arp_address", 14, 4, self._held, reason))
 
     def _ipv4(self) -> None:
         chain, unspecified = "ipv4", self._is(12, 4, 0)
@@ -208,11 +215,16 @@ class _Compiler:
         return self._require(chain, choices, reason)
 
     def _require_ip(
-        self, chain: str, offset: int, version: int, networks: Sequence[IPv4Network | IPv6Network], reason: Reason
+        self,
+        chain: str,
+        offset: int,
+        version: int,
+        networks: Sequence[IPv4Network | IPv6Network],
+        reason: Reason | None,
     ) -> JsonObject:
         return self._require(chain, (self._within(offset, n) for n in networks if n.version == version), reason)
 
-    def _require(self, chain: str, choices: Iterable[_Matches], reason: Reason) -> JsonObject:
+    def _require(self, chain: str, choices: Iterable[_Matches], reason: Reason | None) -> JsonObject:
         """Add a chain that drops a frame unless one of the choices matches, and return the jump to it."""
         for each in choices:
             self._add(chain, "allowed", *each, {"return": None})
