@@ -19,7 +19,7 @@ import socket
 import pytest
 
 @pytest.mark.kernel
-def test_of_the_kernel():
+def test_of_the_kernel(tmp_path):  # that folder must not be another user's
     assert os.geteuid() == 0
 
 def test_of_nothing_special():

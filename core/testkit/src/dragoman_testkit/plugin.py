@@ -7,7 +7,9 @@ running them. With ``--user-namespace``, an ordinary user's session runs as root
 
 from __future__ import annotations
 
+import contextlib
 import functools
+import getpass
 import os
 import shutil
 import subprocess
@@ -36,6 +38,9 @@ def pytest_configure(config: pytest.Config) -> None:
 def pytest_cmdline_main(config: pytest.Config) -> None:
     """Re-execute pytest in a user namespace, if that is requested, needed and possible."""
     if config.getoption("--user-namespace") and os.geteuid() != 0 and _may_enter():
+        # tox drops this variable. pytest would then take root's temporary folder, and fail if another user owns that.
+        with contextlib.suppress(KeyError, OSError):  # a user without a name
+            os.environ["LOGNAME"] = getpass.getuser()
         sys.stdout.flush()
         again = (sys.executable, "-m", "pytest", *config.invocation_params.args)
         os.execvp(_ENTER[0], (*_ENTER, *again))  # noqa: S606 - a command of the system, found as a shell would
