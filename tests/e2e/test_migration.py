@@ -9,6 +9,7 @@ import pytest
 
 from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
+from tests.kubevirt import Namespace, take_link
 from tests.objects.addresses import address_pool
 
 pytestmark = [pytest.mark.nftables, pytest.mark.variation]
@@ -82,14 +83,7 @@ async def test_a_guest_behind_the_targets_bridge_is_reached_while_the_source_sti
     sh("ip link set net1 down", trial.node.pods.netns("source"))
     trial.apply(objects.pod("guest"))
     await trial.running("guest")
-    guest = trial.node.pods.netns("guest")
-    sh(
-        "ip address flush dev net1; ip link set net1 address 02:00:00:00:02:02; ip link add k6t up type bridge;"
-        f"ip link add tap0 type veth peer name vnic address {MAC} netns {guest};"
-        "ip link set net1 master k6t; ip link set tap0 master k6t up",
-        target,
-    )
-    sh(f"ip address add {ADDRESSES[0]}/24 dev vnic; ip link set vnic up", guest)
+    take_link(Namespace(target), "net1").start_guest(Namespace(trial.node.pods.netns("guest")))
     await eventually(lambda: answers(ADDRESSES[0]), "the guest answers")
     assert "dragoman-mute" in sh("nft list tables", target)
 
