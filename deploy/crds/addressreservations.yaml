@@ -27,8 +27,8 @@ spec:
       schema:
         openAPIV3Schema:
           description: >-
-            The stable addresses of one device of a StatefulSet pod, a named claim or an IPAMClaim. Agents create these
-            objects, and the controller deletes them.
+            The stable addresses of one device of a StatefulSet pod, a named claim, an IPAMClaim or a running virtual
+            machine. Agents create these objects, and the controller deletes them.
           type: object
           required: [spec]
           properties:
@@ -47,14 +47,15 @@ spec:
                   type: object
                   required: [kind, name]
                   properties:
-                    kind: {type: string, enum: [StatefulSet, ResourceClaim, IPAMClaim]}
+                    kind: {type: string, enum: [StatefulSet, ResourceClaim, IPAMClaim, VirtualMachineInstance]}
                     name: {type: string, maxLength: 253}
                     ordinal: {type: integer, minimum: 0}
                     uid: {type: string, maxLength: 64}
                 device:
                   description: >-
                     The claim's name in a StatefulSet pod, the request, and the position in that request. For an
-                    IPAMClaim, the kind and name of the workload whose pods have the addresses.
+                    IPAMClaim, the kind and name of the workload whose pods have the addresses. For a
+                    VirtualMachineInstance, the interface.
                   type: string
                   maxLength: 253
                 addresses:

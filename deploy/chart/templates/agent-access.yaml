@@ -151,7 +151,8 @@ spec:
     - name: sharesReservation
       expression: >-
         request.resource.resource == "addressreservations" && request.operation == "UPDATE" &&
-        oldObject.spec.owner.kind == "IPAMClaim" && variables.others[0] == variables.others[1] &&
+        oldObject.spec.owner.kind in ["IPAMClaim", "VirtualMachineInstance"] &&
+        variables.others[0] == variables.others[1] &&
         object.spec.?addresses == oldObject.spec.?addresses &&
         "dragoman.dev/address-in-use" in dyn(object).metadata.?finalizers.orValue([])
   validations:

@@ -10,7 +10,8 @@ from dragoman_addresses.controller._conflicts import DownNode
 from dragoman_addresses.controller._watches import block_record
 from dragoman_addresses.controller.claims import usages
 from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, IPAM_CLAIM, Owner, Reservation
+from dragoman_addresses.pool._identity import machine_instance
+from dragoman_addresses.pool._reservations import ADDRESS_RESERVATIONS, IPAM_CLAIM, MACHINE_INSTANCE, Owner, Reservation
 from dragoman_addresses.pool.blocks import ADDRESS_BLOCKS
 from dragoman_addresses.spec import Pool, StoredPool
 from dragoman_hookspecs import Cause, ExplainSubject, JsonObject, ObjectReader
@@ -71,7 +72,7 @@ def _is_exhausted(status: JsonObject) -> bool:
 
 def _reservations(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Iterator[Reservation]:
     ipam_claim = text_at(parameters, "ipamClaim", "name")
-    if not (ipam_claim or pool.stable):
+    if not (ipam_claim or pool.stable or machine_instance(request.subject)):
         return
     for reservation in map(Reservation, request.objects.list(ADDRESS_RESERVATIONS) or ()):
         is_near = reservation.pool == pool.name and reservation.namespace == request.subject["metadata"]["namespace"]
@@ -80,6 +81,8 @@ def _reservations(request: ExplainSubject, parameters: JsonObject, pool: Pool) -
 
 
 def _belongs_to_subject(owner: Owner, request: ExplainSubject, ipam_claim: str) -> bool:
+    if owner.kind == MACHINE_INSTANCE:
+        return owner == machine_instance(request.subject)
     if owner.kind == IPAM_CLAIM:
         return owner.name == ipam_claim
     candidates = request.claims if owner.ordinal is None else [request.subject]

@@ -10,6 +10,7 @@ from dragoman_hookspecs import ApiRefused, CheckStandby, DeviceError, DragomanEr
 from plugins.addresses.tests.integration.ipam_claims import NAME, PATH, create_claim, owner, set_phase, status
 from tests.objects.addresses import NODES, OUT_OF_SERVICE, address_pool
 
+from .guests import end, holders
 from .whereabouts import Whereabouts
 from .world import PODS, Filtered, until
 
@@ -37,16 +38,6 @@ def run(world, agent, pod, node, **options):
     lease = agent.assign(request(world, pod, node, **options))
     set_phase(world, pod, "Running")
     return lease
-
-
-def holders(world):
-    return [each.node for body in world.api.list(RESERVATIONS) for each in Reservation(body).holders]
-
-
-def end(world, agent, lease, pod, remaining):
-    set_phase(world, pod, "Succeeded")
-    agent.release(lease)
-    until(lambda: holders(world) == remaining, f"{pod} has released the addresses")
 
 
 def migrating(world):

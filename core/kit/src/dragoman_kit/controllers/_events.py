@@ -11,18 +11,25 @@ from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
 from dragoman_kit.timestamps import format_time
 
 _MAX_MESSAGE = 1024
+_CONTROLLER = "dragoman-controller"
 
 
 def warn(
-    cluster: Cluster, subject: JsonObject, reason: str, message: str, *, annotations: Mapping[str, str] | None = None
+    cluster: Cluster,
+    subject: JsonObject,
+    reason: str,
+    message: str,
+    *,
+    annotations: Mapping[str, str] | None = None,
+    component: str = _CONTROLLER,
 ) -> None:
     """Write a warning event, unless the same one still exists. Raises ``DragomanError``.
 
     ``subject`` is an object reference: ``apiVersion``, ``kind``, ``name``, ``uid`` and, if it has one, ``namespace``.
-    The event's ``annotations`` are for facts that a program needs.
+    The event's ``annotations`` are for facts that a program needs. ``component`` is shown as its source.
     """
     digest = hashlib.sha256(repr((subject["uid"], reason, message)).encode()).hexdigest()
-    event = _event(digest[:20], subject, "Warning", reason, message)
+    event = _event(digest[:20], subject, "Warning", reason, message) | {"source": {"component": component}}
     if annotations:
         event["metadata"]["annotations"] = dict(annotations)
     try:
@@ -48,7 +55,7 @@ def _event(suffix: str, subject: JsonObject, type_: str, reason: str, message: s
         "type": type_,
         "reason": reason,
         "message": message[:_MAX_MESSAGE],
-        "source": {"component": "dragoman-controller"},
+        "source": {"component": _CONTROLLER},
         "count": 1,
         "firstTimestamp": now,
         "lastTimestamp": now,

@@ -14,6 +14,7 @@ from dragoman_addresses.cni._source import Source, source_error
 from dragoman_addresses.cni.background import BackgroundAdd
 from dragoman_addresses.cni.journal import Journal
 from dragoman_addresses.cni.protocol import NO_NETNS, Invocation
+from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.settings import CniNetwork, CniSettings
 from dragoman_hookspecs import (
     AddressLease,
@@ -21,9 +22,11 @@ from dragoman_hookspecs import (
     AssignedAddresses,
     AttachAddresses,
     AttachPending,
+    Cluster,
     Context,
     DetachAddresses,
     DeviceError,
+    DragomanError,
     RecoverAddresses,
     ReleaseAddresses,
     hookimpl,
@@ -40,6 +43,8 @@ class CniProvider:
     """Serves ``addressFrom: {cni: NAME}``. The lease's ID is the CNI container ID."""
 
     def __init__(self, context: Context, settings: CniSettings) -> None:
+        self._context = context
+        self._cluster: Cluster | None = None
         self._logger = context.logger
         self._networks = {network.name: network for network in settings.networks}
         self._journal = Journal(context.state_dir / "cni")
@@ -54,6 +59,7 @@ class CniProvider:
     @hookimpl
     def recover_addresses(self, request: RecoverAddresses) -> None:
         """Release what no lease names, and restore the journal if the state folder was lost."""
+        self._cluster = request.cluster
         recorded = self._journal.ids()
         for orphan in recorded - {lease.id for lease in request.leases}:
             self._try_delete(orphan)
@@ -72,6 +78,7 @@ class CniProvider:
             raise DeviceError(f"CNI network {network.name} does not allow namespace {namespace}; add it to namespaces")
         if (reference := request.allocation.parameters.ipam_claim) and reference.name:
             raise DeviceError(f"CNI network {network.name} cannot keep addresses for an IPAMClaim; use an AddressPool")
+        self._warn_guest(request)
         # Some plugins key an address by pod and interface, so two devices of a pod must never pass the same name.
         interface = request.allocation.parameters.pod_if_name or f"dra{lease.id[:12]}"
         state = {"interface": interface, "args": _args(request)}
@@ -146,6 +153,16 @@ class CniProvider:
             self._journal.delete(lease)
         except DeviceError as error:
             self._logger.warning("%s; it is retried when the agent next starts", error)
+
+    def _warn_guest(self, request: AssignAddresses) -> None:
+        try:
+            guest = GuestLink.find(self._context, self._cluster, request) if self._cluster else None
+        except DragomanError as error:
+            self._logger.warning("cannot check whether pod %s runs a virtual machine: %s", request.pod_name, error)
+            return
+        if guest:
+            cause = "a CNI IPAM plugin assigns it, and releases it with this pod"
+            guest.warn(cause, "use an AddressPool, or a whereabouts range in a Multus definition")
 
     def _network(self, lease: AddressLease) -> CniNetwork:
         if (name := Source.of(lease.source).network) not in self._networks:

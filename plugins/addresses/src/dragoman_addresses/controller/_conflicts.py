@@ -16,8 +16,10 @@ from dragoman_addresses import ipset
 from dragoman_addresses.controller._wiring import Wiring
 from dragoman_addresses.controller.claims import Usage
 from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, SPEC_KEY, STATE_KEY
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import Problem
+from dragoman_kit.json_access import text_at
 from dragoman_kit.nodes import NodeState
 from dragoman_kit.wording import some
 
@@ -163,7 +165,9 @@ def _among(usages: list[Usage]) -> Iterator[Duplicate]:
 
 
 def _migrates(one: Usage, other: Usage) -> bool:
-    """Nodes give the address of an IPAMClaim to a second pod only as the target of a migration."""
+    """Nodes give the address of a virtual machine to a second pod only as the target of a migration."""
+    if text_at(one.state, SPEC_KEY, "owner", "kind") == MACHINE_INSTANCE:
+        return one.state.get(STATE_KEY) == other.state.get(STATE_KEY)
     first, second = ((each.namespace, each.pool, each.ipam_claim) for each in (one, other))
     return bool(one.ipam_claim) and first == second
 

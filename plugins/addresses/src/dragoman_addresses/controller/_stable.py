@@ -15,6 +15,7 @@ from dragoman_addresses.pool._ipam_claims import ipam_claim_path
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
     KIND,
+    MACHINE_INSTANCE,
     Holder,
     Reservation,
     find,
@@ -129,7 +130,10 @@ class Reservations:
     def _check_owner(self, reservation: Reservation, waited: float) -> bool:
         """Delete an unused reservation that nobody will ask for. Returns whether the retention time is running."""
         owner, namespace, retention = reservation.owner, reservation.namespace, self._settings.retention_seconds
-        if owner.kind == IPAM_CLAIM:
+        if owner.kind == MACHINE_INSTANCE:
+            unwanted = True
+            retention = 0
+        elif owner.kind == IPAM_CLAIM:
             unwanted = find(self._cluster, ipam_claim_path(namespace, owner.name)) is None
         elif owner.ordinal is None:
             unwanted = find_claim(self._cluster, namespace, owner.name) is None

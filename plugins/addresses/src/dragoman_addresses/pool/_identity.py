@@ -6,7 +6,14 @@ import hashlib
 import re
 from typing import NamedTuple
 
-from dragoman_addresses.pool._reservations import Owner, Reservation, find_claim, find_pod, new_reservation
+from dragoman_addresses.pool._reservations import (
+    MACHINE_INSTANCE,
+    Owner,
+    Reservation,
+    find_claim,
+    find_pod,
+    new_reservation,
+)
 from dragoman_hookspecs import Allocation, AssignAddresses, Cluster, DeviceError, JsonObject
 
 _POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
@@ -14,24 +21,27 @@ _MEMBER_LABEL = "statefulset.kubernetes.io/pod-name"
 
 
 class Identity(NamedTuple):
-    """A device's reservation as it would be created, and the ``instance`` of its ``Holder``."""
+    """A device's reservation as it would be created, and the ``instance`` of its ``Holder``.
+
+    ``is_of_kubevirt``: KubeVirt has chosen the name of its IPAMClaim, so the user cannot name another.
+    """
 
     blank: Reservation
     instance: str = ""
+    is_of_kubevirt: bool = False
 
 
 def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identity | None:
     """Return the identity of a device in a stable pool, or None if it has no lasting one."""
     allocation = request.allocation
     namespace = allocation.claim_namespace
-    claim = find_claim(cluster, namespace, allocation.claim_name)
-    if claim is None or claim["metadata"]["uid"] != allocation.claim_uid:
-        raise DeviceError(f"claim {namespace}/{allocation.claim_name} was deleted while it was prepared")
+    claim = read_claim(cluster, allocation)
     metadata, device = claim["metadata"], _device(claim, allocation, driver)
     if not (metadata.get("generateName") or any(each["kind"] == "Pod" for each in owners(claim))):
         owner = Owner(kind="ResourceClaim", name=allocation.claim_name)
     elif (pod := find_pod(cluster, namespace, request.pod_name)) and (member := stateful_set_member(pod)):
-        owner, device = member, f"{_pod_claim_name(pod, claim)}/{device}"
+        owner = member
+        device = device_in_pod(pod, claim, allocation, driver)
     else:
         return None
     pool = request.lease.source
@@ -40,9 +50,36 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
     return Identity(new_reservation(name, pool, namespace, owner, device))
 
 
+def read_claim(cluster: Cluster, allocation: Allocation) -> JsonObject:
+    """Return the claim that is being prepared. Raises ``DragomanError``."""
+    namespace = allocation.claim_namespace
+    claim = find_claim(cluster, namespace, allocation.claim_name)
+    if claim is None or claim["metadata"]["uid"] != allocation.claim_uid:
+        raise DeviceError(f"claim {namespace}/{allocation.claim_name} was deleted while it was prepared")
+    return claim
+
+
+def device_in_pod(pod: JsonObject, claim: JsonObject, allocation: Allocation, driver: str) -> str:
+    """Return a name for the device that is the same in all pods from one template."""
+    return f"{_pod_claim_name(pod, claim)}/{_device(claim, allocation, driver)}"
+
+
 def owners(body: JsonObject) -> list[JsonObject]:
     """Return an object's owner references."""
     return body["metadata"].get("ownerReferences") or []
+
+
+def is_kubevirt(owner: JsonObject, kind: str) -> bool:
+    """Return whether an owner reference names that kind of KubeVirt, in any version."""
+    return (owner.get("apiVersion", "").partition("/")[0], owner.get("kind")) == ("kubevirt.io", kind)
+
+
+def machine_instance(pod: JsonObject) -> Owner | None:
+    """Return the VirtualMachineInstance that owns a pod."""
+    for owner in owners(pod):
+        if is_kubevirt(owner, MACHINE_INSTANCE):
+            return Owner(kind=MACHINE_INSTANCE, name=owner["name"], uid=owner["uid"])
+    return None
 
 
 def stateful_set_member(pod: JsonObject) -> Owner | None:

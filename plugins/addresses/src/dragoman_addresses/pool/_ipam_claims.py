@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from http import HTTPStatus
 from typing import NamedTuple
 
-from dragoman_addresses.pool._identity import Identity, owners, stateful_set_member
+from dragoman_addresses.pool._identity import Identity, is_kubevirt, machine_instance, owners, stateful_set_member
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
     RESERVATIONS,
@@ -56,19 +56,23 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
     if not (reference and (name := reference.name)):
         return None
     claim, pool = _read(cluster, namespace, name), request.lease.source
-    network, theirs = reference.network or pool, (claim.get("spec") or {}).get("network")
-    if theirs and theirs != network:
-        raise DeviceError(f"IPAMClaim {name} is for the network {theirs!r}, not {network!r}; name another IPAMClaim")
     pod = find_pod(cluster, namespace, request.pod_name)
     if pod is None or pod["metadata"]["uid"] != request.pod_uid:
         raise DeviceError(f"pod {namespace}/{request.pod_name} was deleted while its claim was prepared")
     if owners(claim) and not any(_belongs_to(pod, each) for each in owners(claim)):
         names = " and ".join(f"{each['kind']} {each['name']}" for each in owners(claim))
         raise DeviceError(f"IPAMClaim {name} belongs to {names}, and this pod does not; name another IPAMClaim")
+    is_of_kubevirt = any(is_kubevirt(each, "VirtualMachine") for each in owners(claim))
+    network = reference.network or pool
+    theirs = (claim.get("spec") or {}).get("network")
+    if theirs and theirs != network:
+        advice = _advice_for_kubevirt(namespace, name) if is_of_kubevirt else "name another IPAMClaim"
+        raise DeviceError(f"IPAMClaim {name} is for the network {theirs!r}, not {network!r}; {advice}")
     owner = Owner(kind=IPAM_CLAIM, name=name, uid=claim["metadata"]["uid"])
     workload = _workload(pod, owner)
     reservation = reservation_name(driver, namespace, owner)
-    return Identity(new_reservation(reservation, pool, namespace, owner, workload.name), workload.instance)
+    blank = new_reservation(reservation, pool, namespace, owner, workload.name)
+    return Identity(blank, workload.instance, is_of_kubevirt)
 
 
 def reservation_name(driver: str, namespace: str, claim: Owner) -> str:
@@ -89,10 +93,13 @@ def inherit_restored(cluster: Cluster, blank: Reservation, driver: str) -> Reser
     return None
 
 
-def check_user(stored: Reservation, blank: Reservation) -> None:
+def check_user(stored: Reservation, identity: Identity) -> None:
     """Raise ``DeviceError`` if another pool or workload has used the IPAMClaim before."""
+    blank = identity.blank
     advice = "name another IPAMClaim, or delete this one to give up its addresses"
     if stored.pool != blank.pool:
+        if identity.is_of_kubevirt:
+            advice = _advice_for_kubevirt(stored.namespace, stored.owner.name)
         raise DeviceError(f"{stored.owner} has addresses of AddressPool {stored.pool}, not {blank.pool}; {advice}")
     if stored.device != blank.device:
         user = stored.device or "pods without a controller"
@@ -139,12 +146,18 @@ def _belongs_to(pod: JsonObject, owner: JsonObject) -> bool:
     """A VirtualMachine owns the claim, and its VirtualMachineInstance, which has the same name, owns the pods."""
     if owner["uid"] in (pod["metadata"]["uid"], *(each["uid"] for each in owners(pod))):
         return True
-    instances = {each["name"] for each in owners(pod) if _is_kubevirt(each, "VirtualMachineInstance")}
-    return _is_kubevirt(owner, "VirtualMachine") and owner["name"] in instances
+    instance = machine_instance(pod)
+    return instance is not None and is_kubevirt(owner, "VirtualMachine") and owner["name"] == instance.name
 
 
-def _is_kubevirt(owner: JsonObject, kind: str) -> bool:
-    return (owner["apiVersion"].partition("/")[0], owner["kind"]) == ("kubevirt.io", kind)
+def _advice_for_kubevirt(namespace: str, claim: str) -> str:
+    """ipam-extensions never updates an IPAMClaim, and keeps its finalizer there as long as the machine exists."""
+    target = f"ipamclaim {claim} -n {namespace}"
+    patch = """--type=merge -p '{"metadata":{"finalizers":null}}'"""
+    return (
+        "set the virtual machine's networkName back; or, to give up the old addresses, stop the machine, run "
+        f"`kubectl patch {target} {patch}` and `kubectl delete {target}`, and start it"
+    )
 
 
 def _adopter(pod: JsonObject) -> str:

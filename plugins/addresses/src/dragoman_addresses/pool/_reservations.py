@@ -4,7 +4,7 @@ Its name follows from the owner, so the API server keeps it unique. A node becom
 the version it read, so at most one node has the addresses. Each address is also an AddressBlock that belongs to the
 reservation instead of a node, which keeps every other agent, of any release, from assigning it.
 
-The reservation of an IPAMClaim has a second holder during a migration. That becomes the first when the first leaves,
+A virtual machine's reservation has a second holder during a migration. That becomes the first when the first leaves,
 so a program that knows only one holder still sees that the addresses are in use.
 
 A node creates a reservation without addresses, so one that has some in its first generation was restored from a
@@ -34,6 +34,7 @@ STATE_KEY = "reservation"
 SPEC_KEY = "reservationSpec"
 """Key of what a node needs to recreate the reservation. Leases from before 0.1.4 lack it."""
 IPAM_CLAIM = "IPAMClaim"
+MACHINE_INSTANCE = "VirtualMachineInstance"
 SECOND_LABEL = "dragoman.dev/second-holder"
 RESTORED_LABEL = "dragoman.dev/restored-for"
 """Its value is the namespace."""
@@ -192,9 +193,9 @@ class Reservation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Owner:
-    """A ``ResourceClaim``, one ordinal of a ``StatefulSet``, or an ``IPAMClaim``.
+    """A ``ResourceClaim``, one ordinal of a ``StatefulSet``, an ``IPAMClaim``, or a ``VirtualMachineInstance``.
 
-    Only the last has a ``uid``. The others keep their addresses when they are recreated.
+    Only the last two have a ``uid``. The others keep their addresses when they are recreated.
     """
 
     kind: str
@@ -207,8 +208,13 @@ class Owner:
         """The name of the pod or the claim."""
         return self.name if self.ordinal is None else f"{self.name}-{self.ordinal}"
 
+    @property
+    def can_migrate(self) -> bool:
+        """Whether it stands for a virtual machine."""
+        return self.kind in (IPAM_CLAIM, MACHINE_INSTANCE)
+
     def __str__(self) -> str:
-        noun = IPAM_CLAIM if self.kind == IPAM_CLAIM else "claim" if self.ordinal is None else "pod"
+        noun = self.kind if self.can_migrate else "claim" if self.ordinal is None else "pod"
         return f"{noun} {self.instance}"
 
 

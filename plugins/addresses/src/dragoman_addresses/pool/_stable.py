@@ -16,7 +16,6 @@ from dragoman_addresses.pool._ip_pools import IpPoolReader
 from dragoman_addresses.pool._ipam_claims import check_one_interface, check_user, inherit_restored, is_migration
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._reservations import (
-    IPAM_CLAIM,
     RESERVATIONS,
     SECOND_LABEL,
     SPEC_KEY,
@@ -52,6 +51,10 @@ _WATCH_RETRY_SECONDS = 2.0
 _LONGEST_DELAY = 300.0
 _ENDED_KEPT = 4096
 _LEFTOVERS = "the address reservations of this node"
+
+
+class CrdOutdated(DeviceError):
+    """The CRD of reservations is missing, or its schema refuses this one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -117,18 +120,20 @@ class StableAddresses:
         try:
             found = read_reservation(self._cluster, blank.name)
             found = found or inherit_restored(self._cluster, blank, self._driver) or blank
-            check_user(found, blank)
+            check_user(found, identity)
             reservation = self._hold(found, holder)
         except ApiRefused as error:
             if error.status not in _NOT_SET_UP:
                 raise
             advice = "install the AddressReservation CRD and the agent's rights to it"
-            raise DeviceError(f"{pool.title} cannot keep addresses: {error}; {advice}") from error
+            # An API server that is starting denies everything, so a 403 shows nothing about the CRD.
+            refusal = DeviceError if error.status == HTTPStatus.FORBIDDEN else CrdOutdated
+            raise refusal(f"{pool.title} cannot keep addresses: {error}; {advice}") from error
         shared = len(reservation.holders) > 1
         addresses = _in_use(reservation, pool) if shared else self._choose(reservation, pool, choices)
         assigned = pool.configuration(addresses)
         # A guest has a MAC of its own. With that of the source, a target would draw the traffic to its switch port.
-        mac = None if blank.owner.kind == IPAM_CLAIM else reservation.mac
+        mac = None if blank.owner.can_migrate else reservation.mac
         state = assigned.state | {STATE_KEY: blank.name, SPEC_KEY: blank.body["spec"] | {"mac": reservation.mac}}
         answer = self._assigned[holder.lease] = replace(assigned, mac=mac, shared=shared, state=state)
         return answer

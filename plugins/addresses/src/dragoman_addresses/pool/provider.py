@@ -12,11 +12,12 @@ from http import HTTPStatus
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool import _ipam_claims, _known
+from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
 from dragoman_addresses.pool._ip_pools import IpPoolReader, container_id
 from dragoman_addresses.pool._requested import requested
-from dragoman_addresses.pool._reservations import STATE_KEY
-from dragoman_addresses.pool._stable import Choices, StableAddresses
+from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, STATE_KEY
+from dragoman_addresses.pool._stable import Choices, CrdOutdated, StableAddresses
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
 from dragoman_addresses.pool._whereabouts import Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
@@ -110,6 +111,7 @@ class _Session:
         # Stable addresses are in blocks of their own.
         leases = {lease: addresses_of(each) for lease, each in answers.items() if STATE_KEY not in each.state}
         self.idle = idle
+        self._context = context
         self._logger = context.logger
         self._cluster = cluster
         self._driver = context.driver_name
@@ -136,9 +138,18 @@ class _Session:
         threading.Thread(target=self._run, name="dragoman address blocks", daemon=True).start()
 
     def assign(self, request: AssignAddresses, timeout: float) -> AssignedAddresses:
+        guest = GuestLink.find(self._context, self._cluster, request)
+        assigned = self._wait_for_addresses(request, guest, timeout)
+        if guest:
+            guest.warn_unless_kept(assigned)
+        return assigned
+
+    def _wait_for_addresses(
+        self, request: AssignAddresses, guest: GuestLink | None, timeout: float
+    ) -> AssignedAddresses:
         identity = functools.cache(lambda: identify(self._cluster, request, self._driver))
         all_pools = functools.cache(self._cache.all_pools)
-        attempt = functools.partial(self._assign, request, identity, all_pools)
+        attempt = functools.partial(self._assign, request, identity, guest, all_pools)
         deadline = time.monotonic() + _SHUTDOWN_WAIT
         try:
             return self._waiters.retry(attempt, timeout)
@@ -153,6 +164,7 @@ class _Session:
         self,
         request: AssignAddresses,
         identity: Callable[[], Identity | None],
+        guest: GuestLink | None,
         all_pools: Callable[[], list[StoredPool]],
     ) -> AssignedAddresses:
         with self._open():
@@ -164,7 +176,7 @@ class _Session:
                 "not reserved yet; check that dragoman controller runs"
             )
         try:
-            return self._assign_from(pool, request, identity)
+            return self._assign_from(pool, request, identity, guest)
         except Exhausted as error:
             # A pool is not low while the controller is down, or if whereabouts has most of its addresses.
             controller_asks = pool.low and pool.other_gateways is not None
@@ -176,21 +188,36 @@ class _Session:
             raise
 
     def _assign_from(
-        self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None]
+        self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None], guest: GuestLink | None
     ) -> AssignedAddresses:
         held, routers = _known.held(request, pool), _known.routers(request, pool)
         wanted = requested(request, pool, held)
         routers -= IpSet.of(wanted.values())
-        claimed = _ipam_claims.identify(self._cluster, request, self._driver)
-        if lasting := claimed or (identity() if pool.stable else None):
+        if lasting := self._lasting_identity(pool, request, identity, guest):
             used = IpSet.of(self._allocator.used(pool.network))
             choices = Choices(requested=wanted, held=held, avoided=IpSet((*routers.intervals, *used.intervals)))
-            return self._stable.assign(request, lasting, pool, choices)
+            try:
+                return self._stable.assign(request, lasting, pool, choices)
+            except CrdOutdated:
+                if lasting.blank.owner.kind != MACHINE_INSTANCE:
+                    raise
         with self._open():
             self._sources[request.lease.id] = pool.name
             allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted)
             addresses = self._whereabouts.assign(pool.without(held).without(routers), allocate)
             return pool.configuration(addresses)
+
+    def _lasting_identity(
+        self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None], guest: GuestLink | None
+    ) -> Identity | None:
+        # An IPAMClaim that a running guest has gained counts from its next start.
+        if guest and guest.is_reserved():
+            return guest.identity()
+        if claimed := _ipam_claims.identify(self._cluster, request, self._driver):
+            return claimed
+        if pool.stable and (stable := identity()):
+            return stable
+        return guest.identity() if guest else None
 
     @contextlib.contextmanager
     def _open(self) -> Iterator[None]:

@@ -1,0 +1,117 @@
+"""The pods of KubeVirt's virtual machines. A guest takes its addresses along when it migrates to a new pod.
+
+Both pods have the same VirtualMachineInstance as their owner, so its UID names the reservation. A restart creates
+another instance, which is why the reservation ends with its last holder. No object of KubeVirt is read.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import json
+from dataclasses import dataclass
+
+from dragoman_addresses.pool._identity import Identity, device_in_pod, machine_instance, read_claim
+from dragoman_addresses.pool._reservations import (
+    STATE_KEY,
+    Owner,
+    find_claim,
+    find_pod,
+    new_reservation,
+    read_reservation,
+)
+from dragoman_hookspecs import AssignAddresses, AssignedAddresses, Cluster, Context, DragomanError, JsonObject, api_path
+from dragoman_kit.claims import claim_names
+from dragoman_kit.controllers import warn
+from dragoman_kit.json_access import object_at, text_at
+
+_REASON = "AddressNotPersistent"
+_TARGET_LABEL = "kubevirt.io/migrationJobUID"
+_COMMON_LABELS = ("kubevirt.io", "kubevirt.io/created-by")
+"""All pods of an instance have the same values for these."""
+_NETWORK_STATUS = "k8s.v1.cni.cncf.io/network-status"
+
+
+@dataclass(frozen=True, slots=True)
+class GuestLink:
+    """A device in the pod of a virtual machine. Methods raise ``DragomanError`` unless they say otherwise."""
+
+    context: Context
+    cluster: Cluster
+    request: AssignAddresses
+    pod: JsonObject
+    instance: Owner
+
+    @classmethod
+    def find(cls, context: Context, cluster: Cluster, request: AssignAddresses) -> GuestLink | None:
+        """Return None for any other pod."""
+        pod = find_pod(cluster, request.allocation.claim_namespace, request.pod_name)
+        if pod is None or pod["metadata"]["uid"] != request.pod_uid:
+            return None
+        instance = machine_instance(pod)
+        return cls(context, cluster, request, pod, instance) if instance else None
+
+    def identity(self) -> Identity:
+        """The pool is part of the name, because KubeVirt migrates a guest to move it to another network."""
+        allocation = self.request.allocation
+        driver = self.context.driver_name
+        pool = self.request.lease.source
+        device = self._interface or device_in_pod(self.pod, read_claim(self.cluster, allocation), allocation, driver)
+        key = (driver, pool, self._namespace, self.instance.kind, self.instance.uid, device)
+        digest = hashlib.sha256(repr(key).encode()).hexdigest()
+        name = f"{self._namespace}.{self.instance.name[:150].rstrip('.-')}.{digest[:12]}"
+        return Identity(new_reservation(name, pool, self._namespace, self.instance, device), self.instance.uid)
+
+    def is_reserved(self) -> bool:
+        """Return whether a pod holds the instance's own reservation for this interface."""
+        reservation = read_reservation(self.cluster, self.identity().blank.name)
+        return bool(reservation and reservation.holders)
+
+    def warn_unless_kept(self, assigned: AssignedAddresses) -> None:
+        """Warn if a pool's answer leaves the guest's addresses without a reservation."""
+        if STATE_KEY not in assigned.state:
+            cause = "the AddressReservation CRD is missing or refuses its reservation"
+            self.warn(cause, "apply this release's CRDs, then restart the virtual machine")
+        elif not assigned.shared and self._arrives_with_addresses():
+            cause = "the pod that it leaves has no reservation for it in this range"
+            self.warn(cause, f"restart the virtual machine, since this pod has {' and '.join(assigned.addresses)}")
+
+    def warn(self, cause: str, advice: str) -> None:
+        """Write an event on the pod. Never raises, because the pod starts in any case."""
+        link = self._interface or f"request {self.request.allocation.request}"
+        message = f"after a migration, another pod may get the guest's address on {link}, because {cause}; {advice}"
+        pod = {"namespace": self._namespace, "name": self.request.pod_name, "uid": self.request.pod_uid}
+        self.context.logger.warning("pod %s/%s: %s", self._namespace, self.request.pod_name, message)
+        with contextlib.suppress(DragomanError):
+            warn(self.cluster, {"apiVersion": "v1", "kind": "Pod"} | pod, _REASON, message, component="dragoman-agent")
+
+    @property
+    def _namespace(self) -> str:
+        return self.request.allocation.claim_namespace
+
+    @property
+    def _interface(self) -> str | None:
+        return self.request.allocation.parameters.pod_if_name
+
+    def _arrives_with_addresses(self) -> bool:
+        """Return whether a guest migrates into the pod, unless it gains this interface by doing so."""
+        labels = object_at(self.pod, "metadata", "labels")
+        if _TARGET_LABEL not in labels:
+            return False
+        common = {key: labels[key] for key in _COMMON_LABELS if key in labels}
+        for pod in self.cluster.list(api_path("/api/v1/namespaces", self._namespace, "pods", labels=common)):
+            if machine_instance(pod) == self.instance and text_at(pod, "status", "phase") == "Running":
+                return not self._interface or self._interface in self._interfaces_of(pod)
+        return True
+
+    def _interfaces_of(self, pod: JsonObject) -> set[str]:
+        """A pod that Multus serves has no claims, but the annotation."""
+        names = set()
+        with contextlib.suppress(ValueError, TypeError, RecursionError):
+            for entry in json.loads(text_at(pod, "metadata", "annotations", _NETWORK_STATUS)):
+                names.add(text_at(entry, "interface"))
+        for name in claim_names(pod):
+            claim = find_claim(self.cluster, self._namespace, name)
+            for device in object_at(claim, "status").get("devices") or ():
+                names.add(text_at(device, "networkData", "interfaceName"))
+        return names

@@ -1,0 +1,133 @@
+"""A guest keeps the addresses of any pool through its migrations."""
+
+import json
+
+import pytest
+
+from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.spec import POOLS
+from dragoman_hookspecs import CheckStandby, DeviceError, IpamClaim
+from tests.objects.addresses import address_pool
+
+from .guests import INSTANCE, end, launch, set_metadata, warnings
+from .ipam_claims import NAME, create_claim, owner, set_phase
+from .world import CLAIMS, PODS, Filtered, until
+
+ONLY = ("203.0.113.1/28", "2001:db8:1::1/64")
+
+
+@pytest.fixture
+def world(world):
+    ranges = {"cidr": "203.0.113.0/28", "end": "203.0.113.1"}, {"cidr": "2001:db8:1::/64", "end": "2001:db8:1::1"}
+    world.api.create(POOLS, address_pool("lan", *ranges))
+    return world
+
+
+def test_the_addresses_outlast_a_failed_and_a_finished_migration_and_end_with_the_last_pod(world):
+    world.controller()
+    a, b = map(world.agent, "ab")
+    source = launch(world, a, "source", "a")
+    end(world, b, launch(world, b, "failed", "b", is_target=True), "failed", ["a"])
+    target = launch(world, b, "target", "b", is_target=True)
+    assert source.assigned.addresses == target.assigned.addresses == ONLY
+    assert (source.assigned.mac, target.assigned.mac, target.assigned.shared) == (None, None, True)
+    assert b.call("check_standby", CheckStandby(lease=target))
+
+    end(world, a, source, "source", ["b"])
+    until(lambda: not b.call("check_standby", CheckStandby(lease=target)), "the target takes over")
+    with pytest.raises(DeviceError, match="is exhausted"):
+        launch(world, a, "other", "a", owner=None)
+
+    end(world, b, target, "target", [])
+    until(lambda: not (world.api.list(RESERVATIONS) or world.cidrs()), "the addresses are free")
+    assert launch(world, a, "other", "a", owner=None).assigned.addresses == ONLY
+    assert warnings(world) == {}
+
+
+@pytest.mark.parametrize(
+    "difference",
+    [
+        {"owner": owner("VirtualMachineInstance", uid="restarted")},
+        {"owner": owner("VirtualMachineInstance", api="example.com/v1")},
+        {"pod_if_name": "pod2"},
+        {"pool": "stable"},
+    ],
+)
+def test_another_instance_interface_or_pool_has_other_addresses(world, difference):
+    agent = world.agent("a")
+    first = launch(world, agent, "first", "a", pool="plain")
+    second = launch(world, agent, "second", "a", **{"pool": "plain"} | difference)
+    assert set(first.assigned.addresses).isdisjoint(second.assigned.addresses)
+
+
+def test_links_without_a_name_keep_their_addresses_by_position(world):
+    agent = world.agent("a")
+    found = []
+    for pod in ("source", "target"):
+        requests = world.schedule(pod, "a", owner=INSTANCE, count=2)
+        found.append([agent.assign(request).assigned.addresses for request in requests])
+        set_phase(world, pod, "Running")
+    assert found[0] == found[1]
+    assert len(set(found[0])) == 2
+
+
+def test_an_ipam_claim_that_a_running_guest_gains_does_not_change_its_addresses(world):
+    launch(world, world.agent("a"), "source", "a")
+    create_claim(world, owner("VirtualMachine"))
+    target = launch(world, world.agent("b"), "target", "b", is_target=True, ipam_claim=IpamClaim(name=NAME))
+    assert target.assigned.addresses == ONLY
+
+
+def served_by_multus(world):
+    world.schedule("source", "a", owner=INSTANCE)
+    set_metadata(
+        world, "source", annotations={"k8s.v1.cni.cncf.io/network-status": json.dumps([{"interface": "pod1"}])}
+    )
+    set_phase(world, "source", "Running")
+
+
+def served_by_an_earlier_agent(world):
+    (request,) = world.schedule("source", "a", owner=INSTANCE)
+    name = request.allocation.claim_name
+    claim = world.api.get(f"{CLAIMS}/{name}")
+    (result,) = claim["status"]["allocation"]["devices"]["results"]
+    device = {key: result[key] for key in ("driver", "pool", "device")}
+    claim["status"]["devices"] = [device | {"networkData": {"interfaceName": "pod1"}}]
+    world.api.update(f"{CLAIMS}/{name}/status", claim)
+    status = {"phase": "Running", "resourceClaimStatuses": [{"name": "nic", "resourceClaimName": name}]}
+    world.api.update(f"{PODS}/source/status", world.api.get(f"{PODS}/source") | {"status": status})
+
+
+@pytest.mark.parametrize("start_source", [served_by_multus, served_by_an_earlier_agent])
+@pytest.mark.parametrize(("interface", "warned"), [("pod1", ["target"]), ("hot-plugged", [])])
+def test_a_target_is_warned_if_the_source_has_the_link_without_a_reservation(world, start_source, interface, warned):
+    start_source(world)
+    assert not launch(world, world.agent("b"), "target", "b", is_target=True, pod_if_name=interface).assigned.shared
+    assert list(warnings(world)) == warned
+
+
+@pytest.mark.parametrize("status", [404, 422])
+def test_without_this_releases_crd_a_guest_starts_with_a_warning(world, status):
+    cluster = Filtered(world.api)
+    cluster.refuse(status, ["create"], RESERVATIONS)
+    assert launch(world, world.agent("a", cluster=cluster), "source", "a").assigned.addresses == ONLY
+    assert "apply this release's CRDs" in warnings(world)["source"]
+
+
+def test_a_target_that_is_denied_the_reservation_gets_no_other_address(world):
+    launch(world, world.agent("a"), "source", "a", pool="plain")
+    cluster = Filtered(world.api)
+    cluster.refuse(403, ["update"], RESERVATIONS)
+    with pytest.raises(DeviceError, match="cannot keep addresses"):
+        launch(world, world.agent("b", cluster=cluster), "target", "b", is_target=True, pool="plain")
+
+
+@pytest.mark.parametrize("network", ["lan", ""])
+def test_a_machine_that_moves_to_another_persistent_network_is_told_how(world, network):
+    create_claim(world, owner("VirtualMachine"), network=network)
+    agent = world.agent("a")
+    end(world, agent, launch(world, agent, "before", "a", ipam_claim=IpamClaim(name=NAME)), "before", [])
+    with pytest.raises(
+        DeviceError, match=r"stop the machine, run `kubectl patch ipamclaim web\.lan -n shop .*finalizers"
+    ):
+        launch(world, agent, "after", "a", pool="plain", ipam_claim=IpamClaim(name=NAME))
