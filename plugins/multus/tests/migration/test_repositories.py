@@ -216,3 +216,16 @@ def test_folders_of_unknown_namespaces_have_different_placeholders(report, folde
 def test_input_that_only_points_to_other_folders_gets_no_all_clear(convert, pointer):
     result = convert("--report", kustomization=pointer)
     assert (result.exit_code, "elsewhere" in result.stdout, "No Multus" in result.stdout) == (1, True, False)
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec"),
+    [
+        ("KubeVirt", {"configuration": {"migrations": {"network": "blue"}}}),
+        ("HyperConverged", {"liveMigrationConfig": {"network": "blue"}}),
+    ],
+)
+def test_the_namespace_of_kubevirt_s_migration_network_is_served(report, convert, kind, spec):
+    files = {"blue": BLUE, "operator": manifest(kind, spec=spec)}
+    assert report(**files)["values"]["multus"]["namespaces"] == ["apps"]
+    assert BLUE in list(documents.parse(convert(**files).stdout_bytes))

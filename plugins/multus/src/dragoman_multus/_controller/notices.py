@@ -51,8 +51,13 @@ def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:
             yield "ResourceLimitRemoved", message
     if differ(pod.text.networks, pod.requested, pod.template.namespace):
         message = f"its annotation {NETWORKS_ANNOTATION} was changed, but only a new pod gets other networks"
-        caveat = "A live migration keeps an address from a range only if this pod was created with its IPAMClaim"
-        yield "NetworkChangeNeedsNewPod", f"{message}: recreate the pod, or restart its virtual machine. {caveat}"
+        advice = "recreate the pod"
+        if pod.is_virtual_machine:
+            advice = (
+                "KubeVirt migrates the guest by itself for an added or changed network if its workloadUpdateMethods "
+                "has LiveMigrate; otherwise migrate or restart the virtual machine"
+            )
+        yield "NetworkChangeNeedsNewPod", f"{message}: {advice}"
     if pod.is_longhorn:
         message = "Longhorn deletes a pod whose nodeName was moved to an affinity, so its storage network needs Multus"
         yield "NeedsMultus", f"{message}: keep Multus and the chart value multus.coexist=true, and recreate the pod"

@@ -19,7 +19,7 @@ from dragoman_multus._controller.vf_counts import VfCounts
 from dragoman_multus._controller.watches import RequestText, Watches
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 from dragoman_multus._definition.network import NetworkName
-from dragoman_multus._pod import ipam_claims, link_sysctls, vf_count
+from dragoman_multus._pod import guests, ipam_claims, link_sysctls, vf_count
 from dragoman_multus._pod.annotation import parse_annotation
 from dragoman_multus._pod.claims import claim_spec
 from dragoman_multus._pod.quotas import replacement_key, unreplaced
@@ -111,6 +111,8 @@ class Requests:
         ]
         absent = [note for each in outcomes.values() for note in each.notes if isinstance(note, NotOffered)]
         notes = (*taken, *absent, *claim.notes, *map(ipam_claims.warning, unreferenced))
+        if for_guest:
+            notes = (*notes, *guests.migration_warnings(attachments, networks))
         return Request(text=text, spec=claim.spec, notes=notes, resources=frozenset(users), is_pending=is_pending)
 
     def _check_quotas(self, namespace: str, resource: str, outcomes: Mapping[NetworkName, Outcome]) -> None:

@@ -39,7 +39,7 @@ UNSET: Final = "namespace-is-unset"
 _KIND_IN_TEXT: Final = re.compile(rf"""^[^#\n]*\bkind"?: *["']?{DEFINITION}\b""", re.MULTILINE)
 _MAX_COMBINATIONS: Final = 64
 _NEEDS_RENDERING: Final = "is a template, or invalid YAML"
-_KUBEVIRT: Final = "a virtual machine gets no hot-plugged interfaces after the move"
+_KUBEVIRT: Final = "a virtual machine gets a hot-plugged interface through a live migration after the move"
 
 
 class Use(NamedTuple):

@@ -98,8 +98,9 @@ KUBEVIRT: Final = (
         "event NetworkChangeNeedsNewPod."
     ),
     (
-        "After such a change, restart the VM. Moved pods do not need the bridge marker. List definitions "
-        "with allowPersistentIPs in multus.leftToMultus until Multus is gone, or their VMs wait."
+        "Add LiveMigrate to KubeVirt's workloadUpdateMethods, so that it migrates the VM after a hot-plug, or restart "
+        "the VM. Moved pods do not need the bridge marker. List definitions with allowPersistentIPs in "
+        "multus.leftToMultus until Multus is gone, or their VMs wait."
     ),
 )
 CLUSTER_AUTOSCALER: Final = (

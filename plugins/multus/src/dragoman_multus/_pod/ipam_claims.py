@@ -44,7 +44,7 @@ def warning(network: NetworkName) -> Fault:
     """Return the note for a virtual machine without the reference, where the webhook could have added one."""
     return NotPersistent(
         "networks",
-        f"{network} has {KEY}, but this pod was created without {REFERENCE}, so it loses its address in a migration; "
+        f"{network} has {KEY}, but this pod was created without {REFERENCE}, so it loses its address at a restart; "
         f"check that KubeVirt's ipam-extensions runs and that {KEY} is at the top of the definition's configuration, "
         "then restart the virtual machine",
     )

@@ -22,12 +22,17 @@ RENDER_FIRST: Final = "pipe in the output of `kustomize build`, `flux build kust
 KEY_PATTERN: Final = r"cncf\\*\.io(?:/|~1)[Nn]etworks?(?![\w/-])"
 """The annotation's key and its near misses, also as a JSON patch or Helm's ``--set`` escapes it."""
 
-_ANY_REQUEST: Final = re.compile(rf"{KEY_PATTERN}|{DEFAULT_NETWORK}|networkName|provider\W+multus")
+_ANY_REQUEST: Final = re.compile(rf"{KEY_PATTERN}|{DEFAULT_NETWORK}|networkName|provider\W+multus|kubevirt\.io/")
 _KEY_IN_TEXT: Final = re.compile(
     rf"""^(?P<indent>[ ]*+)[^#\n]*?(?:{KEY_PATTERN}|{DEFAULT_NETWORK}|multus:[\s{{]+networkName)["']?[ ]*[:=](?!=)
     (?P<value>.*(?:\n(?:(?P=indent)[ ].*)?$)*)  # with the lines that are indented further""",
     re.MULTILINE | re.VERBOSE,
 )
+_MIGRATION_NETWORKS: Final = {
+    "KubeVirt": ("spec", "configuration", "migrations", "network"),
+    "HyperConverged": ("spec", "liveMigrationConfig", "network"),
+}
+"""By kind, the field that names a network for virt-handler's pods, which run in the object's namespace."""
 _COPIES: Final = ("managedFields", "kubectl.kubernetes.io/last-applied-configuration")
 _PATTERNS: Final = ("openAPIV3Schema", "validate", "match", "exclude")
 """Under these keys, schemas and admission policies describe the annotation without setting it."""
@@ -103,6 +108,8 @@ def _of_object(value: JsonObject) -> Iterator[Mention]:
     if name := text_at(value, "multus", "networkName"):
         is_default = value["multus"].get("default") is True
         yield Mention(path="multus.networkName", value=name, program="KubeVirt", replaces_eth0=is_default)
+    if (keys := _MIGRATION_NETWORKS.get(text_at(value, "kind"))) and (name := text_at(value, *keys)):
+        yield Mention(path=".".join(keys), value=name, program="virt-operator")
     if value.get("provider") == "multus":
         for role, selector in object_at(value, "selectors").items():
             listed = f"[{selector}]" if isinstance(selector, str) and selector.startswith("{") else selector
