@@ -95,7 +95,8 @@ def test_the_account_cannot_take_a_stable_address_or_a_block_from_another_node(c
 
 
 @pytest.mark.extended
-def test_in_a_migration_the_account_adds_and_removes_only_its_own_node(case: Case) -> None:
+@pytest.mark.parametrize("owner", ["IPAMClaim", "VirtualMachineInstance"])
+def test_in_a_migration_the_account_adds_and_removes_only_its_own_node(case: Case, owner: str) -> None:
     crd = f"--filename={DEPLOY / 'crds' / 'addressreservations.yaml'}"
     case.node.kubectl("apply", "--server-side", "--force-conflicts", crd)
     case.node.kubectl("wait", "--for=condition=Established", crd)
@@ -115,25 +116,25 @@ def test_in_a_migration_the_account_adds_and_removes_only_its_own_node(case: Cas
         changed = wanted | {"metadata": stored["metadata"] | wanted["metadata"]}
         account.request("PUT", account.path("AddressReservation", name), changed)
 
-    case.create(body("IPAMClaim", **theirs), body("ResourceClaim", **theirs))
+    case.create(body(owner, **theirs), body("ResourceClaim", **theirs))
     try:
         for refused in (
             body("ResourceClaim", **theirs, second=ours),
-            body("IPAMClaim", **ours),
-            body("IPAMClaim", **theirs, second={"nodeName": "third", "lease": "third"}),
-            body("IPAMClaim", **theirs | {"lease": "other"}, second=ours),
-            body("IPAMClaim", **theirs, second=ours, addresses=["192.0.2.9"]),
-            body("IPAMClaim", [], **theirs, second=ours),
+            body(owner, **ours),
+            body(owner, **theirs, second={"nodeName": "third", "lease": "third"}),
+            body(owner, **theirs | {"lease": "other"}, second=ours),
+            body(owner, **theirs, second=ours, addresses=["192.0.2.9"]),
+            body(owner, [], **theirs, second=ours),
         ):
             with pytest.raises(ApiError, match="of that node only"):
                 put(refused)
-        put(body("IPAMClaim", **theirs, second=ours))
-        case.api.patch("AddressReservation", "ipamclaim", {"spec": ours | {"second": theirs}})
+        put(body(owner, **theirs, second=ours))
+        case.api.patch("AddressReservation", owner.lower(), {"spec": ours | {"second": theirs}})
         with pytest.raises(ApiError, match="of that node only"):
-            put(body("IPAMClaim", **ours))
-        put(body("IPAMClaim", **theirs))
+            put(body(owner, **ours))
+        put(body(owner, **theirs))
     finally:
-        for name in ("ipamclaim", "resourceclaim"):
+        for name in (owner.lower(), "resourceclaim"):
             case.api.patch("AddressReservation", name, {"metadata": {"finalizers": None}})
             case.api.delete("AddressReservation", name)
 

@@ -2,12 +2,6 @@
 
 import contextlib
 import importlib
-import io
-import os
-import subprocess
-import sys
-import tarfile
-from pathlib import Path
 
 import pytest
 
@@ -16,28 +10,11 @@ from dragoman_addresses.spec import POOLS
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
 from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.pool.cluster import MemoryCluster
+from tests.compat.address_packages import package_of
 from tests.compat.releases import V0_1_3
 from tests.objects.addresses import NODES, address_pool, node_object
 
-ROOT = Path(__file__).parents[2]
-SOURCES = "plugins/addresses/src/dragoman_addresses"
 SUBNET, ALL = "192.0.2.0/29", [f"192.0.2.{host}/29" for host in range(1, 7)]
-
-
-def package_of(commit, tmp_path_factory):
-    """Yield a released package, under another name."""
-    name = f"addresses_{commit}"
-    archive = subprocess.run(["git", "archive", f"{commit}:{SOURCES}"], cwd=ROOT, capture_output=True, check=False)
-    if archive.returncode:
-        (pytest.fail if os.environ.get("CI") else pytest.skip)("the release is not in this checkout's history")
-    folder = tmp_path_factory.mktemp("released")
-    with tarfile.open(fileobj=io.BytesIO(archive.stdout)) as files:
-        for each in filter(tarfile.TarInfo.isfile, files):
-            (path := folder / name / each.name).parent.mkdir(parents=True, exist_ok=True)
-            path.write_bytes(files.extractfile(each).read().replace(b"dragoman_addresses", name.encode()))
-    sys.path.append(str(folder))
-    yield importlib.import_module(name)
-    sys.path.remove(str(folder))
 
 
 @pytest.fixture(scope="module")

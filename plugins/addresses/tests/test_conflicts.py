@@ -204,3 +204,15 @@ def test_a_node_that_is_down_changes_the_advice_unless_two_other_pods_have_the_a
     found = conflicts(*(static(f"on-{node}", node=node) for node in nodes))
     (problem,) = problems(found.duplicates(), {"b": NodeState(name="b", ready="Unknown")}.get)
     assert advice in problem.advice
+
+
+@pytest.mark.parametrize(
+    ("kind", "second", "count"),
+    [("VirtualMachineInstance", "web", 0), ("VirtualMachineInstance", "db", 2), ("StatefulSet", "web", 2)],
+)
+def test_only_the_pods_of_one_guest_may_share_a_reservation(kind, second, count):
+    claims = [pooled("x"), pooled("y", node="b")]
+    for body, name in zip(claims, ("web", second), strict=True):
+        state = body["status"]["devices"][0]["data"]["addresses"]["state"]
+        state.update(reservation=name, reservationSpec={"owner": {"kind": kind}})
+    assert len(list(conflicts(*claims).duplicates())) == count

@@ -4,9 +4,12 @@ import json
 
 import pytest
 
+from dragoman_addresses import cni_provider
 from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.settings import CniNetwork, CniSettings
 from dragoman_addresses.spec import POOLS
-from dragoman_hookspecs import CheckStandby, DeviceError, IpamClaim
+from dragoman_hookspecs import CheckStandby, DeviceError, IpamClaim, RecoverAddresses
+from dragoman_testkit.contract.addresses import RunningProvider
 from tests.objects.addresses import address_pool
 
 from .guests import INSTANCE, end, launch, set_metadata, warnings
@@ -131,3 +134,15 @@ def test_a_machine_that_moves_to_another_persistent_network_is_told_how(world, n
         DeviceError, match=r"stop the machine, run `kubectl patch ipamclaim web\.lan -n shop .*finalizers"
     ):
         launch(world, agent, "after", "a", pool="plain", ipam_claim=IpamClaim(name=NAME))
+
+
+def test_with_a_cni_plugin_a_guest_starts_with_a_warning(world, tmp_path):
+    binary = tmp_path / "ipam"
+    binary.write_text("""#!/bin/sh\necho '{"ips": [{"address": "192.0.2.9/24"}]}'\n""")
+    binary.chmod(0o755)
+    settings = CniSettings(networks=(CniNetwork(name="lan", binary=binary),))
+    agent = RunningProvider(cni_provider, world.context("a"), settings, "lan")
+    agent.call("recover_addresses", RecoverAddresses(leases=(), cluster=world.api))
+    launch(world, agent, "container", "a", owner=None)
+    assert launch(world, agent, "guest", "a").assigned.addresses == ("192.0.2.9/24",)
+    assert list(warnings(world)) == ["guest"]

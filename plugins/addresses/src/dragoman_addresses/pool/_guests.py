@@ -83,7 +83,13 @@ class GuestLink:
         pod = {"namespace": self._namespace, "name": self.request.pod_name, "uid": self.request.pod_uid}
         self.context.logger.warning("pod %s/%s: %s", self._namespace, self.request.pod_name, message)
         with contextlib.suppress(DragomanError):
-            warn(self.cluster, {"apiVersion": "v1", "kind": "Pod"} | pod, _REASON, message, component="dragoman-agent")
+            warn(
+                self.cluster,
+                {"apiVersion": "v1", "kind": "Pod"} | pod,
+                _REASON,
+                message,
+                component=self.context.driver_name,
+            )
 
     @property
     def _namespace(self) -> str:
