@@ -8,8 +8,9 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Sequence
 
+from dragoman.model.claims.sandboxes import LinkInPod
 from dragoman.model.devices.host_links import Topology
-from dragoman_hookspecs import Attached, DeviceError, ForeignLink, JsonObject, Link, LinkMissing, Netns
+from dragoman_hookspecs import Attached, DeviceError, ForeignLink, JsonObject, Link, LinkMissing, Netns, Record
 
 
 class _HeldNamespaces:
@@ -131,6 +132,15 @@ class MemoryLinks:
         if path != netns.path or not await self.same_netns(netns):
             return None
         return {"name": link.name, "identity": link.identity, "partial": True}, Attached(interface=name)
+
+    async def find_attached(self, record: Record) -> LinkInPod:
+        """Find a link by its identity or its name. No guest takes these links."""
+        assert record.netns is not None
+        target = record.prepared.target if record.prepared else None
+        if isinstance(target, Link) and (found := await self.find_inside(target, record.netns)):
+            return LinkInPod(seen=found[1])
+        has_name = record.attached and record.attached.interface in self.namespaces[record.netns.path]
+        return LinkInPod(seen=record.attached if has_name else None)
 
     async def restore(self, snapshot: JsonObject, netns: Netns | None) -> None:
         """Remember that core brought the link back."""

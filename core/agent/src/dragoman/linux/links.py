@@ -14,11 +14,13 @@ from dragoman.aio.threads import DaemonThreads
 from dragoman.linux.held_namespaces import HeldNamespaces
 from dragoman.linux.link_events import Removed, watch_removed_links
 from dragoman.linux.topology import read_topology
+from dragoman.model.claims.sandboxes import LinkInPod
 from dragoman.model.devices.host_links import Topology
-from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
+from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns, Record
 from dragoman_kit import netns, pod
 from dragoman_kit.host import HostView, host_addresses
 from dragoman_kit.netlink import Netlink, step, wire
+from dragoman_kit.pod._links import describe
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -111,6 +113,10 @@ class HostLinks:
         """
         return await self._run(pod.find_inside, link, namespace)
 
+    async def find_attached(self, record: Record) -> LinkInPod:
+        """Find an attached link in its pod. Raises ``ForeignLink`` or ``DeviceError``."""
+        return await self._run(_find_attached, record)
+
     async def restore(self, snapshot: JsonObject, namespace: Netns | None) -> None:
         """Return a link to the host and restore its snapshot. Succeeds if the link no longer exists.
 
@@ -140,6 +146,19 @@ class HostLinks:
 def _own() -> Netns:
     with step("look at the network namespace of this agent"):
         return netns.own()
+
+
+def _find_attached(record: Record) -> LinkInPod:
+    assert record.netns is not None
+    interface = record.attached.interface if record.attached else ""
+    with (
+        step(f"look for link {interface} in {record.netns.path}"),
+        netns.opened(record.netns) as handle,
+        Netlink.inside(handle) as inside,
+    ):
+        found = pod.find_attached(inside.links(), interface, record)
+        seen = describe(inside, found.link) if found.link else None
+    return LinkInPod(seen=seen, taken_by_guest=found.placeholder is not None)
 
 
 def _interfaces(namespace: Netns) -> Sequence[str]:

@@ -15,6 +15,7 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
 from dragoman.reconcile import link_steps, standby
 from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.decide import Presence
 from dragoman_hookspecs import (
     AttachPending,
     ContainerEdits,
@@ -100,15 +101,16 @@ async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox,
             taken[row.interface] = f"device {row.key.device} is to have that name too"
 
 
-async def is_present(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> bool:
-    """Return whether the link is in the pod. Its name or its identity is enough: the pod may change either."""
-    netns = _netns(context, attachment.sandbox)
+async def presence(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> Presence:
+    """Look for the link in its pod."""
+    _netns(context, attachment.sandbox)  # raises if the namespace is hidden
     context.links.held_namespaces.hold(row.key, attachment.netns)  # the previous run's hold ended with it
     if not isinstance(row.target, Link):
-        return True  # only its manager can tell
-    if attachment.interface in await context.links.interfaces(netns):
-        return True
-    return await context.links.find_inside(row.target, netns) is not None
+        return Presence.PRESENT  # only its manager can tell
+    found = await context.links.find_attached(context.record(row, attachment))
+    if found.seen:
+        return Presence.PRESENT
+    return Presence.GUEST_LINK_GONE if found.taken_by_guest else Presence.LINK_GONE
 
 
 async def detach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:

@@ -26,6 +26,8 @@ class Presence(enum.Enum):
     PRESENT = enum.auto()
     UNCHECKED = enum.auto()
     LINK_GONE = enum.auto()
+    GUEST_LINK_GONE = enum.auto()
+    """A virtual machine had the link and would not take a new one, so the attachment stays until its pod ends."""
     NAMESPACE_GONE = enum.auto()
     NAMESPACE_HIDDEN = enum.auto()
     """The agent cannot open the namespace, but nothing shows that it has ended."""
@@ -47,7 +49,7 @@ class Action(enum.StrEnum):
     UPDATE_CONSUMERS = "update consumers"
     """Store the claim's `reservedFor` in its rows."""
     VERIFY = "verify"
-    """Look for the link in the pod, by name or by identity."""
+    """Look for the link in the pod, by identity or by name."""
     CHECK = "check"
     """Call `verify_devices` and `verify_links`, and store that the device is lost, has drifted or has new addresses."""
     RESTORE = "restore"
@@ -259,6 +261,11 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
         Action.CLOSE_GUARD,
         "the repair of a protective link plugin's work has failed",
         lambda _, d: d.unprotected and d.guard_open is not False,
+    ),
+    DeviceRule(
+        Action.CLOSE_GUARD,
+        "a link that a virtual machine had taken is gone (it is neither detached nor restored)",
+        lambda _, d: d.presence is Presence.GUEST_LINK_GONE and d.guard_open is not False,
     ),
     ClaimRule(
         Action.WRITE_FILES,

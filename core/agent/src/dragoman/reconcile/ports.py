@@ -7,10 +7,10 @@ from typing import Protocol
 
 from dragoman.model.allocations.records import AllocationKey
 from dragoman.model.claims.claim import Claim, ClaimRef, NodeClaimsRead, PodDevice
-from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.claims.sandboxes import LinkInPod, Sandbox
 from dragoman.model.claims.status import ClaimStatus, Event
 from dragoman.model.devices.host_links import Topology
-from dragoman_hookspecs import Attached, ContainerEdits, JsonObject, Link, Netns
+from dragoman_hookspecs import Attached, ContainerEdits, JsonObject, Link, Netns, Record
 
 
 class ClaimSource(Protocol):
@@ -101,6 +101,9 @@ class Links(Protocol):
 
     async def find_inside(self, link: Link, netns: Netns) -> tuple[JsonObject, Attached] | None:
         """Find a link in a namespace by identity. Return what is left of its host side, and what the pod sees."""
+
+    async def find_attached(self, record: Record) -> LinkInPod:
+        """Find an attached link in its pod, which may have changed its name or its identity."""
 
     async def restore(self, snapshot: JsonObject, netns: Netns | None) -> None:
         """Return a link to the host as it was. A link that is gone for good is success."""

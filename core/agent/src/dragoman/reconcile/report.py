@@ -58,6 +58,13 @@ class Reporter:
         self._warn(row, "DeviceLost", f"{reason}; restoring it{advice}")
         self._publish(self._context.ledger.of_claim(self._uid))
 
+    def lost_by_guest(self, row: AllocationRow, reason: str) -> None:
+        """Report a lost link that is not restored."""
+        reason += "; its virtual machine cannot take a new link, so migrate or restart the machine"
+        if self._lost.get(row.key) != reason:
+            self._lost[row.key] = reason
+            self._warn(row, "DeviceLost", reason)
+
     def drifted(self, row: AllocationRow, differences: str) -> None:
         """Report that settings were changed. After a quick repair, only this shows that it happened."""
         self._warn(row, "DeviceDrifted", f"it was changed {drift_place(row)} ({differences}); repairing it")
@@ -77,16 +84,23 @@ class Reporter:
             self._context.status.report(self._uid, self._build_status, after=WRITE_DELAY)
 
     def report(
-        self, sandbox: Sandbox | None, failed: Mapping[Step, Failure], drifted: Mapping[AllocationKey, tuple[str, ...]]
+        self,
+        sandbox: Sandbox | None,
+        failed: Mapping[Step, Failure],
+        drifted: Mapping[AllocationKey, tuple[str, ...]],
+        gone: Collection[AllocationKey],
     ) -> None:
-        """Report the end of a pass. ``sandbox`` is the one that should have the devices."""
+        """Report the end of a pass. ``sandbox`` is the one that should have the devices.
+
+        ``gone`` are the devices whose link is lost although the ledger has them as attached.
+        """
         ledger = self._context.ledger
         rows = ledger.of_claim(self._uid)
         self._log(rows, failed)
         failed = {step: each for step, each in failed.items() if step.action not in (Action.REFUSE, Action.PREPARE)}
         absent = {row.key for row in rows if sandbox is not None and not is_available(row, ledger.attached(row.key))}
         self._drifted = drifted
-        self._lost = {key: reason for key, reason in self._lost.items() if key in absent}
+        self._lost = {key: reason for key, reason in self._lost.items() if key in absent or key in gone}
         self.problems = {row.key: problem for row in rows if (problem := self._problem(row, failed))}
         self.warnings = {row.key: self.warnings.get(row.key, ()) for row in rows if row.serves_pods}
         self._report_waiting(rows, sandbox, summarize(self._blocking_failures(rows, absent, failed)))

@@ -104,7 +104,8 @@ class Worker:
             except Exception as error:  # noqa: BLE001 - a bug in one step must not end the retries
                 outcome.failed[step] = Failure(error, step.device.device if step.device else "")
         outcome.rows, outcome.files = tuple(context.ledger.of_claim(self._uid)), self.observer.files
-        self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drifted)
+        gone = {device.key for device in state.devices if device.presence is Presence.GUEST_LINK_GONE}
+        self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drifted, gone)
         context.on_reconciled(self._uid)
 
     async def _claim_step(self, action: Action, state: ClaimState, request: Request, outcome: Outcome) -> None:
@@ -213,13 +214,18 @@ class Worker:
         observer = self.observer
         observer.record_link(row.key, Presence.PRESENT)
         try:
-            present = await attachment_steps.is_present(self._context, row, attachment)
+            presence = await attachment_steps.presence(self._context, row, attachment)
         except Exception:
             observer.invalidate_links(row.key)
             raise
-        if not present:
-            observer.record_link(row.key, Presence.LINK_GONE)
-            self.reporter.lost(row, f"interface {attachment.interface} disappeared from {attachment.sandbox}")
+        if presence is Presence.PRESENT:
+            return
+        observer.record_link(row.key, presence)
+        reason = f"interface {attachment.interface} disappeared from {attachment.sandbox}"
+        if presence is Presence.GUEST_LINK_GONE:
+            self.reporter.lost_by_guest(row, reason)
+        else:
+            self.reporter.lost(row, reason)
 
     async def _check(self, key: AllocationKey) -> None:
         observer, row = self.observer, self._context.ledger.allocation(key)

@@ -172,5 +172,5 @@ def publish_problems(warnings: Sequence[SliceWarning]) -> Iterator[Problem]:
 def claim_problems(failures: Iterable[tuple[ClaimRef, str]]) -> Iterator[Problem]:
     """Report the claims whose device cannot be attached, detached or freed, given as claim and failure."""
     for claim, failure in dict.fromkeys(failures):
-        advice = "it is retried; see the pod's events and dragoman allocations --verify"
+        advice = "the agent retries what it can; see the pod's events and dragoman allocations --verify"
         yield Problem(reason="ClaimFailing", message=f"{claim}: {failure}", advice=advice, claim=claim.uid)

@@ -2,12 +2,14 @@
 
 ``snapshot`` records the link on the host, ``move_in`` moves and configures it, and ``move_back`` restores the snapshot.
 ``open_link`` finds the link for a link plugin, in the pod or on the host.
+``find_attached`` finds it among the links of its pod, also when a virtual machine has taken it.
 ``LinkWatcher`` follows the state of links in pods.
 ``delete_inside`` deletes a link that was created in the pod.
 The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
 """
 
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
+from dragoman_kit.pod._attached import FoundLink, find_attached
 from dragoman_kit.pod._created import delete_inside
 from dragoman_kit.pod._leases import Leases
 from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
@@ -20,6 +22,7 @@ from dragoman_kit.pod._routing import FALLBACK_METRIC
 
 __all__ = [
     "FALLBACK_METRIC",
+    "FoundLink",
     "Leases",
     "LinkChanges",
     "LinkSnapshot",
@@ -27,6 +30,7 @@ __all__ = [
     "address_holders",
     "announce",
     "delete_inside",
+    "find_attached",
     "find_inside",
     "move_back",
     "move_in",

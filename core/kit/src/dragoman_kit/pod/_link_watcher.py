@@ -13,14 +13,13 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from dragoman_hookspecs import DeviceError, ForeignLink, Link, Record
+from dragoman_hookspecs import DeviceError, Link, Record
 from dragoman_kit import netns
 from dragoman_kit.hardware.queues import netns_id
 from dragoman_kit.host._view.part import link_index
 from dragoman_kit.netlink import LinkInfo, Netlink, parse_link, step
-from dragoman_kit.netlink._link_snapshot import as_snapshot
 from dragoman_kit.netlink._subscription import DELLINK, LINKS, Subscription
-from dragoman_kit.pod._open_link import find_target
+from dragoman_kit.pod._attached import find_attached
 
 _FAMILY = 16
 _MAX_EVENTS = 4096
@@ -81,7 +80,7 @@ class LinkWatcher:
     def _read(self, key: str, record: Record) -> tuple[LinkInfo, ...]:
         assert record.netns is not None
         with (
-            contextlib.suppress(DeviceError),  # the pod has ended
+            contextlib.suppress(DeviceError),  # the pod has ended, or has copied the identity
             step("read a link in its pod"),
             netns.opened(record.netns) as handle,
             Netlink.inside(handle) as pod,
@@ -110,11 +109,7 @@ class LinkWatcher:
 
 
 def _find(pod: Netlink, record: Record) -> LinkInfo | None:
-    """Its identity or its name is enough: the pod may change either."""
     target = record.prepared.target if record.prepared else None
     if not isinstance(target, Link) or record.attached is None:
         return None
-    with contextlib.suppress(ForeignLink):
-        if link := find_target(pod, target, as_snapshot(record.snapshot) if record.snapshot else None):
-            return link
-    return pod.link(record.attached.interface)
+    return find_attached(pod.links(), record.attached.interface, record).link

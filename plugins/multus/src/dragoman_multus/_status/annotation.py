@@ -18,14 +18,15 @@ DIVERTED: Final = "multus.dragoman.dev/default-network-status"
 
 def write(request: ReportPod, *, required: bool, logger: logging.Logger) -> None:
     """Write the annotation, unless the pod is gone. Raises ``DragomanError``."""
-    found, others = entries.of_pod(request)
-    if not found:
+    found = entries.of_pod(request)
+    if not found.entries:
         return
     path = api_path("/api/v1/namespaces", request.namespace, "pods", request.name, "status")
     try:
-        if others:
-            found += _of_multus(request.cluster.get(path), others)
-        annotations = {KEY: json.dumps(found, indent=4)}
+        listed = found.entries
+        if found.others or found.of_guest:
+            listed = _completed(found, request.cluster.get(path))
+        annotations = {KEY: json.dumps(listed, indent=4)}
         # The UID keeps a late write from a new pod of the same name.
         metadata = {
             "name": request.name,
@@ -47,11 +48,20 @@ def _is_gone(error: ApiRefused) -> bool:
     return replaced or error.status in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT)
 
 
-def _of_multus(pod: JsonObject, interfaces: Collection[str]) -> list[JsonObject]:
-    """Return the entries that Multus has written for these links."""
+def _completed(found: entries.PodEntries, pod: JsonObject) -> list[JsonObject]:
+    """Add what only the annotations know: the entries of Multus, and the gateways that went to a guest."""
     annotations = pod["metadata"].get("annotations") or {}
+    gateways = {}
+    for earlier in _entries_for(found.of_guest, annotations.get(KEY)):
+        if "gateway" in earlier:
+            gateways[earlier.get("interface")] = {"gateway": earlier["gateway"]}
+    own = [entry | gateways.get(entry.get("interface"), {}) for entry in found.entries]
+    return own + _entries_for(found.others, annotations.get(DIVERTED) or annotations.get(KEY))
+
+
+def _entries_for(interfaces: Collection[str], annotation: str | None) -> list[JsonObject]:
     try:
-        theirs = json.loads(annotations.get(DIVERTED) or annotations.get(KEY) or "[]")
+        theirs = json.loads(annotation or "[]")
     except (ValueError, RecursionError):
         return []
     listed = (each for each in theirs if isinstance(each, dict)) if isinstance(theirs, list) else ()

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+import contextlib
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from ipaddress import ip_interface
 from typing import Final
 
-from dragoman_hookspecs import Dns, JsonObject, PodDevice, ReportAs, ReportPod
+from dragoman_hookspecs import Dns, ForeignLink, JsonObject, PodDevice, ReportAs, ReportPod
 from dragoman_kit import netns, schema
 from dragoman_kit.hardware import pci, vfio
 from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.pod import FoundLink, find_attached
 
 DEFAULT_INTERFACE: Final = "eth0"
 """What containerd and CRI-O call the link of the cluster's network."""
@@ -27,17 +29,28 @@ class _Link:
     mtu: int | None = None
     addresses: Iterable[str] = ()
     gateways: Iterable[str] = ()
+    taken_by_guest: bool = False
 
 
-def of_pod(request: ReportPod) -> tuple[list[JsonObject], set[str]]:
-    """Return the entries of the default network and the devices, and the names of the pod's other links.
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PodEntries:
+    """``others`` names the pod's links that have no entry, and ``of_guest`` those that a virtual machine has taken."""
+
+    entries: Sequence[JsonObject] = ()
+    others: set[str] = field(default_factory=set)
+    of_guest: set[str] = field(default_factory=set)
+
+
+def of_pod(request: ReportPod) -> PodEntries:
+    """Return the entries of the default network and the devices.
 
     There are none if no device names a network. Raises ``DeviceError`` if the namespace cannot be read.
     """
     named = [(each, name) for each in request.devices if (name := each.record.allocation.parameters.report_as)]
     if not named:
-        return [], set()
+        return PodEntries()
     links = _read_links(request)
+    of_guest = {name for name, link in links.items() if link.taken_by_guest}
     found = list(_default_entry(links))
     for device, report_as in named:
         data = device.metadata.network_data or {}
@@ -46,7 +59,7 @@ def of_pod(request: ReportPod) -> tuple[list[JsonObject], set[str]]:
         # Under vfio there is no link, and the application applies the addresses.
         link = link or _Link(mac=data.get("hardwareAddress"), addresses=data.get("ips", ()), gateways=_gateways(device))
         found.append(_entry(report_as, interface, link) | _device_info(device))
-    return found, links.keys() - {DEFAULT_INTERFACE}
+    return PodEntries(entries=found, others=links.keys() - {DEFAULT_INTERFACE}, of_guest=of_guest)
 
 
 def _default_entry(links: Mapping[str, _Link]) -> Iterator[JsonObject]:
@@ -89,8 +102,28 @@ def _read_links(request: ReportPod) -> dict[str, _Link]:
         netns.opened(request.netns) as handle,
         Netlink.inside(handle) as netlink,
     ):
-        own = {each.record.attached.interface for each in request.devices if each.record.attached}
-        return {link.name: _read_link(netlink, link) for link in netlink.links() if link.name in own or _is_used(link)}
+        links = {}
+        for name, found in _find_links(request, netlink.links()):
+            if found.placeholder:
+                links[name] = replace(_read_link(netlink, found.placeholder), taken_by_guest=True)
+            elif found.link:
+                links[name] = _read_link(netlink, found.link)
+        return links
+
+
+def _find_links(request: ReportPod, links: Sequence[LinkInfo]) -> Iterator[tuple[str, FoundLink]]:
+    """Yield the devices' links under the names that they were attached as, and the other links that are in use."""
+    own = {each.record.attached.interface: each.record for each in request.devices if each.record.attached}
+    for name, record in own.items():
+        with contextlib.suppress(ForeignLink):
+            yield name, find_attached(links, name, record)
+    for link in links:
+        if link.name in own:
+            continue
+        if _is_used(link):
+            yield link.name, FoundLink(link=link)
+        elif (found := find_attached(links, link.name)).placeholder:
+            yield link.name, found
 
 
 def _is_used(link: LinkInfo) -> bool:

@@ -11,6 +11,7 @@ from typing import Final
 from dragoman.ledger.ledger import Ledger
 from dragoman_hookspecs import Netns
 from dragoman_kit import netns
+from dragoman_kit.pod._attached import guest_port
 
 LABELS: Final = ("namespace", "pod", "claim", "interface")
 COUNTERS: Final[Mapping[str, int]] = {
@@ -56,7 +57,8 @@ def read(links: Iterable[PodLink]) -> dict[str, dict[tuple[str, ...], int]]:
     samples: dict[str, dict[tuple[str, ...], int]] = {}
     table = functools.cache(_table)
     for link in links:
-        if row := table(link.netns).get(link.interface):
+        rows = table(link.netns)
+        if row := rows.get(guest_port(rows, link.interface) or link.interface):
             for counter, column in COUNTERS.items():
                 samples.setdefault(counter, {})[link.namespace, link.pod, link.claim, link.interface] = int(row[column])
     return samples

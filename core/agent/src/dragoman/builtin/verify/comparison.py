@@ -41,6 +41,7 @@ class _Evidence:
     attachment: AttachmentRow | None = None
     in_kernel: bool | None = None
     link: Attached | None = None
+    taken_by_guest: bool = False
     verified: Verified | None = None
     pods: list[str] = field(default_factory=list)
     entry: StatusEntry | None = None
@@ -93,10 +94,12 @@ class Verification:
             if not (each.row and each.attachment and each.attachment.attached and each.attachment.interface):
                 continue
             netns, attached = each.attachment.netns, each.attachment.attached
-            if isinstance(each.row.target, Link):
-                found = await links.find_inside(each.row.target, netns)
-                each.link = found[1] if found else None
-            elif await links.same_netns(netns) and attached.interface in await links.interfaces(netns):
+            has_namespace = await links.same_netns(netns)
+            if has_namespace and isinstance(each.row.target, Link):
+                found = await links.find_attached(self._context.record(each.row, each.attachment))
+                each.link = found.seen
+                each.taken_by_guest = found.taken_by_guest
+            elif has_namespace and attached.interface in await links.interfaces(netns):
                 each.link = attached
             each.in_kernel = each.link is not None
 
@@ -166,8 +169,9 @@ def _node_differences(each: _Evidence) -> Iterator[str]:
         yield "the ledger says attached, but the link is not in the pod"
     if loss := _loss(each):
         yield f"it is lost: {loss}"
-    yield from each.verified.drift if each.verified else ()
-    if each.link and each.attachment and (recorded := each.attachment.attached):
+    if each.verified and each.in_kernel is not False:
+        yield from each.verified.drift
+    if each.link and not each.taken_by_guest and each.attachment and (recorded := each.attachment.attached):
         if each.link.interface != recorded.interface:
             yield f"the link was attached as {recorded.interface} and is now {each.link.interface}"
         if lost := sorted(set(recorded.ips) - set(each.link.ips)):

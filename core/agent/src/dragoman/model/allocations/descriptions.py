@@ -134,7 +134,7 @@ def _network_ready(row: AllocationRow, attachment: AttachmentRow | None, finding
         return Condition(type="NetworkReady", status="False", reason="DeviceLost", message=row.failure)
     if row.device_nodes_only:
         return Condition(type="NetworkReady", status="True", reason="Available", message="containers can open it")
-    if attachment is not None:
+    if attachment is not None and not findings.lost:
         message = f"attached to {attachment.sandbox}"
         return Condition(type="NetworkReady", status="True", reason="Attached", message=message)
     reason = "LinkLost" if findings.lost else "AttachFailed" if problem else "NotAttached"

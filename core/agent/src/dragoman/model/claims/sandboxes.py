@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from dragoman_hookspecs import Attached
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sandbox:
@@ -38,6 +40,15 @@ class DeviceUse:
 
     device: str
     sandbox: Sandbox
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LinkInPod:
+    """An attached link as its pod has it now. ``seen`` is None if it is gone."""
+
+    seen: Attached | None = None
+    taken_by_guest: bool = False
+    """A virtual machine has its MAC and addresses, and would not take it again if it were restored."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
