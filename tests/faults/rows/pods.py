@@ -1,11 +1,11 @@
-"""A pod does not start."""
+"""A pod does not start, or loses its lease."""
 
 import json
 from functools import partial
 
 from dragoman_multus._pod.admission import admit
 from dragoman_testkit import netns
-from dragoman_testkit._dhcp_server import serving
+from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sysfs import add_symlink
 from tests.e2e import objects
 from tests.e2e.trial import UPLINK
@@ -200,6 +200,17 @@ async def dhcp_server_is_silent(node):
     yield
     server.change(address="192.0.2.50/24")
     await node.running("app")
+
+
+@fault("LeaseEnded", naming=["192.0.2.50", "has ended"])
+async def dhcp_server_stops(node):
+    with (await neighbour(node, "lan1")).entered():
+        server = node.resources.enter_context(serving("eth0", Offer(seconds=4)))
+    node.pod("app", "netdev", dhcp=True)
+    await node.running("app")
+    server.offer = None
+    yield
+    server.offer = Offer()
 
 
 @not_attached("cannot inherit", naming=["lan2", "192.0.2.50/24"])

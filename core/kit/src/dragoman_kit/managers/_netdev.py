@@ -45,6 +45,7 @@ from dragoman_kit.managers._shared_vlans import foreign_class_error
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 from dragoman_kit.netlink._link_snapshot import as_snapshot
 from dragoman_kit.pod import Leases, _autoconfigured, _links, move_back, move_in
+from dragoman_kit.pod._lease_problems import lease_problems
 
 S = TypeVar("S")
 
@@ -200,9 +201,11 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Report an attached link's new addresses, and what has become of its RDMA devices."""
-        now = (_autoconfigured.updated(each, _links.current(each, self.__leases)) for each in request.records)
-        results = [Verified(attached=each) for each in now]
+        """Report an attached link's new addresses or ended lease, and what has become of its RDMA devices."""
+        results = []
+        for record in request.records:
+            attached = _autoconfigured.updated(record, _links.current(record, self.__leases))
+            results.append(Verified(attached=attached, problems=lease_problems(record, self.__leases)))
         return Companions(self.context.host, self.__movers).verify(request.records, results)
 
     @hookimpl
