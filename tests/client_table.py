@@ -11,9 +11,10 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from tests.certificates import AUTHORITY, issue
 
-PATH = "/api/v1/namespaces"
+PATHS = {"GET": "/version", "POST": "/api/v1/namespaces"}
 CLOSE = "close the connection"
-_BODY = b'{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}'
+_BODY = b'{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}, "gitVersion": "v1.37.0"}'
+"""It passes for the answer of both paths."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -103,7 +104,7 @@ class _Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         answer = "404"
-        if self.path.startswith(PATH):
+        if self.path.startswith(PATHS[self.command]):
             self.server.requests += 1
             answer = next(self.server.answers, "200")
         if answer == CLOSE:

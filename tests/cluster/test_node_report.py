@@ -1,12 +1,18 @@
 """The NodeReport on a real API server, with the CRD, the rights and the node policy that ``deploy/`` ships."""
 
+import asyncio
 import json
 
 import pytest
 
+from dragoman.builtin.node_status.client import NodeReportClient
+from dragoman.kube.client.rest import KubeClient
+from dragoman_kit.heartbeats import Heartbeat
 from tests.cluster.harness import objects
+from tests.cluster.harness.driver.kubeconfig import access
 from tests.cluster.harness.nodes import files
 from tests.cluster.harness.nodes.container_runtime import CONTAINERD
+from tests.cluster.harness.nodes.node import fresh
 from tests.cluster.harness.nodes.parts import authority
 from tests.cluster.harness.programs import helm
 
@@ -53,3 +59,23 @@ def test_a_laptop_sees_an_allocation_a_fault_and_a_dead_agent(case, from_laptop)
     assert {"DeviceUnhealthy", "NoLeaderElection"} <= reasons()  # the pod passes for a controller without a Lease
     case.agent.kill()
     case.until(lambda: reasons() & {"AgentDown", "DeviceUnhealthy"} == {"AgentDown"}, "the report has expired")
+
+
+@pytest.mark.extended
+async def test_the_server_records_each_renewal_by_its_own_clock_and_a_candidates_apart(tmp_path):
+    with fresh(("etcd", "kube-apiserver")) as machine:
+        machine.kubectl("apply", CRD)
+        machine.kubectl("wait", "--for=condition=Established", "--timeout=120s", CRD)
+        machine.api.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}})
+        with machine.spaces.network():
+            async with KubeClient(access(machine, tmp_path, {"token": "admin"}), timeout=60) as client:
+
+                async def write(status):
+                    await asyncio.sleep(1.1)  # managedFields has whole seconds
+                    await NodeReportClient(client, node="n", driver="d").write(status)
+                    return Heartbeat.of(machine.api.get("NodeReport", "n.d"), "status")
+
+                first = await write({"renewTime": "2001-01-01T00:00:00Z"})
+                assert 0 <= first.age(client.server_time) <= 60
+                assert await write({"candidate": {"renewTime": "2001-01-01T00:00:01Z"}}) == first
+                assert (await write({"renewTime": "2001-01-01T00:00:02Z"})).time > first.time

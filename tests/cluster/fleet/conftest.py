@@ -5,7 +5,7 @@ import itertools
 import pytest
 
 from tests.cluster.harness.case import Case
-from tests.cluster.harness.nodes.cluster import fresh_cluster
+from tests.cluster.harness.nodes.cluster import LIKE_PRODUCTION, fresh_cluster
 from tests.cluster.harness.programs import agent_image
 from tests.cluster.harness.session import require_root, showing_logs
 
@@ -17,7 +17,10 @@ def session_cluster(request):
     """Three nodes with the agent's standard image and that of release 0.1.1."""
     require_root()
     images = [agent_image.archives() / f"{agent_image.STANDARD}.tar", agent_image.released_archive()]
-    with fresh_cluster(nodes=3, images=images) as cluster, showing_logs(request.session, cluster.nodes):
+    with (
+        fresh_cluster(nodes=3, images=images, like_production=LIKE_PRODUCTION) as cluster,
+        showing_logs(request.session, cluster.nodes),
+    ):
         yield cluster
 
 

@@ -10,7 +10,7 @@ import pytest
 from tests.chaos import kernel, processes, rules
 from tests.chaos.loop import Loop
 from tests.cluster.harness import objects
-from tests.cluster.harness.nodes import etcd, parts
+from tests.cluster.harness.nodes import etcd
 from tests.cluster.harness.projects import multus
 from tests.cluster.harness.scenarios import flows
 from tests.cluster.harness.waiting import until
@@ -137,7 +137,7 @@ def restore(cluster, outcome):
             handles = processes.open_handles(stack, cluster.nodes, role)
             processes.send(handles, signal.SIGSTOP)
             stack.callback(processes.send, handles, signal.SIGCONT)
-        for name in reversed(parts.CONTROL_PLANE):
+        for name in reversed(cluster.control_programs):
             machine.parts[name].end()
         etcd.restore(machine, bump_revision=outcome == "bumped")
         machine.repair()

@@ -87,7 +87,7 @@ def test_the_example_runs_where_the_parent_is_and_gets_a_lost_link_back(cluster,
         ping(case, pod, links[second if nodes[pod] == first else first][1])
         default, extra = status(case, pod)
         assert (default["default"], default["interface"]) == (True, "eth0")
-        assert default["ips"] == [case.pod(pod)["status"]["podIP"]]
+        assert default["ips"] == [entry["ip"] for entry in case.pod(pod)["status"]["podIPs"]]
         assert (extra["name"], extra["interface"], extra["mac"], *extra["ips"]) == (
             "default/storage",
             "net1",

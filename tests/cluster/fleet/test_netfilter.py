@@ -9,6 +9,7 @@ import pytest
 from tests.cluster.fleet import bridges
 from tests.cluster.harness import objects
 from tests.cluster.harness.nodes import files
+from tests.cluster.harness.nodes.cluster import LIKE_PRODUCTION
 from tests.cluster.harness.nodes.cluster_network import DOMAIN
 from tests.cluster.harness.programs import build
 from tests.cluster.harness.projects import multus
@@ -77,6 +78,7 @@ def expose(cluster, case, name, *, address=None):
     """Create a Service for a pod's eth0 or for an address, and return its spec once every node has its rules."""
     ports = [{"name": "open", "port": OPEN}, {"name": "http", "port": HTTP}]
     spec = {"type": "NodePort", "ports": ports, "selector": {} if address else {"app": name}}
+    spec["ipFamilyPolicy"] = "SingleStack" if address else "PreferDualStack"
     case.create({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": spec})
     if address:
         metadata = {"name": name, "labels": {"kubernetes.io/service-name": name}}
@@ -84,7 +86,8 @@ def expose(cluster, case, name, *, address=None):
         case.create(head | {"addressType": "IPv4", "endpoints": [{"addresses": [address]}], "ports": ports})
 
     def is_programmed(node):
-        return f"{case.namespace}/{name}:open -> " in node.run("iptables-save", "-t", "nat")
+        programs = ["iptables-save", "ip6tables-save"] if LIKE_PRODUCTION and not address else ["iptables-save"]
+        return all(f"{case.namespace}/{name}:open -> " in node.run(program, "-t", "nat") for program in programs)
 
     case.until(lambda: all(map(is_programmed, cluster.nodes)), f"kube-proxy has the Service {name}")
     return case.api.get("Service", name)["spec"]
@@ -225,6 +228,20 @@ def test_a_default_route_takes_services_and_dns_unless_the_link_keeps_cluster_ro
     assert source_seen(kept, plain, service, port=OPEN) == case.pod("kept")["status"]["podIP"]
     with pytest.raises(Failed, match="bad address"):
         fetch_by_name(case, "diverted", "plain")
+
+
+@pytest.mark.skipif(not LIKE_PRODUCTION, reason="the cluster has only IPv4")
+def test_a_pod_with_an_ipv6_default_route_keeps_its_ipv6_services_on_eth0(cluster, case):
+    ipv6 = {"addresses": ["2001:db8:7::2/64"], "routes": [{"destination": "::/0", "gateway": "2001:db8:7::1"}]}
+    start(case, "kept", cluster.nodes[0], "lan", CLIENT, ipv6 | KEEP)
+    case.create(objects.pod("plain", **options("plain", cluster.nodes[1])))
+    kept, plain = running(cluster, case, "kept", "plain")
+
+    assert "dev net1" in case.exec("kept", "ip", "-6", "route", "get", "2001:db8:8::1")
+    service = expose(cluster, case, "plain")["clusterIPs"][1]
+    assert source_seen(kept, plain, service, port=OPEN) == case.pod("kept")["status"]["podIPs"][1]["ip"]
+    service = expose(cluster, case, "kept")["clusterIPs"][1]
+    assert source_seen(plain, kept, service, port=OPEN) == case.pod("plain")["status"]["podIPs"][1]["ip"]
 
 
 @pytest.fixture

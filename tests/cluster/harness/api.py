@@ -10,7 +10,7 @@ import threading
 import time
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlencode, urlsplit
+from urllib.parse import urlencode
 
 from tests.cluster.harness.machines.spaces import Spaces
 from tests.cluster.harness.nodes import files
@@ -83,8 +83,9 @@ class ApiError(AssertionError):
 class Wire:
     """A connection to the API server, kept; one that breaks is reopened. Threads take turns."""
 
-    def __init__(self, spaces: Spaces, authority: Path) -> None:
+    def __init__(self, spaces: Spaces, authority: Path, address: str = files.ADDRESS) -> None:
         self._spaces = spaces
+        self._address = address
         self._authority = authority
         self._connection: http.client.HTTPSConnection | None = None
         self._used = 0.0
@@ -121,10 +122,10 @@ class Wire:
 
     def _connected(self) -> http.client.HTTPSConnection:
         if self._connection is None:
-            host = urlsplit(files.SERVER)
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
             context.load_verify_locations(self._authority)
-            connection = http.client.HTTPSConnection(host.hostname or "", host.port, timeout=60, context=context)
+            connection = http.client.HTTPSConnection(self._address, 6443, timeout=60, context=context)
             try:
                 with self._spaces.network():
                     connection.connect()

@@ -8,7 +8,7 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ServerUnavailable
 from dragoman.kube.client.rest import KubeClient
 from dragoman_hookspecs import DragomanError
-from tests.client_table import PATH, ROWS, Row, serving, write_certificates
+from tests.client_table import PATHS, ROWS, Row, serving, write_certificates
 
 
 @pytest.fixture(scope="module")
@@ -23,7 +23,7 @@ async def test_the_client_has_the_outcome_in_the_table(row, certificates, tmp_pa
     with serving(row, certificates, tmp_path) as server:
         try:
             async with KubeClient(Access(kubeconfig=tmp_path / "kubeconfig"), timeout=60) as client:
-                await client.request(row.method, PATH)
+                await client.request(row.method, PATHS[row.method])
         except DragomanError as error:
             failure = error
     assert (failure is None, server.requests) == (row.succeeds, row.requests), failure
@@ -38,7 +38,7 @@ async def test_a_pod_follows_a_rotated_authority_past_a_damaged_file(certificate
         async with KubeClient(Access(service_account=tmp_path), timeout=60) as client:
             shutil.copy(certificates / "damaged.crt", tmp_path / "ca.crt")
             with pytest.raises(ServerUnavailable, match="CERTIFICATE_VERIFY_FAILED"):
-                await client.get(PATH)
+                await client.get("/version")
             shutil.copy(certificates / "root.crt", tmp_path / "ca.crt")
-            await client.get(PATH)
+            await client.get("/version")
     assert server.requests == 1

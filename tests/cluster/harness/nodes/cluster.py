@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import os
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
@@ -12,7 +13,7 @@ from typing import Any, TypeVar
 from tests.cluster.harness.api import Api
 from tests.cluster.harness.machines.machine import fresh_disk
 from tests.cluster.harness.machines.switch import Switch
-from tests.cluster.harness.nodes import files, parts
+from tests.cluster.harness.nodes import balancer, files, parts
 from tests.cluster.harness.nodes.cluster_network import DNS, PROXY
 from tests.cluster.harness.nodes.container_runtime import IS_CRIO
 from tests.cluster.harness.nodes.node import Node
@@ -28,16 +29,23 @@ _COMMON_VALUES: dict[str, Any] = {
 } | ({"host.preset": "crio"} if IS_CRIO else {})
 CHART_VALUES = _COMMON_VALUES | {"apiServer.host": files.ADDRESS}
 """What the chart needs where there is neither a registry nor kube-proxy."""
+LIKE_PRODUCTION = {"simple": False, "production": True}[os.environ.get("DRAGOMAN_KUBE_SHAPE", "simple")]
+"""Which cluster the fleet and chaos suites get."""
 
 
 class Cluster:
     """``count`` nodes, a control plane and a switch, each with a subfolder of ``folder`` as its disk.
 
     With ``all_in_one`` there is only one machine, which is both control plane and node, without Services or DNS.
+    ``like_production`` gives it two API servers behind a ``balancer``, and dual-stack pods and Services.
     """
 
-    def __init__(self, folder: Path, count: int, *, lease: bool = True, all_in_one: bool = False) -> None:
+    def __init__(
+        self, folder: Path, count: int, *, lease: bool = True, all_in_one: bool = False, like_production: bool = False
+    ) -> None:
         assert 1 <= count <= (1 if all_in_one else files.MAX_NODES), f"cannot start {count} nodes"
+        self.control_programs = balancer.CONTROL_PLANE if like_production else parts.CONTROL_PLANE
+        self.api_servers = [name for name in balancer.SERVERS if name in self.control_programs]
         self.switch = Switch(folder / "switch", "switch", lease=lease)
 
         def machine(number: int, programs: tuple[str, ...], control_plane: Node | None = None) -> Node:
@@ -48,7 +56,7 @@ class Cluster:
             self.control_plane = Node(folder, lease=lease)
             self.nodes = [self.control_plane]
         else:
-            self.control_plane = machine(0, (*parts.CONTROL_PLANE, DNS))
+            self.control_plane = machine(0, (*self.control_programs, DNS))
             self.nodes = [machine(number + 1, (*parts.WORKER, PROXY), self.control_plane) for number in range(count)]
 
     @property
@@ -117,11 +125,15 @@ def pod_logs(node: Node, lines: int) -> list[str]:
 
 @contextlib.contextmanager
 def fresh_cluster(
-    nodes: int = 3, kubelet: Mapping[str, Any] | None = None, images: Sequence[Path] = ()
+    nodes: int = 3,
+    kubelet: Mapping[str, Any] | None = None,
+    images: Sequence[Path] = (),
+    *,
+    like_production: bool = False,
 ) -> Iterator[Cluster]:
-    """Yield a running cluster with nothing installed. The options are those of ``Node.start``."""
+    """Yield a running cluster with nothing installed. The options are those of ``Node.start`` and ``Cluster``."""
     with fresh_disk() as folder:
-        cluster = Cluster(folder, nodes)
+        cluster = Cluster(folder, nodes, like_production=like_production)
         try:
             cluster.start(kubelet, images)
             yield cluster

@@ -9,6 +9,7 @@ from pathlib import Path
 from tests.cluster.harness.api import Api
 from tests.cluster.harness.machines.machine import Machine
 from tests.cluster.harness.machines.part import Part
+from tests.cluster.harness.machines.switch import MANAGEMENT
 from tests.cluster.harness.nodes import files
 from tests.cluster.harness.nodes.parts import SYSTEM_PATH
 from tests.cluster.harness.programs import build
@@ -19,7 +20,7 @@ DNS_SERVICE = "10.96.0.10"
 DOMAIN = "cluster.local"
 KUBELET = {"clusterDNS": [DNS_SERVICE], "clusterDomain": DOMAIN}
 
-_MASQUERADE = f"-t nat -A POSTROUTING ! -d {files.POD_NETWORK} -m addrtype ! --dst-type LOCAL -j MASQUERADE"
+_MASQUERADE = "-t nat -A POSTROUTING ! -d {} -m addrtype ! --dst-type LOCAL -j MASQUERADE"
 _SYSCTLS = ("ipv4/ip_forward", "bridge/bridge-nf-call-iptables", "bridge/bridge-nf-call-ip6tables")
 """Each network namespace has its own."""
 
@@ -32,7 +33,18 @@ def connect_pods(node: Machine, number: int) -> None:
         for name in _SYSCTLS:
             Path("/proc/sys/net", name).write_text("1")
     node.ip(*files.pod_routes(number))
-    node.run("iptables", *_MASQUERADE.split())
+    node.run("iptables", *_MASQUERADE.format(files.POD_NETWORK).split())
+
+
+def add_ipv6(machine: Machine, number: int) -> None:
+    """Give a machine that has just been powered on its IPv6 address and routes, and a worker its masquerade."""
+    others = set(range(1, files.MAX_NODES + 1)) - {number}
+    routes = [f"route add {files.pod_range_v6(other)} via {files.address_v6(other)}" for other in others]
+    machine.ip(f"address add {files.address_v6(number)}/64 dev {MANAGEMENT} nodad", *routes)
+    if number:
+        # Services need a route before their address is replaced.
+        machine.ip(f"route add {files.SERVICE_NETWORK_V6} dev {MANAGEMENT}")
+        machine.run("ip6tables", *_MASQUERADE.format(files.POD_NETWORK_V6).split())
 
 
 def publish_dns(api: Api) -> None:
@@ -55,7 +67,7 @@ def _proxy(node: Machine) -> Part:
         build.programs() / PROXY,
         f"--kubeconfig={node.disk / 'kube-proxy.kubeconfig'}",
         f"--hostname-override={node.name}",
-        f"--cluster-cidr={files.POD_NETWORK}",
+        f"--cluster-cidr={files.POD_NETWORK},{files.POD_NETWORK_V6}",
         "--proxy-mode=iptables",
         "--conntrack-max-per-core=0",  # otherwise it resizes the table of the whole machine
         "--oom-score-adj=0",

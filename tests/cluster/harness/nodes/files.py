@@ -17,7 +17,8 @@ ADDRESS = "10.77.0.1"
 """Of the machine with the API server."""
 SERVER = f"https://{ADDRESS}:6443"
 API_SERVICE = "10.96.0.1"
-POD_NETWORK = "10.244.0.0/16"
+SERVICE_NETWORK, SERVICE_NETWORK_V6 = "10.96.0.0/16", "fd00:10:96::/112"
+POD_NETWORK, POD_NETWORK_V6 = "10.244.0.0/16", "fd00:10:244::/56"
 
 TOKENS = {
     "admin": ("admin", "system:masters"),
@@ -39,6 +40,14 @@ def address(number: int) -> str:
 
 def pod_range(number: int) -> str:
     return f"10.244.{2 * (number - 1)}.0/23"
+
+
+def address_v6(number: int) -> str:
+    return f"fd00:10:77::{10 + number}"
+
+
+def pod_range_v6(number: int) -> str:
+    return f"fd00:10:244:{number}::/64"
 
 
 def routes(number: int) -> list[str]:
@@ -106,14 +115,17 @@ exec {runtime}/cni/bridge
 """
 
 
-def cni(number: int) -> str:
+def cni(number: int, *, dual_stack: bool) -> str:
     """Write the cluster's network: a bridge."""
-    ipam = {
+    ipam: dict[str, Any] = {
         "type": "host-local",
         "dataDir": "/run/cni-ipam",
         "ranges": [[{"subnet": pod_range(number)}]],
         "routes": [{"dst": "0.0.0.0/0"}],
     }
+    if dual_stack:
+        ipam["ranges"].append([{"subnet": pod_range_v6(number)}])
+        ipam["routes"].append({"dst": "::/0"})
     bridge = {"type": "gate", "bridge": "cni0", "isGateway": True, "hairpinMode": True, "ipam": ipam}
     return json.dumps({"cniVersion": "1.0.0", "name": "cluster", "plugins": [bridge]})
 

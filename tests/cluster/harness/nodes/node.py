@@ -12,7 +12,7 @@ from typing import Any
 from tests.cluster.harness.api import Api, ApiError, Wire
 from tests.cluster.harness.machines.machine import Machine, fresh_disk
 from tests.cluster.harness.machines.switch import MANAGEMENT, UPLINKS, Switch, mac
-from tests.cluster.harness.nodes import cluster_network, container_runtime, files, parts
+from tests.cluster.harness.nodes import balancer, cluster_network, container_runtime, files, parts
 from tests.cluster.harness.nodes.cluster_network import DNS, PROXY
 from tests.cluster.harness.nodes.container_runtime import RUNTIME
 from tests.cluster.harness.programs import build, runtime
@@ -30,6 +30,7 @@ class Node(Machine):
 
     ``control_plane`` is the machine with the API server, by default this one. ``switch`` connects it to others.
     A worker that runs kube-proxy also joins the pod network, and its pods use cluster DNS.
+    A control plane that runs HAProxy has two API servers, and its cluster is dual-stack.
     """
 
     def __init__(
@@ -50,7 +51,11 @@ class Node(Machine):
         self._programs = programs
         self._installed = runtime.installed()
         self.runtime = container_runtime.of(self)
-        made = parts.make(disk, self._installed, self.runtime.command(), self._is_ready, self.name, self.address)
+        self._is_dual_stack = balancer.HAPROXY in (control_plane.parts if control_plane else programs)
+        addresses = f"{self.address},{files.address_v6(number)}" if self._is_dual_stack else self.address
+        made = parts.make(disk, self._installed, self.runtime.command(), self._is_ready, self.name, addresses)
+        if balancer.HAPROXY in programs:
+            made |= balancer.make(self, made["kube-apiserver"])
         made |= {name: make(self) for name, make in cluster_network.PARTS.items() if name in programs}
         self.parts |= {name: made[name] for name in programs}
         self._api: Api | None = None
@@ -84,6 +89,8 @@ class Node(Machine):
         if "kube-controller-manager" in self.parts:
             for manifest in _KUBELET_READS_CLAIMS:
                 self.api.apply(manifest)
+        if balancer.HAPROXY in self.parts:
+            balancer.publish(self.api)
         if DNS in self.parts:
             cluster_network.publish_dns(self.api)
         if "kubelet" in self.parts:
@@ -100,6 +107,8 @@ class Node(Machine):
         self._add_links()
         if PROXY in self.parts:
             cluster_network.connect_pods(self, self.number)
+        if self._is_dual_stack:
+            cluster_network.add_ipv6(self, self.number)
 
     def power_off(self) -> None:
         super().power_off()
@@ -173,11 +182,15 @@ class Node(Machine):
             parts.copy_credentials(self.control_plane.disk, self.disk)
         elif "kube-apiserver" in self.parts:
             parts.write_credentials(self.disk)
+        if balancer.HAPROXY in self.parts:
+            balancer.write_settings(self.disk)
         if DNS in self.parts:
             cluster_network.write_corefile(self.disk)
         if PROXY in self.parts:
             kubelet = {**cluster_network.KUBELET, **kubelet}
-        parts.write_settings(self.disk, self._installed, f"/{self.cgroup}", self.number, kubelet)
+        parts.write_settings(
+            self.disk, self._installed, f"/{self.cgroup}", self.number, kubelet, dual_stack=self._is_dual_stack
+        )
         self.runtime.write_config()
 
     def _add_links(self) -> None:

@@ -23,16 +23,23 @@ _CLIENT, _PEER = "http://127.0.0.1:2379", "http://127.0.0.1:2380"
 
 
 def authority(disk: Path) -> Path:
+    """Return the certificates that clients of the API server trust."""
+    return disk / "certs" / "ca.crt"
+
+
+def server_certificate(disk: Path) -> Path:
     """Return the certificate with which the API server proves itself."""
     return disk / "certs" / "apiserver.crt"
 
 
-def write_settings(disk: Path, runtime: Path, cgroup: str, number: int, kubelet: Mapping[str, Any]) -> None:
+def write_settings(
+    disk: Path, runtime: Path, cgroup: str, number: int, kubelet: Mapping[str, Any], *, dual_stack: bool = False
+) -> None:
     """Write the settings of CNI and the kubelet, and the kubeconfigs."""
     for name in ("cni", "cni-gate", "nri/plugins", "nri/conf.d"):
         (disk / name).mkdir(parents=True, exist_ok=True)
     for name, content in (
-        ("cni/10-cluster.conflist", files.cni(number)),
+        ("cni/10-cluster.conflist", files.cni(number, dual_stack=dual_stack)),
         ("cni-gate/gate", files.gate(runtime)),
         ("kubelet.yaml", files.kubelet(cgroup, kubelet)),
         ("kubelet.kubeconfig", files.kubeconfig(files.name(number), authority(disk))),
@@ -46,7 +53,7 @@ def write_settings(disk: Path, runtime: Path, cgroup: str, number: int, kubelet:
 
 
 def copy_credentials(control_plane: Path, disk: Path) -> None:
-    """Copy the API server's certificate to a worker's disk."""
+    """Copy the API server's authority to a worker's disk."""
     authority(disk).parent.mkdir(parents=True)
     shutil.copy(authority(control_plane), authority(disk))
 
@@ -60,7 +67,9 @@ def write_credentials(disk: Path) -> None:
     run(["openssl", "pkey", "-in", key, "-pubout", "-out", public])
     names = f"subjectAltName=DNS:localhost,IP:127.0.0.1,IP:{files.ADDRESS},IP:{files.API_SERVICE}"
     request = ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=kube-apiserver", "-addext", names]
-    run(["openssl", *request, "-keyout", authority(disk).with_suffix(".key"), "-out", authority(disk)])
+    certificate = server_certificate(disk)
+    run(["openssl", *request, "-keyout", certificate.with_suffix(".key"), "-out", certificate])
+    shutil.copy(certificate, authority(disk))
 
 
 def make(
@@ -107,7 +116,7 @@ def _apiserver(disk: Path) -> list[str]:
         "--service-account-issuer=https://dragoman.invalid",
         f"--service-account-key-file={disk / 'accounts.pub'}",
         f"--service-account-signing-key-file={disk / 'accounts.key'}",
-        "--service-cluster-ip-range=10.96.0.0/16",
+        f"--service-cluster-ip-range={files.SERVICE_NETWORK}",
         "--authorization-mode=Node,RBAC",
         "--allow-privileged=true",
         f"--token-auth-file={disk / 'tokens.csv'}",

@@ -75,7 +75,7 @@ class Kueue:
         self._part = node.parts["kueue"] = Part("kueue", command, log=log, ready=self._listens)
 
     def install(self) -> None:
-        node, certificate = self._node, parts.authority(self._node.disk)
+        node, certificate = self._node, parts.server_certificate(self._node.disk)
         (self._root / _CERTIFICATES).mkdir(parents=True)
         for suffix in (".crt", ".key"):
             shutil.copy(certificate.with_suffix(suffix), self._root / _CERTIFICATES / f"tls{suffix}")

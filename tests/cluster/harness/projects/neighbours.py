@@ -211,7 +211,7 @@ def ipam_extensions(node: Node, namespace: str) -> contextlib.AbstractContextMan
 def _webhook(node: Node, namespace: str, name: str, operations: Sequence[str], mutate: Mutation) -> Iterator[None]:
     """Serve over HTTPS on the API server's loopback."""
     control_plane = node.control_plane
-    certificate = parts.authority(control_plane.disk)  # it is valid for 127.0.0.1
+    certificate = parts.server_certificate(control_plane.disk)  # it is valid for 127.0.0.1
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(certificate, certificate.with_suffix(".key"))
     with control_plane.spaces.network():
