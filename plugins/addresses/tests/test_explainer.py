@@ -92,7 +92,7 @@ OF_WEB = {"pool": "lan", "namespace": "default", "owner": {"kind": "IPAMClaim", 
     [
         ({"requestedAddresses": ["192.0.2.11"]}, 9, "the requested address 192.0.2.11"),
         ({"requestedAddresses": ["192.0.2.12"]}, 0, None),
-        ({}, 0, "addresses of AddressPool lan, which has no others left"),
+        ({}, 0, "part of AddressPool lan, which is full"),
         ({}, 9, None),
         ({"ipamClaim": {"name": "vm"}}, 9, "this pod's stable address"),
         ({"ipamClaim": {"name": "another"}}, 9, None),

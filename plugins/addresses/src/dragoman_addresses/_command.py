@@ -54,6 +54,7 @@ class AddressCommands:
         request.add(_explainer.explain_holders)
         request.add(_explainer.explain_pool_names)
         request.add_status(_explainer.explain_status)
+        request.add_status(_explainer.explain_waiting)
 
 
 def command(connect: Connect) -> click.Command:

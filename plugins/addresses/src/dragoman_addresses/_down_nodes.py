@@ -1,4 +1,4 @@
-"""Finds, for ``dragoman explain``, the node that is down and has the address that a pod waits for."""
+"""Finds, for ``explain`` and ``status``, the node that is down and has the address that a pod waits for."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def _holders(request: ExplainSubject, parameters: JsonObject, body: JsonObject) 
     elif _is_exhausted(object_at(body, "status")):
         for usable in pool.usable.values():
             nodes = _nodes_with(request.objects, usable)
-            yield from ((node, f"addresses of {pool.title}, which has no others left") for node in nodes)
+            yield from ((node, f"part of {pool.title}, which is full") for node in nodes)
 
 
 def _is_exhausted(status: JsonObject) -> bool:

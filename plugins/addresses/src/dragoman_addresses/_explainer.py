@@ -21,11 +21,11 @@ from dragoman_addresses.controller._conflicts import (
     unless_off,
 )
 from dragoman_addresses.controller._watches import node_addresses
-from dragoman_addresses.controller.claims import Usage, allocated_config, usages
+from dragoman_addresses.controller.claims import Usage, allocated_config, unreported_nodes, usages
 from dragoman_addresses.spec import network_named
 from dragoman_hookspecs import Cause, ExplainStatus, ExplainSubject, JsonObject, ObjectReader, Problem, values
 from dragoman_kit.commands.kinds import ADDRESS_POOLS, EVENTS, NODES, RESOURCE_CLAIMS
-from dragoman_kit.json_access import text_at
+from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.wording import similar_names
 
 
@@ -98,6 +98,29 @@ def explain_status(request: ExplainStatus) -> Sequence[Problem]:
     conflicts = Conflicts((each for claim in claims for each in usages(claim)), nodes={})
     duplicates = (each for each in conflicts.duplicates() if request.node in ("", each.usage.node))
     return problems(duplicates, down_nodes(request.objects))
+
+
+def explain_waiting(request: ExplainStatus) -> Iterator[Problem]:
+    """Yield the pods that wait for the addresses of a node that is down."""
+    down = down_nodes(request.objects)
+    for claim in () if request.is_local else request.objects.list(RESOURCE_CLAIMS) or ():
+        for node in unreported_nodes(claim):
+            if request.node in ("", node):
+                yield from _waiting_pods(request, claim, down)
+
+
+def _waiting_pods(request: ExplainStatus, claim: JsonObject, down: DownNode) -> Iterator[Problem]:
+    namespace = claim["metadata"]["namespace"]
+    for consumer in objects_at(claim, "status", "reservedFor"):
+        pod = {"kind": "Pod", "metadata": {"namespace": namespace, "name": consumer["name"]}}
+        about_pod = ExplainSubject(subject=pod, claims=[claim], driver=request.driver, objects=request.objects)
+        for parameters in _parameters(about_pod):
+            with contextlib.suppress(KeyError, TypeError, ValueError):
+                if cause := awaited_node(about_pod, parameters, down):
+                    message = f"pod {namespace}/{consumer['name']} waits, because {cause.text}"
+                    yield Problem(
+                        reason=cause.reason, message=message, advice=cause.advice, pod_uids=(consumer["uid"],)
+                    )
 
 
 def _own(request: ExplainSubject) -> set[Usage]:

@@ -62,3 +62,15 @@ class DownNodes:
 
     def _controller_nodes(self) -> set[str]:
         return {pod.spec.node_name for pod in self._pods if pod.component == "controller"}
+
+
+def without_failed_prepares(
+    problems: Sequence[ProblemView], pod_uids: Collection[str], claims: Sequence[Claim]
+) -> tuple[ProblemView, ...]:
+    """Leave out the errors of the pods that wait for a node that is down. Their agents know nothing of that node."""
+    waiting = {claim.uid for claim in claims if any(pod.uid in pod_uids for pod in claim.reserved_for)}
+    kept = []
+    for problem in problems:
+        if not (problem.reason == "PrepareFailed" and problem.facts and problem.facts.claim_uid in waiting):
+            kept.append(problem)
+    return tuple(kept)

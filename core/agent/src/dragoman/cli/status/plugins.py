@@ -10,13 +10,15 @@ import msgspec
 
 from dragoman.cli import command_plugins
 from dragoman.cli.cluster_devices import DeviceId
-from dragoman.cli.cluster_objects import ClusterObjects, list_slices
+from dragoman.cli.cluster_objects import ClusterObjects, DeviceUsage, list_slices
+from dragoman.cli.status.down_nodes import without_failed_prepares
 from dragoman.reporting.usage import link_counts
 from dragoman.reporting.views import DeviceView, NetworkUsage, NodeOverview, Overview, ProblemView
 from dragoman_hookspecs import Cause, ExplainStatus, JsonObject, NetworkSummary, ObjectKind, Problem
 from dragoman_kit.commands.kinds import EVENTS, PODS, RESOURCE_CLAIMS, RESOURCE_SLICES
 from dragoman_kit.commands.reader import CompactReader, Forbidden
 from dragoman_kit.commands.terminal import status_line
+from dragoman_kit.nodes import NODE_DOWN
 from dragoman_kit.redaction import described, redact_text
 
 
@@ -47,28 +49,33 @@ class StatusPlugins:
         usage = found.usage(driver)
         pod_uids = {pod.uid for claim in usage.claims for pod in claim.reserved_for}
         request = replace(_request(reader, driver, node), pod_events=functools.partial(_pod_events, reader, pod_uids))
-        return self._extended(overview, reader, usage.devices, request)
+        return self._extended(overview, reader, usage, request)
 
     def of_agent(self, overview: NodeOverview, own: Sequence[DeviceView], reader: CompactReader) -> Overview:
         """Extend the overview of the agent on this machine, which has these devices."""
         devices = {DeviceId(overview.node, each.device): each for each in own if each.published}
         request = replace(_request(reader, overview.driver, overview.node), is_local=True)
-        return self._extended(overview, reader, devices, request)
+        return self._extended(overview, reader, DeviceUsage(devices, claims=()), request)
 
     def _extended(
-        self, overview: Overview, reader: CompactReader, devices: Mapping[DeviceId, DeviceView], request: ExplainStatus
+        self, overview: Overview, reader: CompactReader, usage: DeviceUsage, request: ExplainStatus
     ) -> Overview:
         reported, denied = {each.reason for each in overview.problems}, set(reader.denied)
         networks, problems, notes = [], list(overview.problems), list(overview.notes)
+        waiting: set[str] = set()
         for record in self._records(request):
+            if isinstance(record, Problem) and record.reason == NODE_DOWN:
+                waiting.update(record.pod_uids)
             match record:
                 case NetworkSummary():
-                    networks.append(_usage(record, devices, knows_claims=RESOURCE_CLAIMS not in denied))
+                    networks.append(_usage(record, usage.devices, knows_claims=RESOURCE_CLAIMS not in denied))
                 case Problem() if record.reason not in reported:
                     message, advice = redact_text(record.message), redact_text(record.advice)
                     problems.append(ProblemView(reason=record.reason, message=message, advice=advice))
                 case Cause():
                     notes.append(f"{record.text}; {record.advice}" if record.advice else record.text)
+        if waiting:
+            notes.append(f"pods that wait for a node that is down: {len(waiting)}; dragoman explain names them")
         if unread := [kind.plural for kind in reader.denied if kind not in denied]:
             note = f"the view of networks is incomplete: you may not list {', '.join(unread)}"
             if request.is_local:
@@ -77,7 +84,7 @@ class StatusPlugins:
         return msgspec.structs.replace(
             overview,
             networks=tuple(sorted(networks, key=lambda each: each.name)),
-            problems=tuple(problems),
+            problems=without_failed_prepares(problems, waiting, usage.claims),
             notes=tuple(map(redact_text, notes)),
         )
 
