@@ -24,7 +24,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit import netns as kit_netns
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.pod import source_routing
+from dragoman_kit.pod._routing import link_tables
 from dragoman_testkit import netns
 from dragoman_testkit.contract.addresses import RunningProvider
 
@@ -220,7 +220,7 @@ def test_source_routing_covers_an_address_that_arrives_on_the_link(tmp_path, on_
     (tmp_path / "ipam").write_text(f"#!/bin/sh\necho '{json.dumps(result)}'")
     with kit_netns.opened(request.netns) as handle, Netlink.inside(handle) as netlink:
         link = netlink.link("net1")
-        source_routing.enable(netlink, link)
+        link_tables.enable(netlink, link)
         next(answer for answer in answers(running, request) if not isinstance(answer, str))
 
         (table,) = (rule["table"] for rule in netlink.rules() if rule.get("src") == "192.0.2.9")

@@ -122,8 +122,8 @@ class Netlink(_rtnl.Rtnl):
         self.request(wire.ADDRESS, _RTM_ADDRESS + 1, entry)
 
     def routes(self, index: int, *, where: Prefilter = bool) -> list[Entry]:
-        """List the routes over a link, of all tables; multipath routes among them."""
-        return self._routes({"oif": index}, where)
+        """List the routes over a link, of all tables; multipath routes among them. With index 0, list all routes."""
+        return self._routes({"oif": index} if index else {}, where)
 
     def table(self, number: int, *, family: int = socket.AF_UNSPEC, where: Prefilter = bool) -> list[Entry]:
         """List the routes of one table; none where the table does not exist."""
@@ -153,9 +153,9 @@ class Netlink(_rtnl.Rtnl):
         """List the policy rules."""
         return self._entries(wire.RULE, _RTM_RULE, {}, where)
 
-    def add_rule(self, entry: Entry) -> None:
-        """Add a policy rule."""
-        self.request(wire.RULE, _RTM_RULE, entry, _CREATE)
+    def add_rule(self, entry: Entry, *, append: bool = False) -> None:
+        """Add a policy rule, last in its priority; ``FileExistsError`` if it exists, unless ``append`` is set."""
+        self.request(wire.RULE, _RTM_RULE, entry, _APPEND if append else _CREATE)
 
     def delete_rule(self, entry: Entry) -> None:
         """Delete a policy rule."""

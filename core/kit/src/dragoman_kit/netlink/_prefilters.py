@@ -21,6 +21,7 @@ _NEIGHBOUR_STATE = slice(24, 26)
 
 _PROTO_KERNEL, _TYPE_UNICAST, _NUD_PERMANENT = 2, 1, 0x80
 _RTA_METRICS, _RTA_MULTIPATH = 8, 9
+_FRA_PROTOCOL = 21
 
 
 def is_ip(message: bytes) -> bool:
@@ -36,6 +37,16 @@ def is_default_route(message: bytes) -> bool:
 def is_not_local_route(message: bytes) -> bool:
     """Return False for the local, broadcast and multicast routes that the kernel adds by itself."""
     return message[_ROUTE_PROTO] != _PROTO_KERNEL or message[_ROUTE_TYPE] == _TYPE_UNICAST
+
+
+def is_route_of(*protocols: int) -> Prefilter:
+    """Return a test for the routes that have one of these protocols."""
+    return lambda message: message[_ROUTE_PROTO] in protocols
+
+
+def is_rule_of(protocol: int) -> Prefilter:
+    """Return a test that passes every rule with this protocol, and few others."""
+    return mentioning(nlattr.pack(_FRA_PROTOCOL, bytes([protocol])))
 
 
 def has_hops_or_metrics(message: bytes) -> bool:

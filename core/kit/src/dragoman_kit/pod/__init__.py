@@ -18,7 +18,7 @@ from dragoman_kit.pod._muting import set_muted
 from dragoman_kit.pod._neighbours import address_holders, announce
 from dragoman_kit.pod._open_link import open_link
 from dragoman_kit.pod._restore import move_back
-from dragoman_kit.pod._routing import FALLBACK_METRIC
+from dragoman_kit.pod._routing.numbers import FALLBACK_METRIC
 
 __all__ = [
     "FALLBACK_METRIC",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import ipaddress
 import os
 from collections.abc import Iterator
@@ -11,6 +12,8 @@ from pathlib import Path
 from dragoman_hookspecs import Attached, Record
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
 from dragoman_kit import netns
+from dragoman_kit.netlink import Netlink
+from dragoman_kit.pod._routing import changes
 
 # This is read for every link every few seconds, and costs a fraction of a netlink dump.
 _TABLE = Path("/proc/thread-self/net/if_inet6")
@@ -32,7 +35,12 @@ def updated(record: Record, changed: Attached | None) -> Attached | None:
     # A flood of advertisements must not displace an address that is in use.
     known = [each for each in attached.autoconfigured if each in present]
     found = (*known, *sorted(present.difference(known)))[:MAX_ADDRESSES]
-    return changed if found == attached.autoconfigured else replace(attached, autoconfigured=found)
+    if found == attached.autoconfigured:
+        return changed
+    # The advertisement has also brought routes, which must not take the replies of other links.
+    with contextlib.suppress(OSError), netns.opened(record.netns) as handle, Netlink.inside(handle) as inside:
+        changes.refresh(inside)
+    return replace(attached, autoconfigured=found)
 
 
 def _addresses(lines: list[bytes], interface: str) -> Iterator[str]:

@@ -7,6 +7,7 @@ from collections.abc import Collection
 from dragoman_hookspecs import Parameters
 from dragoman_kit.netlink import Entry, _configure
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
+from dragoman_kit.pod._routing import numbers, owners
 
 _IFA_F_NOPREFIXROUTE = 0x200
 
@@ -26,6 +27,8 @@ def address(entry: Entry, snapshot: LinkSnapshot, parameters: Parameters) -> Ent
 def route(entry: Entry, former_index: int, local: Collection[str]) -> Entry:
     """Return a host route without a source that the pod lacks and without hops over other links."""
     result = {key: value for key, value in entry.items() if key != "prefsrc" or value in local}
+    if entry["table"] == numbers.MAIN_TABLE and entry["proto"] not in owners.PROTOCOLS:
+        result["proto"] = numbers.STATIC  # It would pass for a route of the workload.
     if "multipath" in entry:
         result["multipath"] = [hop for hop in entry["multipath"] if hop["oif"] == former_index]
     return result

@@ -7,6 +7,7 @@ import errno
 import socket
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from ipaddress import ip_network
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, json_key
@@ -16,18 +17,12 @@ from dragoman_kit.host import _lifetimes, tags
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
-from dragoman_kit.pod import (
-    _cluster_routes,
-    _confinement,
-    _inherited,
-    _neighbours,
-    _routing,
-    _shaping,
-    _shared_subnets,
-    source_routing,
-)
+from dragoman_kit.pod import _inherited, _neighbours, _shaping
 from dragoman_kit.pod._lease_file import LeasedLink
 from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._routing import changes, cluster, confinement, link_tables, numbers, owners, subnets
+from dragoman_kit.pod._routing.routes import add_route
+from dragoman_kit.pod._routing.written import add_rule, join_vrf
 
 _NUD_PERMANENT = 0x80
 _IFF_PROMISC, _IFF_ALLMULTI = 0x100, 0x200
@@ -59,6 +54,8 @@ class PodLink:
         """Apply all parameters and return the link as it is then. Raises ``DeviceError`` with the failed step."""
         addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
         inherited = self._inherited_addresses()
+        with step(f"set the group of link {self.link.name}"):
+            owners.mark_attached(self.netlink, self.link)
         self._set_link()
         if self.parameters.rate_limit:
             _shaping.apply(self.netlink, self.link, self._snapshot["identity"], self.parameters.rate_limit)
@@ -82,12 +79,7 @@ class PodLink:
     def finish(self, leases: Leases | None, table: int) -> LinkInfo:
         """Run the steps of ``configure`` from DHCP on. After ``AttachPending`` this is called again."""
         routes = self._routes(table)
-        if self.parameters.remove_default_route:
-            with step(f"remove the default route of {_routing.CLUSTER_LINK}"):
-                _cluster_routes.remove_defaults(self.netlink, self.link.index)
-        if self.parameters.keep_cluster_routes:  # before the default route changes, for a pod that already runs
-            with step(f"keep the cluster's routes on {_routing.CLUSTER_LINK}"):
-                _cluster_routes.keep(self.netlink, self.link.index, self.parameters.cluster_networks)
+        self._prepare_cluster_link(routes)
         if self.parameters.dhcp:
             self._acquire_lease(leases, table, routes)
         self._add_routing(routes)
@@ -133,9 +125,9 @@ class PodLink:
     def _join_vrf(self) -> int:
         """Return the table for routes that name none."""
         if (vrf := self.parameters.vrf) is None:
-            return _routing.MAIN_TABLE
+            return numbers.MAIN_TABLE
         with step(f"put link {self.link.name} into VRF {vrf.name}"):
-            table = _routing.join_vrf(self.netlink, self.link.index, vrf)
+            table = join_vrf(self.netlink, self.link.index, vrf)
             # Otherwise a server that is not bound to the VRF cannot be reached over the link.
             for name in ("tcp_l3mdev_accept", "udp_l3mdev_accept"):
                 (self.proc / "sys/net/ipv4" / name).write_text("1")
@@ -163,8 +155,8 @@ class PodLink:
     def _separate_arp(self) -> None:
         """Before the link announces its addresses, other links of its subnet must stop answering for them."""
         with step(f"read the addresses of the pod of link {self.link.name}"):
-            if not self.parameters.vrf and (peers := _shared_subnets.peers(self.netlink, self.link.index)):
-                _shared_subnets.separate_arp(self.netlink, [self.link.index, *peers])
+            if not self.parameters.vrf and (peers := subnets.peers(self.netlink, self.link.index)):
+                subnets.separate_arp(self.netlink, [self.link.index, *peers])
 
     def _bring_up(self) -> None:
         with step(f"bring link {self.link.name} up"):
@@ -188,11 +180,11 @@ class PodLink:
 
     def _written_routes(self) -> list[Entry]:
         routes = [_configure.route_entry(route) for route in self.parameters.routes]
-        own_table = {"table": source_routing.table_of(self.link.index)}
+        own_table = {"table": numbers.table_of(self.link.index)}
         return [entry | own_table if self._serves_only_own_addresses(entry) else entry for entry in routes]
 
     def _serves_only_own_addresses(self, route: Entry) -> bool:
-        if route["table"] != _routing.MAIN_TABLE or not self.parameters.source_routing:
+        if route["table"] != numbers.MAIN_TABLE or not self.parameters.source_routing:
             return False
         if not route["dst_len"] and not route.get("priority"):
             return not self.parameters.keep_cluster_routes
@@ -204,6 +196,21 @@ class PodLink:
             local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
             routes += [_inherited.route(entry, self._snapshot["ifindex"], local) for entry in inherited]
         return _configure.in_order(entry | {"table": table} if self.parameters.vrf else entry for entry in routes)
+
+    def _prepare_cluster_link(self, routes: Sequence[Entry]) -> None:
+        """Comes before the default route changes, for a pod that already runs."""
+        parameters = self.parameters
+        has_default = parameters.dhcp_default_route or any(not route["dst_len"] for route in routes)
+        if has_default or parameters.keep_cluster_routes or parameters.confine_routes:
+            with step(f"set the group of {numbers.CLUSTER_LINK}"):
+                owners.mark_runtime_links(self.netlink)
+        if parameters.remove_default_route:
+            with step(f"remove the default route of {numbers.CLUSTER_LINK}"):
+                cluster.remove_defaults(self.netlink, self.link.index)
+        own = [ip_network(address, strict=False) for address in parameters.addresses]
+        if parameters.keep_cluster_routes or (parameters.confine_routes and confinement.shared_subnets(own, routes)):
+            with step(f"keep the cluster's routes on {numbers.CLUSTER_LINK}"):
+                cluster.keep(self.netlink, self.link.index, parameters.cluster_networks)
 
     def _acquire_lease(self, leases: Leases | None, table: int, routes: Sequence[Entry]) -> None:
         if leases is None:
@@ -229,9 +236,9 @@ class PodLink:
     def _add_routing(self, routes: Sequence[Entry]) -> None:
         for entry in routes:
             with step(f"add route {_configure.describe_route(entry)} over link {self.link.name}"):
-                _routing.add_route(self.netlink, self.link.index, entry, self._snapshot["ifindex"])
+                add_route(self.netlink, self.link.index, entry, self._snapshot["ifindex"])
         for rule in self.parameters.rules:
-            _routing.add_rule(self.netlink, rule)
+            add_rule(self.netlink, rule)
         for entry in _inherited.rules(self._snapshot, self.parameters):
             with step(f"add the inherited rule of priority {entry.get('priority', 0)} to table {entry['table']}"):
                 _configure.add_rule(self.netlink, entry)
@@ -248,12 +255,14 @@ class PodLink:
         """Comes after the written rules, which therefore win over the derived ones of the same priority."""
         with step(f"set up source routing for link {self.link.name}"):
             is_pinned = self.parameters.dhcp_default_route is not None  # by its DHCP client
-            if self.parameters.source_routing or (self.parameters.keep_cluster_routes and not is_pinned):
-                source_routing.enable(self.netlink, self.link)
+            if self.parameters.source_routing:
+                link_tables.enable(self.netlink, self.link)
+            elif self.parameters.keep_cluster_routes and not is_pinned:
+                link_tables.enable_after_main(self.netlink, self.link)
             if self.parameters.confine_routes:
-                networks = _cluster_routes.all_networks(self.netlink, self.parameters.cluster_networks)
-                _confinement.enable(self.netlink, self.link, networks, self._ephemeral_ports())
-            source_routing.update(self.netlink, self.link.index, gateways=self.gateways, routes=self._written_routes())
+                networks = cluster.all_networks(self.netlink, self.parameters.cluster_networks)
+                confinement.enable(self.netlink, self.link, networks, self._ephemeral_ports())
+            changes.update(self.netlink, self.link.index, gateways=self.gateways, routes=self._written_routes())
 
     def _ephemeral_ports(self) -> range:
         with netns.entered(self.handle):

@@ -14,9 +14,10 @@ from pathlib import Path
 from dragoman_hookspecs import DeviceError, Netns, Route
 from dragoman_kit import files, netns
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure
-from dragoman_kit.pod import _dhcp, _lease_file, _leased_default, _neighbours, _routing, source_routing
+from dragoman_kit.pod import _dhcp, _lease_file, _neighbours
 from dragoman_kit.pod._dhcp import Lease, LeaseRefused
 from dragoman_kit.pod._lease_file import LeasedLink, StoredLease
+from dragoman_kit.pod._routing import changes, leased_default, numbers, routes
 
 ACQUIRE_SECONDS = 10.0
 """How long one attempt waits for a server. Many servers ping an address for up to three seconds before offering it."""
@@ -24,7 +25,7 @@ ACQUIRE_SECONDS = 10.0
 _RENEW_SECONDS = 3.0
 _MIN_DELAY, _MAX_DELAY = 1.0, 60.0
 _DECLINE_DELAY = 10.0  # RFC 2131, section 3.1
-_PROTO_STATIC, _PROTO_DHCP, _ON_LINK = 4, 16, 0x4
+_ON_LINK = 0x4
 _NO_ANSWER = (
     "no DHCP server answered yet; the link stays up and the client keeps trying. A spanning-tree port forwards after "
     "30 to 50 s; if it takes longer, check the cable, the VLAN and the server"
@@ -144,7 +145,7 @@ class Renewal(threading.Thread):
         self._remove_address(inside, lease)
         # The kernel keeps the routes if the link has another IPv4 address.
         self._remove_routes(inside, keep=[])
-        self._update_derived_routes(inside, [])
+        self._update_derived_routes(inside, lease, None)
 
     def _bind(self, inside: Netlink, link: LinkInfo, client: _dhcp.Client, new: Lease) -> None:
         """Put an address on the link that it does not have now."""
@@ -160,7 +161,7 @@ class Renewal(threading.Thread):
             self._logger.warning("DHCP changed the address of a pod's link from %s to %s", old.address, new.address)
         self._store(new, applied=False)
         self._add_address(inside, new)
-        self._add_routes(inside, new, own=old is not None)
+        self._add_routes(inside, new, old, own=old is not None)
         _neighbours.announce(self.link.target, link, [new.ip])
         self._store(new, applied=True)
 
@@ -170,7 +171,7 @@ class Renewal(threading.Thread):
         if interrupted or any(entry["address"] == new.ip for entry in inside.addresses(self.link.index)):
             self._add_address(inside, new)
             if not self._applied or old.routes != new.routes:
-                self._add_routes(inside, new, own=interrupted)
+                self._add_routes(inside, new, None if interrupted else old, own=interrupted)
         self._store(new, applied=True)
 
     @contextlib.contextmanager
@@ -213,35 +214,43 @@ class Renewal(threading.Thread):
     @property
     def _metric(self) -> int:
         # The server's default route must not take the pod off the cluster network unasked.
-        return _routing.FALLBACK_METRIC + self.link.index
+        return numbers.FALLBACK_METRIC + self.link.index
 
-    def _add_routes(self, inside: Netlink, lease: Lease, *, own: bool) -> None:
+    def _add_routes(self, inside: Netlink, lease: Lease, old: Lease | None, *, own: bool) -> None:
         """Replace the server's routes. With ``own``, also add the claim's, which went with the previous address."""
         wanted = [
             _configure.route_entry(
                 Route(destination=to, gateway=via or None, metric=self._metric, table=self.link.table)
             )
-            | {"proto": _PROTO_DHCP, "flags": _ON_LINK if via else 0}
+            | {"proto": numbers.DHCP, "flags": _ON_LINK if via else 0}
             for to, via in lease.routes
         ]
+        default = next((route for route in wanted if not route["dst_len"]), None)
+        if self.link.default_route:
+            # A second route to the router would stay when the workload replaces the first.
+            wanted = [route for route in wanted if route["dst_len"]]
         self._remove_routes(inside, keep=wanted)
-        for add, entries in ((_configure.add_route, wanted), (_routing.add_route, self.link.routes if own else ())):
+        for add, entries in ((_configure.add_route, wanted), (routes.add_route, self.link.routes if own else ())):
             for entry in entries:
                 try:
                     add(inside, self.link.index, entry)
                 except OSError as error:
                     route = _configure.describe_route(entry)
                     self._logger.warning("route %s cannot be added with DHCP address %s: %s", route, lease.ip, error)
-        self._update_derived_routes(inside, wanted)
+        had_router = old is not None and any(to == "0.0.0.0/0" for to, _ in old.routes)
+        self._update_derived_routes(inside, lease, default, had_router=had_router)
 
-    def _update_derived_routes(self, inside: Netlink, leased: list[Entry]) -> None:
-        written = [entry for entry in self.link.routes if entry["proto"] == _PROTO_STATIC]
+    def _update_derived_routes(
+        self, inside: Netlink, lease: Lease, default: Entry | None, *, had_router: bool = False
+    ) -> None:
+        written = [entry for entry in self.link.routes if entry["proto"] == numbers.STATIC]
         try:
             if self.link.default_route:
-                _leased_default.update(
-                    inside, self.link.index, leased, is_preferred=self.link.default_route == "preferred"
+                is_preferred = self.link.default_route == "preferred"
+                leased_default.set_default(
+                    inside, self.link.index, default, is_preferred=is_preferred, had_router=had_router
                 )
-            source_routing.update(inside, self.link.index, routes=written)
+            changes.follow_lease(inside, self.link.index, written, lease.ip)
         except OSError as error:
             self._logger.warning("routing cannot follow the DHCP lease of %s: %s", self.link.identity, error)
 
@@ -251,7 +260,7 @@ class Renewal(threading.Thread):
         for entry in inside.routes(self.link.index):
             ours = (entry["family"], entry["proto"], entry.get("priority")) == (
                 socket.AF_INET,
-                _PROTO_DHCP,
+                numbers.DHCP,
                 self._metric,
             )
             if ours and _key(entry) not in kept:

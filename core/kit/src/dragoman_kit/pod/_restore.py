@@ -19,8 +19,9 @@ from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, st
 from dragoman_kit.netlink._configure import noting
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
 from dragoman_kit.netlink._linkinfo import SETTABLE_FLAGS
-from dragoman_kit.pod import _cluster_routes, _inherited, _routing, _shaping, source_routing
+from dragoman_kit.pod import _inherited, _shaping
 from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._routing import changes
 
 SPARE_NAME = "dragoman%d"
 """The name of a returning link whose own name is taken. The kernel fills in a free number."""
@@ -91,12 +92,7 @@ def undo_shared(inside: Netlink, identity_: str, parameters: Parameters, inherit
     """Undo what a link's parameters changed in its pod besides the link, which has left."""
     if parameters.rate_limit:
         _shaping.undo(inside, identity_)
-    _routing.undo(inside, parameters)
-    _routing.remove_rules(inside, inherited_rules)
-    with contextlib.suppress(OSError):  # as in ``undo``
-        if parameters.keep_cluster_routes:
-            _cluster_routes.prune(inside)
-        source_routing.prune(inside)
+    changes.undo(inside, parameters, inherited_rules)
 
 
 def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) -> None:

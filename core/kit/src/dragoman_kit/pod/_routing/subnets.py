@@ -25,6 +25,11 @@ def subnet(address: Entry) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
     return ipaddress.ip_network((address["address"], address["prefixlen"]), strict=False)
 
 
+def host(address: Entry) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
+    """Return an address as a network of its own."""
+    return ipaddress.ip_network(address.get("local") or address["address"])
+
+
 def peers(inside: Netlink, index: int) -> set[int]:
     """Return the other links that have an address in a subnet of this one."""
     addresses = [entry for entry in inside.addresses(0) if is_routable(entry)]

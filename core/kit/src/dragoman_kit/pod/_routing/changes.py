@@ -1,0 +1,98 @@
+"""Brings the tables and rules of a pod in line after a link has come, changed or left."""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+from collections.abc import Iterable, Sequence
+
+from dragoman_hookspecs import Parameters
+from dragoman_kit.netlink import Entry, Netlink
+from dragoman_kit.pod._routing import cluster, confinement, entries, link_tables, numbers, pins, subnets, written
+
+
+def update(inside: Netlink, index: int, *, gateways: Sequence[str] = (), routes: Iterable[Entry] = ()) -> None:
+    """Follow a link's addresses and routes; call it whenever you have changed them. Raises ``OSError``.
+
+    The link has a table of its own with ``sourceRouting`` or ``keepClusterRoutes``, or if another link is in its
+    subnet. ``gateways`` serve as default routes there. ``routes`` are the written ones: a table that they name gets the
+    link's subnets.
+    """
+    with entries.LOCK:
+        if gateways and _wants_default(link_tables.rules(inside, index)):
+            link_tables.add_defaults(inside, index, gateways)
+        _update_link(inside, index, list(routes), lease_ip=None)
+        refresh(inside)
+
+
+def follow_lease(inside: Netlink, index: int, routes: Sequence[Entry], lease_ip: str) -> None:
+    """Like ``update``, for a link on which the workload may have added addresses and routes. Raises ``OSError``."""
+    with entries.LOCK:
+        _update_link(inside, index, routes, lease_ip=lease_ip)
+        refresh(inside)
+
+
+def refresh(inside: Netlink) -> None:
+    """Rebuild the detours, which depend on the routes of all links. Raises ``OSError``."""
+    with entries.LOCK:
+        pins.update(inside)
+        confinement.update(inside)
+
+
+def prune(inside: Netlink) -> None:
+    """Remove the derived rules of links that have left the pod. Raises ``OSError``."""
+    with entries.LOCK:
+        link_tables.prune(inside)
+        refresh(inside)
+
+
+def undo(inside: Netlink, parameters: Parameters, inherited_rules: Iterable[Entry]) -> None:
+    """Undo the routing of a link that has left. Errors are ignored: they must not keep a device from returning."""
+    written.undo(inside, parameters)
+    written.remove_rules(inside, inherited_rules)
+    with contextlib.suppress(OSError), entries.LOCK:
+        if parameters.keep_cluster_routes or parameters.confine_routes:
+            cluster.prune(inside)
+        prune(inside)
+
+
+def _wants_default(rules: Iterable[Entry]) -> bool:
+    return any("oifname" in rule for rule in rules)
+
+
+def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_ip: str | None) -> None:
+    tables = {route["table"] for route in routes} - {numbers.MAIN_TABLE, numbers.table_of(index)}
+    rules = link_tables.rules(inside, index)
+    peers = subnets.peers(inside, index)
+    has_table = bool(rules or peers) or index in link_tables.with_copies(inside)
+    link = inside.link_at(index) if has_table or tables else None
+    if link is None or link.master:  # A VRF keeps its links apart by itself.
+        return
+    addresses = inside.addresses(index)
+    if lease_ip:
+        given = {lease_ip, *(rule.get("src") for rule in rules)}
+        addresses = [address for address in addresses if address.get("local", address["address"]) in given]
+    # Before 0.1.5 a pinned link had such rules too, which go here.
+    link_tables.set_sources(inside, index, addresses if link_tables.is_source_routed(rules) else ())
+    if confinement.is_confined(inside, index):
+        confinement.take_routes(inside, index, addresses, routes)
+    present = link_tables.given_routes(inside, index) if lease_ip else entries.routes_of(inside, index)
+    wanted: list[Entry] = []
+    for table in tables:
+        wanted += link_tables.hidden_subnets(present, index, table)
+    if has_table:
+        subnets.separate_arp(inside, [index, *peers])
+        wanted += link_tables.copies(present, index)
+    if _wants_default(rules):
+        wanted += link_tables.guessed_defaults(present, index)
+    link_tables.set_copies(inside, index, present, wanted)
+    for member in (index, *peers) if peers else ():
+        _share_routers(inside, member)
+
+
+def _share_routers(inside: Netlink, index: int) -> None:
+    """Leave the choice of a router to the main table, where a leased default route would hide those of a peer."""
+    routes = [route for route in entries.routes_of(inside, index) if route["family"] == socket.AF_INET]
+    is_leased = any(route["proto"] == numbers.LEASED_DEFAULT for route in routes)
+    if is_leased and not _wants_default(link_tables.rules(inside, index)):
+        link_tables.set_copies(inside, index, [route for route in routes if "gateway" in route], ())

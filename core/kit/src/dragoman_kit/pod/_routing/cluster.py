@@ -1,0 +1,118 @@
+"""What stays on the cluster's link when another link takes the pod's default route.
+
+``keepClusterRoutes`` narrows the default route of the cluster's link to the cluster's networks. ``removeDefaultRoute``
+moves that route to a table to which no rule leads. There it carries nothing, whether or not the agent runs, and
+still shows the cluster's gateway to a link that is attached later.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import socket
+from collections.abc import Iterable
+
+from dragoman_kit.netlink import Entry, Netlink, _configure
+from dragoman_kit.pod._routing import defaults, entries, link_tables, subnets
+from dragoman_kit.pod._routing.numbers import (
+    CLUSTER_LINK,
+    DEMOTION,
+    DERIVED,
+    FALLBACK_METRIC,
+    MAIN_TABLE,
+    REMOVED_TABLE,
+    table_of,
+)
+from dragoman_kit.pod._routing.owners import Owners
+
+_REMOVAL = 50 * DEMOTION
+"""Puts a route behind the demoted ones of all links that a pod can have."""
+_LINK_LOCAL = "169.254.0.0/16"
+"""Node-local DNS caches listen there."""
+_POD_RANGE_LENGTHS = {socket.AF_INET: 16, socket.AF_INET6: 48}
+"""No API tells the pod range of every CNI plugin. Their defaults have these sizes, or fill such a part first."""
+
+
+def all_networks(inside: Netlink, known: Iterable[str]) -> list[entries.Subnet]:
+    """Return the cluster's networks: the known ones, and those that the pod shows. Raises ``OSError``."""
+    found = [ipaddress.ip_network(network) for network in (*known, _LINK_LOCAL)]
+    if cluster := inside.link(CLUSTER_LINK):
+        for address in filter(subnets.is_routable, inside.addresses(cluster.index)):
+            length = _POD_RANGE_LENGTHS[address["family"]]
+            found.append(subnets.subnet(address | {"prefixlen": length}))
+    return [network for network in dict.fromkeys(found) if network.prefixlen]
+
+
+def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
+    """Route these networks and the pod range as the cluster's default route does, for as long as a link is there.
+
+    Replies need no list: the cluster's link is pinned, so probes work from any address. Raises ``OSError``.
+    """
+    cluster = inside.link(CLUSTER_LINK)
+    if cluster is None or cluster.index == index:
+        return
+    with entries.LOCK:
+        removed = _defaults(inside, cluster.index, REMOVED_TABLE)
+        best_first = [*removed, *Owners(inside).given(_defaults(inside, cluster.index, MAIN_TABLE))]
+        if not (by_family := {route["family"]: route for route in reversed(best_first)}):
+            return
+        # The metric loses every tie, and names the link with which the route goes.
+        metric = FALLBACK_METRIC + (cluster.index if removed else index)
+        for network in all_networks(inside, networks):
+            if default := by_family.get(entries.family_of(network)):
+                route = entries.changed(default, table=MAIN_TABLE, proto=DERIVED, priority=metric)
+                _configure.add_route(inside, cluster.index, route | entries.selector("dst", network), append=True)
+        pin(inside, cluster.index)
+
+
+def pin(inside: Netlink, index: int) -> None:
+    """Fill the table of a link that is not Dragoman's. Raises ``OSError``."""
+    routes = entries.routes_of(inside, index)
+    wanted = link_tables.copies(routes, index)
+    # Not for IPv6: where that finds no route, it chooses a source address and looks again, so everything would leak.
+    for route in _defaults(inside, index, REMOVED_TABLE):
+        if route["family"] == socket.AF_INET:
+            wanted.append(link_tables.copy(route, table_of(index)))
+    # A specific route through the default router adds nothing, and may be the workload's.
+    routers = {route["gateway"] for route in wanted if not route["dst_len"] and "gateway" in route}
+    needed = [route for route in wanted if not route["dst_len"] or route.get("gateway") not in routers]
+    link_tables.set_copies(inside, index, routes, needed)
+
+
+def remove_defaults(inside: Netlink, index: int) -> None:
+    """Take the default routes from the cluster's link for the rest of the pod's life. Raises ``OSError``."""
+    cluster = inside.link(CLUSTER_LINK)
+    if cluster is None or cluster.index == index:
+        return
+    with entries.LOCK:
+        # Demoted first, so that what a crash leaves behind differs from a route that the workload adds later.
+        if not _defaults(inside, cluster.index, REMOVED_TABLE):
+            for route in _defaults(inside, cluster.index, MAIN_TABLE):
+                if entries.metric(route) < DEMOTION:
+                    defaults.shift(inside, route, _REMOVAL)
+        for route in _defaults(inside, cluster.index, MAIN_TABLE):
+            if entries.metric(route) >= DEMOTION:
+                _configure.add_route(inside, cluster.index, entries.changed(route, table=REMOVED_TABLE), append=True)
+                entries.delete_route(inside, route)
+        if inside.table(table_of(cluster.index)):
+            pin(inside, cluster.index)
+
+
+def prune(inside: Netlink) -> None:
+    """Undo ``keep`` for the links that have left the pod, if a default route takes over. Raises ``OSError``."""
+    cluster = inside.link(CLUSTER_LINK)
+    if cluster is None or inside.table(REMOVED_TABLE) or not _defaults(inside, cluster.index, MAIN_TABLE):
+        return
+    needed = False
+    for route in inside.routes(cluster.index):
+        if (route["table"], route["proto"]) != (MAIN_TABLE, DERIVED):
+            continue
+        if inside.link_at(route["priority"] - FALLBACK_METRIC):
+            needed = True
+        else:
+            entries.delete_route(inside, route)
+    if not needed:
+        link_tables.clear(inside, cluster.index)
+
+
+def _defaults(inside: Netlink, index: int, table: int) -> list[Entry]:
+    return [route for route in inside.routes(index) if route["table"] == table and not route["dst_len"]]

@@ -1,0 +1,190 @@
+"""``confineRoutes``: a link's routes serve its own addresses, and connections that the pod opens beyond the cluster.
+
+The routes move from the main table to the link's own, as with the CNI plugin sbr, and detours lead to them. So every
+route of the workload wins, even a less specific one such as a VPN's. Three kinds of packets are exempt from the
+detours, and go where they would without the link:
+
+- those from the address of another link, which are mostly replies;
+- those to the cluster's networks;
+- UDP from a port outside the ephemeral range. A server on the wildcard address replies without a source address.
+
+These rules come after all others of their priority, so that a packet from a link's own address finds that link's table
+first.
+"""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Collection, Iterable, Iterator, Sequence
+
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure
+from dragoman_kit.pod._routing import detours, entries, link_tables, numbers, subnets
+from dragoman_kit.pod._routing.detours import Detour, Rival
+from dragoman_kit.pod._routing.entries import Subnet, metric
+from dragoman_kit.pod._routing.numbers import CONFINEMENT, FALLBACK_METRIC, FIRST_MARK_TABLE, MAIN_TABLE, table_of
+from dragoman_kit.pod._routing.owners import Owners
+
+_LAST_PORT = 65534  # the highest that a rule takes
+_BYPASS_TABLE = 3_000_000
+"""Release 0.1.4 left confined routes in the main table, and sent the exempt packets to this one."""
+
+
+def enable(inside: Netlink, link: LinkInfo, cluster_networks: Iterable[Subnet], ephemeral_ports: range) -> None:
+    """Mark a link as confined. Call ``take_routes`` and ``update`` next. Raises ``OSError``."""
+    own = [subnets.subnet(address) for address in inside.addresses(link.index)]
+    rules = []
+    for family in numbers.FAMILIES:
+        mark = FIRST_MARK_TABLE + link.index
+        rules.append(entries.lookup(family, mark, protocol=numbers.CONFINED_MARK, oifname=link.name))
+        for first, last in ((1, ephemeral_ports.start - 1), (ephemeral_ports.stop, _LAST_PORT)):
+            if first <= last:
+                rules.append(_exemption(family, {"ip_proto": socket.IPPROTO_UDP, "sport_range": f"{first}:{last}"}))
+    for network in cluster_networks:
+        # The pod range is a guess, which must not cut the pod off from its neighbours.
+        has_neighbours = any(entries.contains(network, subnet) for subnet in own)
+        if not has_neighbours:
+            rules.append(_exemption(entries.family_of(network), entries.selector("dst", network)))
+    with entries.LOCK:
+        for rule in rules:
+            entries.add_rule_entry(inside, rule)
+
+
+def is_confined(inside: Netlink, index: int) -> bool:
+    """Return whether ``enable`` was called for a link."""
+    return any(rule["table"] == FIRST_MARK_TABLE + index for rule in entries.rules_of(inside, numbers.CONFINED_MARK))
+
+
+def take_routes(inside: Netlink, index: int, addresses: Iterable[Entry], written: Iterable[Entry] = ()) -> None:
+    """Move a link's given routes to its own table. Raises ``OSError``.
+
+    A subnet of ``addresses`` stays if it is also ``written`` as a route. So does the pod's default route.
+    """
+    routes = [route for route in link_tables.given_routes(inside, index) if not _is_autoconfigured(route)]
+    own = set(map(subnets.subnet, addresses))
+    shared = shared_subnets(own, written)
+    moved = []
+    for route in _configure.in_order(routes):
+        destination = entries.destination(route)
+        if route["proto"] == numbers.KERNEL and destination not in own:
+            if route["table"] == table_of(index):  # of an earlier lease
+                entries.delete_route(inside, route)
+        elif route["table"] == MAIN_TABLE and destination not in shared and not _is_pod_default(route):
+            flags = route["flags"] & entries.ON_LINK
+            inside.add_route(entries.changed(route, table=table_of(index), flags=flags), replace=True)
+            moved.append(route)
+    for route in reversed(moved):
+        entries.delete_route(inside, route)
+
+
+def shared_subnets(own: Collection[Subnet], written: Iterable[Entry]) -> set[Subnet]:
+    """Return the subnets of a link that a written route keeps in the main table."""
+    direct = (route for route in written if route["table"] == MAIN_TABLE and "gateway" not in route)
+    return set(map(entries.destination, direct)).intersection(own)
+
+
+def _is_pod_default(route: Entry) -> bool:
+    return not route["dst_len"] and metric(route) < FALLBACK_METRIC and route["proto"] != numbers.ADVERTISED
+
+
+def _is_autoconfigured(route: Entry) -> bool:
+    if route["family"] != socket.AF_INET6:
+        return False
+    expires = route.get("cacheinfo", {}).get("rta_expires")
+    return bool(expires) or route["proto"] == numbers.ADVERTISED or entries.destination(route).is_link_local
+
+
+def update(inside: Netlink) -> None:
+    """Follow the links, addresses, routes and rules of a pod that has confined links. Raises ``OSError``."""
+    if not (listed := entries.rules_of(inside, numbers.CONFINED_MARK)):
+        return
+    owners = Owners(inside)
+    marks = [rule for rule in listed if rule["table"] != _BYPASS_TABLE]
+    confined = {mark["table"] - FIRST_MARK_TABLE for mark in marks} & owners.links.keys()
+    if bypass_rules := [rule for rule in listed if rule["table"] == _BYPASS_TABLE]:
+        _replace_bypass(inside, bypass_rules, confined)
+    present = entries.rules_of(inside, CONFINEMENT)
+    detours.replace(inside, present, _wanted_rules(inside, owners, confined, present) if confined else [])
+    for mark in marks:
+        if mark["table"] - FIRST_MARK_TABLE not in confined:
+            inside.delete_rule(mark)
+
+
+def _replace_bypass(inside: Netlink, rules: Iterable[Entry], confined: Iterable[int]) -> None:
+    for index in confined:
+        take_routes(inside, index, inside.addresses(index))
+    for route in inside.table(_BYPASS_TABLE):
+        entries.delete_route(inside, route)
+    for rule in rules:
+        _configure.add_rule(inside, rule | {"table": MAIN_TABLE, "protocol": CONFINEMENT})
+        inside.delete_rule(rule)
+
+
+def _exemption(family: int, selectors: Entry) -> Entry:
+    return entries.lookup(family, MAIN_TABLE, protocol=CONFINEMENT, **selectors)
+
+
+def _wanted_rules(inside: Netlink, owners: Owners, confined: Collection[int], present: Sequence[Entry]) -> list[Entry]:
+    main_table = sorted(owners.main_table(), key=lambda route: -route["dst_len"])
+    wanted = []
+    for family in numbers.FAMILIES:
+        in_main = [route for route in main_table if route["family"] == family]
+        # If a confined link has the default route, replies have no other way, and are better off with the detours.
+        default_link = next(map(entries.link_of, filter(_is_pod_default, in_main)), 0)
+        unless = {"suppress_ifgroup": owners.group(default_link)} if default_link in confined else {}
+        for selectors in (*_stored_selectors(present, family), *_other_sources(inside, owners, confined, family)):
+            rule = _exemption(family, selectors if "dst" in selectors else selectors | unless)
+            if rule not in wanted:
+                wanted.append(rule)
+        routes = []
+        for index in sorted(confined):
+            routes += inside.table(table_of(index), family=family)
+        wanted += detours.rules(list(_detours(inside, owners, routes, in_main)), {"protocol": CONFINEMENT})
+    return wanted
+
+
+def _stored_selectors(rules: Iterable[Entry], family: int) -> Iterator[Entry]:
+    """Yield the ports and the networks that ``enable`` has exempted."""
+    for rule in rules:
+        if (rule["family"], rule["table"]) != (family, MAIN_TABLE):
+            continue
+        if "sport_range" in rule:
+            yield {"ip_proto": socket.IPPROTO_UDP, "sport_range": rule["sport_range"]}
+        elif "dst" in rule and detours.is_plain(rule):
+            yield entries.selector("dst", entries.destination(rule))
+
+
+def _other_sources(inside: Netlink, owners: Owners, confined: Collection[int], family: int) -> Iterator[Entry]:
+    for address in filter(subnets.is_routable, inside.addresses(0)):
+        if address["family"] == family and address["index"] in owners.links and address["index"] not in confined:
+            yield entries.selector("src", subnets.host(address))
+
+
+def _detours(inside: Netlink, owners: Owners, routes: Sequence[Entry], in_main: Sequence[Entry]) -> Iterator[Detour]:
+    """Yield a detour for each confined route, round the best given one that it outranks. ``in_main`` is best first."""
+    for route in sorted(routes, key=metric):
+        is_leased = metric(route) > FALLBACK_METRIC
+        if route["proto"] in (numbers.DERIVED, numbers.BOOT) or (route["dst_len"] <= 1 and not is_leased):
+            continue
+        destination = entries.destination(route)
+        rival = next((other for other in in_main if _outranks(route, other)), None)
+        if not destination.prefixlen:
+            if _lacks_cluster_default(inside, owners, route["family"]):
+                yield Detour(destination, route["table"], None)
+        elif rival is None:
+            # A router on the link may yet advertise a default route.
+            yield Detour(destination, route["table"], Rival(0, owners.group(route["table"] - numbers.FIRST_LINK_TABLE)))
+        else:
+            yield Detour(destination, route["table"], Rival(rival["dst_len"], owners.group(entries.link_of(rival))))
+
+
+def _outranks(route: Entry, other: Entry) -> bool:
+    if not entries.contains(entries.destination(other), entries.destination(route)):
+        return False
+    return other["dst_len"] < route["dst_len"] or ("gateway" in route and metric(route) <= metric(other))
+
+
+def _lacks_cluster_default(inside: Netlink, owners: Owners, family: int) -> bool:
+    """Only then is a lease's router the last resort, and not when the workload has deleted the default route."""
+    addresses = filter(subnets.is_routable, inside.addresses(owners.cluster)) if owners.cluster else ()
+    has_family = any(address["family"] == family for address in addresses)
+    return not has_family or bool(inside.table(numbers.REMOVED_TABLE, family=family))

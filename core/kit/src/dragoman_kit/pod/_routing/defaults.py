@@ -1,0 +1,114 @@
+"""Ranks the default routes of a pod's links.
+
+Equal metrics would not do: IPv6 balances between such routes, and IPv4 switches whenever a neighbour turns stale.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import itertools
+import logging
+import socket
+from collections.abc import Sequence
+
+from dragoman_kit.netlink import Entry, Netlink, _configure
+from dragoman_kit.pod._routing import entries, numbers, subnets
+from dragoman_kit.pod._routing.entries import metric
+from dragoman_kit.pod._routing.numbers import DEMOTION, FALLBACK_METRIC, IPV6_METRIC, MAIN_TABLE
+from dragoman_kit.pod._routing.owners import Owners
+
+_HIGH_PREFERENCE = 1
+
+_log = logging.getLogger(__name__)
+
+
+def make_room(inside: Netlink, index: int, entry: Entry) -> Entry:
+    """Return the default route to add, after demoting others if no lower metric is free. Raises ``OSError``.
+
+    If the workload has a default route, ours stays out of the main table. Even behind that one, it would carry the
+    sockets that are bound to its link, and everything once a tunnel fails.
+    """
+    table = entry["table"] or MAIN_TABLE
+    present = _listed(inside).get((entry["family"], table), [])
+    if not present:
+        return entry
+    owners = Owners(inside)
+    given = owners.given(present)
+    if table == MAIN_TABLE and any(route not in given and metric(route) < DEMOTION for route in present):
+        _log.info("a pod has a default route of its own, so it does not get %s", _configure.describe_route(entry))
+        return entry | {"table": numbers.table_of(index), "priority": FALLBACK_METRIC}
+    others = [route for route in given if entries.link_of(route) != index]
+    if not others:
+        return entry
+    first = entries.link_of(others[0])
+    if _yields_to_peer(entry, others[0]) and first != owners.cluster and first in subnets.peers(inside, index):
+        return entry | {"priority": metric(others[0])}
+    if entry["family"] == socket.AF_INET6:
+        entry = _with_ipv6_metric(entry, others, present)
+    if metric(entry) in map(metric, others):
+        for other in reversed(given if entry["family"] == socket.AF_INET6 else others):
+            if metric(other) >= metric(entry):
+                shift(inside, other, DEMOTION)
+    return entry
+
+
+def _yields_to_peer(entry: Entry, first: Entry) -> bool:
+    """Of the links of one network the first keeps the route, unless a later one asks for metric 0 at another router."""
+    if numbers.LEASED_DEFAULT in (entry.get("proto"), first["proto"]):
+        return False
+    insists = entry.get("priority") == 0 and entry.get("gateway") != first.get("gateway")
+    return not insists and metric(entry) in (0, metric(first))
+
+
+def _with_ipv6_metric(entry: Entry, others: Sequence[Entry], present: Sequence[Entry]) -> Entry:
+    """Prefer the usual metric, because ``ip route replace default`` replaces only a route that has it."""
+    if metric(entry):
+        is_behind_demoted = any(0 < metric(other) - DEMOTION < metric(entry) for other in others)
+        return entry | {"priority": metric(entry) + DEMOTION} if is_behind_demoted else entry
+    # The kernel drops a router's advertisements if a static route through it has their metric.
+    may_advertise = ipaddress.ip_address(entry.get("gateway", "::")).is_link_local
+    is_reserved = may_advertise or any(route["proto"] == numbers.ADVERTISED for route in present)
+    if metric(others[0]) == IPV6_METRIC and not is_reserved:
+        return entry | {"priority": IPV6_METRIC, "pref": _HIGH_PREFERENCE}
+    return entry | {"priority": max(1, min(IPV6_METRIC, metric(others[0]) - 1))}
+
+
+def before_cluster(inside: Netlink) -> list[Entry]:
+    """Return the given IPv4 default routes that the pod prefers to that of the cluster's link, best first."""
+    owners = Owners(inside)
+    routes = owners.given(_listed(inside).get((socket.AF_INET, MAIN_TABLE), []))
+    return list(itertools.takewhile(lambda route: entries.link_of(route) != owners.cluster, routes))
+
+
+def has_cluster_first(inside: Netlink) -> bool:
+    """Return whether the cluster's link has an IPv4 default route that no other can precede."""
+    cluster = Owners(inside).cluster
+    routes = _listed(inside).get((socket.AF_INET, MAIN_TABLE), [])
+    return any(entries.link_of(route) == cluster and not metric(route) for route in routes)
+
+
+def promote(inside: Netlink) -> None:
+    """Give demoted routes their metrics back if no other route comes before them. Raises ``OSError``."""
+    with entries.LOCK:
+        for routes in _listed(inside).values():
+            amount = metric(routes[0]) // DEMOTION * DEMOTION
+            given = Owners(inside).given(routes) if amount else []
+            for route in itertools.takewhile(given.__contains__, routes):
+                shift(inside, route, -amount)
+
+
+def shift(inside: Netlink, route: Entry, amount: int) -> None:
+    """Change the metric of a route. Raises ``OSError``."""
+    # Add before delete: a crash in between leaves a duplicate, never a pod without its route.
+    shifted = entries.changed(route, priority=metric(route) + amount)
+    _configure.add_route(inside, route.get("oif", 0), shifted)
+    entries.delete_route(inside, route)
+
+
+def _listed(inside: Netlink) -> dict[tuple[int, int], list[Entry]]:
+    """Return the default routes of each family and table, best first."""
+    found: dict[tuple[int, int], list[Entry]] = {}
+    for route in sorted(inside.default_routes(), key=metric):
+        if metric(route) < FALLBACK_METRIC:
+            found.setdefault((route["family"], route["table"]), []).append(route)
+    return found

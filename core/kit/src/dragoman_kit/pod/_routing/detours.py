@@ -1,0 +1,90 @@
+"""Rules that take packets round one given route of the main table, and round no route of the workload.
+
+A rule can look into the main table and reject the result by its prefix length, or by the group of its link. This is
+the detour round the route to 192.0.2.0/24 over link 3::
+
+    lookup main suppress_ifgroup 2000003     a route over any other link wins, such as a tunnel's
+    lookup main suppress_prefixlength 24     so does any more specific route
+    to 192.0.2.0/24 lookup 2000002           what remains is that route
+
+The kernel decides this for each packet, so nobody has to watch the workload. Two cases look like the given route: one
+that replaces it over the same link, and a main table that has no route to the destination at all.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from dragoman_kit.netlink import Entry, Netlink
+from dragoman_kit.pod._routing import entries
+from dragoman_kit.pod._routing.entries import Subnet
+from dragoman_kit.pod._routing.numbers import MAIN_TABLE
+
+_UNSET = 0xFFFFFFFF
+_KEYS = ("table", "src", "dst", "sport_range", "suppress_prefixlen", "suppress_ifgroup")
+
+
+@dataclass(frozen=True, slots=True)
+class Rival:
+    """The given route that the main table has for a destination: its prefix length, and its link's group."""
+
+    length: int
+    group: int
+
+
+@dataclass(frozen=True, slots=True)
+class Detour:
+    """Sends a destination to a table in place of its rival. Without one, any route of the main table wins."""
+
+    destination: Subnet
+    table: int
+    rival: Rival | None
+
+
+def rules(detours: Sequence[Detour], common: Entry) -> list[Entry]:
+    """Return the rules for detours of one family, each with the keys of ``common``. The longest prefix comes first."""
+    # With one link for all rivals, as in most pods, one rule lets the routes over other links win.
+    has_one_group = len({detour.rival.group if detour.rival else None for detour in detours}) == 1
+    found: dict[object, Entry] = {}
+    for detour in sorted(detours, key=_rank):
+        to = entries.selector("dst", detour.destination)
+        steps = []
+        if rival := detour.rival:
+            steps.append({"suppress_ifgroup": rival.group} | ({} if has_one_group else to))
+            if rival.length < detour.destination.max_prefixlen:
+                steps.append({"suppress_prefixlen": rival.length})
+        else:
+            steps.append(to)
+        steps.append({"table": detour.table} | to)
+        for step in steps:
+            rule = entries.lookup(entries.family_of(detour.destination), MAIN_TABLE) | common | step
+            found.setdefault(_key(rule), rule)
+    return list(found.values())
+
+
+def _rank(detour: Detour) -> tuple[int, int]:
+    return -detour.rival.length if detour.rival else 1, -detour.destination.prefixlen
+
+
+def are_same(present: Sequence[Entry], wanted: Sequence[Entry]) -> bool:
+    """Return whether listed rules are the wanted ones, in their order."""
+    return list(map(_key, present)) == list(map(_key, wanted))
+
+
+def replace(inside: Netlink, present: Sequence[Entry], wanted: Sequence[Entry]) -> None:
+    """Replace rules by others, which come last in their priority. Raises ``OSError``."""
+    for rule in wanted:
+        inside.add_rule(rule, append=True)
+    # The kernel deletes the first match, which is the old rule. Those that let the workload's routes win go last.
+    for rule in sorted(present, key=lambda rule: rule["table"] == MAIN_TABLE):
+        inside.delete_rule(rule)
+
+
+def is_plain(rule: Entry) -> bool:
+    """Return whether a rule accepts any route of its table."""
+    return bool(rule.get("suppress_prefixlen", _UNSET) == rule.get("suppress_ifgroup", _UNSET) == _UNSET)
+
+
+def _key(rule: Entry) -> tuple[object, ...]:
+    return rule.get("dst_len", 0), *(rule.get(key, _UNSET) for key in _KEYS)

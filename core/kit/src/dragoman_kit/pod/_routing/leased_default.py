@@ -1,0 +1,38 @@
+"""``dhcpDefaultRoute``: the default route of a lease comes before that of the cluster's link."""
+
+from __future__ import annotations
+
+from dragoman_kit.netlink import Entry, Netlink, _configure
+from dragoman_kit.pod._routing import defaults, entries, numbers, pins, routes, subnets
+
+
+def set_default(inside: Netlink, index: int, wanted: Entry | None, *, is_preferred: bool, had_router: bool) -> None:
+    """Follow the router of a lease. A new router takes the rank of the previous one. Raises ``OSError``.
+
+    ``had_router``: the previous lease has demoted the route of the cluster's link, so only the workload can have put
+    it first again.
+    """
+    with entries.LOCK:
+        pins.pin(inside, index)
+        old = next((route for route in inside.routes(index) if route["proto"] == numbers.LEASED_DEFAULT), None)
+        if old and wanted and old.get("gateway") == wanted.get("gateway"):
+            return
+        if old and wanted:
+            place = {"table": old["table"], "priority": entries.metric(old), "proto": numbers.LEASED_DEFAULT}
+            _configure.add_route(inside, index, wanted | place, append=True)
+        elif wanted and not (had_router and defaults.has_cluster_first(inside)):
+            _add(inside, index, wanted, is_preferred=is_preferred)
+        if old:
+            entries.delete_route(inside, old)
+
+
+def _add(inside: Netlink, index: int, route: Entry, *, is_preferred: bool) -> None:
+    rivals = defaults.before_cluster(inside)
+    metric = 0
+    if is_preferred:
+        # The new router cannot carry the replies of links in other subnets.
+        for displaced in set(map(entries.link_of, rivals)) - subnets.peers(inside, index):
+            pins.pin(inside, displaced)
+    elif rivals:
+        metric = entries.metric(rivals[-1]) + 1
+    routes.add_route(inside, index, route | {"proto": numbers.LEASED_DEFAULT, "priority": metric})

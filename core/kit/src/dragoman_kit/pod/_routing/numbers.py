@@ -1,0 +1,39 @@
+"""The numbers of tables, protocols, priorities and metrics. Running pods have them, so they never change."""
+
+import socket
+
+FAMILIES = (socket.AF_INET, socket.AF_INET6)
+
+CLUSTER_LINK = "eth0"
+"""The name that container runtimes give a pod's link to the cluster network."""
+
+MAIN_TABLE = 254
+REMOVED_TABLE = 1_999_999
+FIRST_LINK_TABLE = 2_000_000
+FIRST_MARK_TABLE = 3_000_000
+
+# Protocols, which name the origin of a route or rule. No routing daemon has those from 218.
+KERNEL = 2
+BOOT = 3
+STATIC = 4
+ADVERTISED = 9
+DHCP = 16
+DERIVED = 218
+CONFINED_MARK = 219
+LEASED_DEFAULT = 220
+PIN = 221
+CONFINEMENT = 222
+
+BEFORE_MAIN = 32765
+AFTER_MAIN = 32767
+
+IPV6_METRIC = 1024
+DEMOTION = 100_000
+"""Added to the metric of a default route that makes way. It can be undone without a record of what was done."""
+FALLBACK_METRIC = 100 * DEMOTION
+"""Routes with this metric or more are a last resort, and are never demoted or promoted."""
+
+
+def table_of(index: int) -> int:
+    """Return the table of a link. Its index is unique in the pod, so links need not agree on numbers."""
+    return FIRST_LINK_TABLE + index

@@ -1,0 +1,99 @@
+"""Tells the routes that a pod was given from those of its workload.
+
+A route over a link that the workload created, such as a tunnel, is the workload's, and so is one without a link. On
+Dragoman's links the protocol decides: ``ip route`` and VPN clients leave it at ``boot``, and routing daemons have their
+own. The runtime also uses ``boot``, so on its links only the last default route counts as given.
+
+Each given link gets an interface group of its own. That marks it, and lets a rule recognize the routes over it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from dragoman_kit.host import identity
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _prefilters
+from dragoman_kit.pod._routing import entries, numbers
+
+PROTOCOLS = frozenset(
+    {numbers.KERNEL, numbers.STATIC, numbers.ADVERTISED, numbers.DHCP, numbers.DERIVED, numbers.LEASED_DEFAULT}
+)
+"""Those of the given routes over Dragoman's links."""
+
+_OUR_GROUPS = 2_000_000
+_RUNTIME_GROUPS = 4_000_000
+_ATTACHED_KINDS = frozenset({"veth", "netkit", "macvlan", "ipvlan", "vlan", "bond", "ipoib"})
+"""The virtual links that network plugins give to pods."""
+
+
+def mark_attached(inside: Netlink, link: LinkInfo) -> None:
+    """Mark a link as Dragoman's. A group that it has from the host or a link plugin stays. Raises ``OSError``."""
+    if not link.group:
+        inside.set_link(link.index, group=_OUR_GROUPS + link.index)
+
+
+def mark_runtime_links(inside: Netlink) -> None:
+    """Mark the links of other network plugins. Only the first call does: later, the workload may have created some."""
+    with entries.LOCK:
+        links = inside.links()
+        if any(link.group == _RUNTIME_GROUPS + link.index for link in links):
+            return
+        for link in links:
+            is_foreign = (link.kind in _ATTACHED_KINDS or _is_hardware(link)) and not identity.tag_of(link)
+            if not link.group and (is_foreign or link.name == numbers.CLUSTER_LINK):
+                inside.set_link(link.index, group=_RUNTIME_GROUPS + link.index)
+
+
+def _is_ours(link: LinkInfo) -> bool:
+    """A link has no mark if it brought a group, or if a release before 0.1.5 attached it."""
+    if link.group == _OUR_GROUPS + link.index or identity.tag_of(link):
+        return True
+    return _is_hardware(link) or bool(link.group and link.kind in _ATTACHED_KINDS)
+
+
+def _is_hardware(link: LinkInfo) -> bool:
+    return link.kind is None and link.name != "lo"
+
+
+def _is_of_runtime(link: LinkInfo) -> bool:
+    return link.name == numbers.CLUSTER_LINK or link.group == _RUNTIME_GROUPS + link.index
+
+
+class Owners:
+    """The given links of a pod, by index. ``cluster`` is the index of ``eth0``."""
+
+    def __init__(self, inside: Netlink) -> None:
+        self._inside = inside
+        self.links = {link.index: link for link in inside.links() if _is_of_runtime(link) or _is_ours(link)}
+        self.cluster = next((link.index for link in self.links.values() if link.name == numbers.CLUSTER_LINK), None)
+
+    def group(self, index: int) -> int:
+        """Return the interface group of a given link, and set one if it has none. Raises ``OSError``."""
+        link = self.links[index]
+        if link.group:
+            return link.group
+        group = index + (_RUNTIME_GROUPS if _is_of_runtime(link) else _OUR_GROUPS)
+        self._inside.set_link(index, group=group)
+        return group
+
+    def main_table(self) -> list[Entry]:
+        """List the given routes of the main table, by metric. A daemon's many routes are not even decoded."""
+        may_be_given = _prefilters.is_route_of(numbers.BOOT, *PROTOCOLS)
+        return self.given(self._inside.table(numbers.MAIN_TABLE, where=may_be_given))
+
+    def given(self, routes: Iterable[Entry]) -> list[Entry]:
+        """Return the given ones among the routes of one table, by metric."""
+        found = []
+        last_defaults = {}
+        for route in sorted(routes, key=entries.metric):
+            link = self.links.get(entries.link_of(route))
+            if link is None or route["type"] != entries.UNICAST:
+                continue
+            if route["proto"] in PROTOCOLS or (_is_of_runtime(link) and route["dst_len"]):
+                found.append(route)
+            elif _is_of_runtime(link) and not self._has_lost_defaults(link):
+                last_defaults[link.index, route["family"]] = route
+        return sorted([*found, *last_defaults.values()], key=entries.metric)
+
+    def _has_lost_defaults(self, link: LinkInfo) -> bool:
+        return link.index == self.cluster and bool(self._inside.table(numbers.REMOVED_TABLE))

@@ -1,0 +1,87 @@
+"""Keeps the packets from a link's addresses, which are mostly replies, off the given routes of other links.
+
+Nobody has asked for source routing on a pinned link, so it gets detours, and the workload's routes win. These links
+are pinned: both sides of ``keepClusterRoutes``, a link with ``dhcpDefaultRoute`` and those that it displaces, and the
+later links of one subnet.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from dragoman_kit.netlink import Entry, Netlink
+from dragoman_kit.pod._routing import detours, entries, link_tables, numbers, subnets
+from dragoman_kit.pod._routing.detours import Detour, Rival
+from dragoman_kit.pod._routing.entries import Subnet
+from dragoman_kit.pod._routing.owners import Owners
+
+
+def pin(inside: Netlink, index: int) -> None:
+    """Pin a link that has no table yet. Call ``update`` next. Raises ``OSError``."""
+    if index not in link_tables.with_copies(inside):
+        link_tables.set_copies(inside, index, (), link_tables.copies(link_tables.given_routes(inside, index), index))
+
+
+def update(inside: Netlink) -> None:
+    """Follow the pod's links, addresses and given routes. Raises ``OSError``."""
+    present: dict[str, list[Entry]] = {}
+    for rule in entries.rules_of(inside, numbers.PIN):
+        present.setdefault(rule.get("src", ""), []).append(rule)
+    for source, wanted in _wanted_rules(inside).items():
+        old = present.pop(source, [])
+        if not detours.are_same(old, wanted):
+            detours.replace(inside, old, wanted)
+    for old in present.values():
+        detours.replace(inside, old, [])
+
+
+def _wanted_rules(inside: Netlink) -> dict[str, list[Entry]]:
+    """Return the rules of each pinned address."""
+    pinned = link_tables.with_copies(inside)
+    for rule in entries.rules_of(inside, numbers.DERIVED) if pinned else ():
+        if rule["priority"] == numbers.BEFORE_MAIN:
+            pinned.discard(rule["table"] - numbers.FIRST_LINK_TABLE)
+    if not pinned:
+        return {}
+    owners = Owners(inside)
+    winners = _winners(owners)
+    found = {}
+    for index in sorted(pinned):
+        of_link = list(_detours(inside, owners, index, winners))
+        for host in map(subnets.host, filter(subnets.is_routable, inside.addresses(index))):
+            common = entries.selector("src", host) | {"protocol": numbers.PIN}
+            of_family = [detour for detour in of_link if detour.destination.version == host.version]
+            found[common["src"]] = detours.rules(of_family, common)
+    return found
+
+
+def _winners(owners: Owners) -> dict[Subnet, Entry]:
+    """Return the best given route to each destination."""
+    found: dict[Subnet, Entry] = {}
+    for route in owners.main_table():
+        destination = entries.destination(route)
+        may_be_of_workload = route["proto"] == numbers.BOOT and route["dst_len"]
+        if not may_be_of_workload and not (destination.version == 6 and destination.is_link_local):
+            found.setdefault(destination, route)
+    return found
+
+
+def _detours(inside: Netlink, owners: Owners, index: int, winners: dict[Subnet, Entry]) -> Iterator[Detour]:
+    table = numbers.table_of(index)
+    routes = inside.table(table)
+    # A default route with this metric has given way to the workload's.
+    reached = [entries.destination(route) for route in routes if entries.metric(route) != numbers.FALLBACK_METRIC]
+    is_leased = any(route["proto"] == numbers.LEASED_DEFAULT for route in entries.routes_of(inside, index))
+    for destination, winner in winners.items():
+        other = entries.link_of(winner)
+        if other == index:
+            continue
+        covering = (network for network in reached if entries.contains(network, destination))
+        if is_leased and winner["proto"] == numbers.KERNEL and other != owners.cluster:
+            # The neighbours on another link are answered there. The lease's router need not know them.
+            covering = (network for network in covering if network.prefixlen)
+        if any(covering):
+            yield Detour(destination, table, Rival(destination.prefixlen, owners.group(other)))
+    for network in reached:
+        if not network.prefixlen and network not in winners:
+            yield Detour(network, table, None)
