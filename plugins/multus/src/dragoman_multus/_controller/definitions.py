@@ -67,6 +67,8 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str, routing: R
         # A misspelt key may be the cause: without master, a macvlan uses the link of the default route.
         return Definition(name=name, body=body, refusal="; ".join([*refused, *map(str, network.warnings)]))
     network = persistent_ips.beside_multus(network) if settings.coexist else network
+    if (rule := settings.rule(name.namespace)) and rule.source_check:
+        network = replace(network, checks_sources=True)
     occupied = footprint(network, body)
     objects = _objects(network, occupied, settings, driver)
     definition = Definition(name=name, body=body, network=network, footprint=occupied, objects=objects)

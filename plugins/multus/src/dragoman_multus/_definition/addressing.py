@@ -20,13 +20,20 @@ MAIN_TABLE = 254
 def parameters(network: Network) -> JsonObject:
     """Return the parameters, without the source of pooled addresses."""
     sbr, ipam = network.source_routing, network.ipam
-    found = {
+    found: JsonObject = {
         "addresses": list(dict.fromkeys(str(each.address) for each in ipam.addresses)),
         "dhcp": ipam.plugin == "dhcp",
         "routes": [encode(route) for route in _routes(network) if not _follows_range(network, route)],
         "sourceRouting": network.has_own_table,
         "confineRoutes": network.confines_routes,
     }
+    if network.keeps_subnet and network.confines_routes:
+        for subnet, _ in ipam.gateways:
+            if (direct := encode(Route(destination=subnet))) not in found["routes"]:
+                found["routes"].append(direct)
+    elif network.keeps_subnet and ipam.plugin == "dhcp" and not found["routes"]:
+        # No route can name the subnet, so the link is not confined. This protects eth0 instead.
+        found["keepClusterRoutes"] = True
     if sbr and sbr.table:
         sources = [*(each.subnet for each in ipam.ranges), *(ip_network(each.address.ip) for each in ipam.addresses)]
         found["rules"] = [{"source": str(source), "table": sbr.table} for source in dict.fromkeys(sources)]

@@ -62,7 +62,7 @@ def _sysctls(source: Fields) -> JsonObject:
 
 
 def _sbr(plugin: Fields, network: Network) -> Network:
-    plugin.drop("not needed: the route to the link's subnet always stays in the main table", "addSourceHints")
+    keeps_subnet = bool(plugin.flag("addSourceHints"))
     table, gateways = plugin.number("table", 1, _U32), plugin.each("gateways", parse_ip, "a list of IP addresses")
     if len({each.version for each in gateways}) < len(gateways):
         plugin.error("gateways", "takes one address of each IP family")
@@ -71,7 +71,10 @@ def _sbr(plugin: Fields, network: Network) -> Network:
     if not network.ipam.plugin:
         plugin.note("type", "sbr has no effect on a link without addresses")
         return network
-    return replace(network, source_routing=SourceRouting(table=table, gateways=gateways))
+    if not table:
+        advice = "write a default router into sbr's gateways, and other routes into ipam"
+        plugin.note("type", f"a route that the pod adds to table 100 has no effect; {advice}")
+    return replace(network, source_routing=SourceRouting(table=table, gateways=gateways, keeps_subnet=keeps_subnet))
 
 
 def _vrf(plugin: Fields, network: Network) -> Network:

@@ -17,6 +17,12 @@ def of_definition(network: Network) -> Iterator[FlowChanged]:
         return
     if network.has_own_table and network.routing is Routing.UNTIL_UPGRADED:
         yield FlowChanged("", f"{UNTIL_UPGRADED}, all traffic to {_destinations(network)} leaves by this link")
+    elif network.keeps_subnet and not network.confines_routes:
+        yield FlowChanged(
+            "",
+            f"with addSourceHints and a subnet that only the node knows, the routes to {_destinations(network)} all "
+            "stay in the main table, where they also win over a VPN's default route",
+        )
     elif network.has_own_table:
         yield FlowChanged(
             "",

@@ -145,6 +145,12 @@ class Ipam:
         return self.plugin in ("dhcp", "nv-ipam")
 
     @property
+    def has_known_subnets(self) -> bool:
+        """Whether a pod's subnets are known before it has its addresses."""
+        pooled = {span.subnet for span in self.ranges}
+        return not self.is_external and len(pooled) == len({subnet.version for subnet in pooled})
+
+    @property
     def gateways(self) -> list[tuple[Subnet, Ip | None]]:
         """The subnet and gateway of each address, in the order of the IPAM plugin's result."""
         of_ranges = [(each.subnet, each.gateway) for each in self.ranges]
@@ -153,10 +159,11 @@ class Ipam:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SourceRouting:
-    """The settings of the sbr plugin."""
+    """The settings of the sbr plugin. ``keeps_subnet`` is ``addSourceHints``."""
 
     table: int | None = None
     gateways: tuple[Ip, ...] = ()
+    keeps_subnet: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -169,6 +176,7 @@ class Network:
     ``is_gateway``: the bridge has the gateway's address. ``is_default_gateway``: it
     also gets the pod's default route. ``marker`` is the resource by which KubeVirt's bridge marker would choose nodes.
     ``keeps_cluster_routes``: Services stay on eth0, also if a pod's annotation gives the link the default route.
+    ``checks_sources``: the rule of its namespace demands the source check.
     """
 
     name: NetworkName
@@ -183,6 +191,7 @@ class Network:
     marker: str = ""
     node_label: NodeLabel | None = None
     keeps_cluster_routes: bool = False
+    checks_sources: bool = False
     routing: Routing = Routing.MULTUS
     notes: tuple[Fault, ...] = ()
 
@@ -204,7 +213,15 @@ class Network:
     @property
     def confines_routes(self) -> bool:
         """Whether the link gets the parameter ``confineRoutes``."""
+        if self.keeps_subnet:
+            return self.ipam.has_known_subnets
         return self.has_own_table and self.routing is Routing.MULTUS
+
+    @property
+    def keeps_subnet(self) -> bool:
+        """Whether the link's subnet must stay in the main table, although sbr takes its other routes."""
+        is_asked = self.source_routing is not None and self.source_routing.keeps_subnet
+        return is_asked and self.has_own_table and self.routing is Routing.MULTUS
 
     @property
     def has_leased_default(self) -> bool:

@@ -94,12 +94,22 @@ def rank_equal_routes(links: Sequence[PodLink]) -> None:
         return
     with_sbr = [link for link in links if link.network.has_own_table]
     plain = [link for link in links if link.network.uses_main_table]
-    for version, preferred in ((4, plain[::-1]), (6, plain)):
+    for version, preferred in ((4, _last_first(plain)), (6, plain)):
         taken: set[tuple[str, int]] = set()
         for link in (*preferred, *with_sbr):
             written = link.merged.get("routes", [])
             if (ranked := [_ranked(route, version, taken) for route in written]) != written:
                 link.parameters["routes"] = ranked
+
+
+def _last_first(links: Sequence[PodLink]) -> list[PodLink]:
+    """Checked links of one subnet keep their order: the first has no table of its own, so its routes must win."""
+
+    def position(link: PodLink) -> int:
+        peers = [other for other in links if other.subnets & link.subnets]
+        return links.index(peers[-1] if any(peer.network.checks_sources for peer in peers) else link)
+
+    return sorted(links, key=position, reverse=True)
 
 
 def _ranked(route: JsonObject, version: int, taken: set[tuple[str, int]]) -> JsonObject:

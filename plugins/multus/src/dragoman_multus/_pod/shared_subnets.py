@@ -5,16 +5,18 @@ own routes, and the earlier default route wins. That differs only if the links h
 
 - a rule sends the packets of one link's addresses to the main table, for each route of the other that wins there;
 - their replies still arrive on the link that has the address, so its reverse-path filter must be loose;
-- the later default route also gets its two halves.
+- the later default route asks for metric 0, which puts it first.
 
 The main table forgets a lost link by itself, so none of this needs the agent then.
+
+The source check drops a packet that leaves by the other link. With it, each link gets the winning routes as its own.
 """
 
 from __future__ import annotations
 
 import itertools
 from collections.abc import Iterator, Sequence
-from ipaddress import ip_interface, ip_network
+from ipaddress import ip_address, ip_interface, ip_network
 from typing import NamedTuple
 
 from dragoman_hookspecs import JsonObject
@@ -24,13 +26,13 @@ from dragoman_multus._json.go_json import Subnet
 from dragoman_multus._pod.routes import PodLink
 
 _LOOSE = "2"
-_HALVES = tuple(map(str, addressing.DEFAULT[4].subnets()))
 
 
 class _Hop(NamedTuple):
     destination: Subnet
     gateway: str | None
     metric: int
+    route: JsonObject
 
 
 def changed_flows(links: Sequence[PodLink]) -> Iterator[FlowChanged]:
@@ -70,7 +72,10 @@ def share_routers(links: Sequence[PodLink]) -> None:
     for subnet in sorted(shared, key=str):
         best = _best_hops(shared[subnet], subnet.version)
         for link in shared[subnet]:
-            _follow_main_table(link, subnet, best, is_first=link is shared[subnet][0])
+            if any(peer.network.checks_sources for peer in shared[subnet]):
+                _adopt_routes(link, subnet, best)
+            else:
+                _follow_main_table(link, subnet, best, is_first=link is shared[subnet][0])
 
 
 def _main_routes(link: PodLink) -> list[JsonObject]:
@@ -79,15 +84,13 @@ def _main_routes(link: PodLink) -> list[JsonObject]:
 
 
 def _prefer_last_default(links: Sequence[PodLink]) -> None:
-    """A metric cannot rank them: only 0 comes before ``eth0``, and the other link must take over after a loss."""
     rivals = [link for link in links if cluster_routes.may_have_ipv4_default(link.network, link.merged)]
     if not rivals or not (default := _first_default(last := rivals[-1])):
         return
     of_peers = (_first_default(link) for link in rivals if link.subnets & last.subnets)
     if any(route and route.get("gateway") != default.get("gateway") for route in of_peers):
-        taken = {route["destination"] for link in links for route in _main_routes(link)}
-        halves = [default | {"destination": half} for half in _HALVES if half not in taken]
-        last.parameters["routes"] = [*last.merged["routes"], *halves]
+        routes = last.merged["routes"]
+        last.parameters["routes"] = [route | {"metric": 0} if route == default else route for route in routes]
 
 
 def _first_default(link: PodLink) -> JsonObject | None:
@@ -99,7 +102,9 @@ def _hops(link: PodLink, version: int) -> list[_Hop]:
     usual = addressing.METRICS[version]
     routes = ((ip_network(route["destination"]), route) for route in _main_routes(link))
     return [
-        _Hop(to, route.get("gateway"), route.get("metric") or usual) for to, route in routes if to.version == version
+        _Hop(to, route.get("gateway"), route.get("metric") or usual, route)
+        for to, route in routes
+        if to.version == version
     ]
 
 
@@ -111,6 +116,16 @@ def _best_hops(links: Sequence[PodLink], version: int) -> list[_Hop]:
         if hop.destination.prefixlen or hop.metric <= addressing.METRICS[version]:
             best.setdefault(hop.destination, hop)
     return list(best.values())
+
+
+def _adopt_routes(link: PodLink, subnet: Subnet, best: Sequence[_Hop]) -> None:
+    own = _hops(link, subnet.version)
+    for hop in best:
+        is_reachable = hop.gateway is None or ip_address(hop.gateway) in subnet or ip_address(hop.gateway).is_link_local
+        rivals = [rival.route for rival in own if rival.destination == hop.destination]
+        if is_reachable and hop.route not in rivals:
+            kept = [route for route in link.merged.get("routes", ()) if route not in rivals]
+            link.parameters["routes"] = [*kept, hop.route]
 
 
 def _follow_main_table(link: PodLink, subnet: Subnet, best: Sequence[_Hop], *, is_first: bool) -> None:
