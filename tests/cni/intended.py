@@ -12,6 +12,7 @@ from tests.cni.observe import Facts
 
 _ARP = r"sysctl net\.ipv4\.conf\.net.\.arp_(announce: 0 \| 2|ignore: 0 \| 1)"
 _OVER_ETH0, _OVER_NET = r"dev (eth0|None) via \S+", r"dev net. via \S+"
+_DETOUR = r"( dst \S+ dstlen \d+)?( suppress_\w+ \d+)?: - \| table (own|main) priority 32765"
 
 PATTERNS = {
     "link alias": [r"link \S+ ifalias: (-|nic0) \| (-|dragoman:.*)"],
@@ -20,21 +21,17 @@ PATTERNS = {
     "a default route on the link": [r"route4 table main default dev eth0: (.*) \| \1 metric 100000"],
     "dhcp": [
         _ARP,
-        r"rule. src (ETH0|192\.0\.2\.50): - \| table own priority 32765",
+        rf"rule4 src (ETH0|192\.0\.2\.50){_DETOUR}",
         r"route. table own \S+ dev (eth0|net1): - \| .*",
         r"route. table main \S+ dev eth0: - \| .* metric 100\d{5}.*",
         r"route4 table main default dev eth0: (.*) \| \1 metric 100000",
         r"route. table main \S+ dev eth0: (.*) \| gateway \S+ metric 100\d{5}, \1",
-        r"route4 table main default dev net1: (.*) \| \1\W+\1 metric 100\d{5}",
         r"address .* dynamic: - \| True",
         r"route4 table \w+ \S+ dev net1: (.*) \| \1 metric 100\d{5}",
     ],
     "sbr": [
         _ARP,
-        r"rule. src (ETH0|all (oif net1|dst .*|ipproto .*)): - \| table own priority 32765",
-        r"route. table own \S+ dev eth0: - \| .*",
-        r"route. table main [0-9a-f.:]+/\d+ dev net1: - \| .*",
-        r"route4 table main default dev net1: - \| gateway \S+ metric 100\d{5}",
+        rf"rule. src (ETH0|all( oif net1| ipproto .*)?){_DETOUR}",
         rf"lookup (192\.0\.2\.200|198\.51\.100\.200|10\.20\.0\.1): {_OVER_ETH0} \| {_OVER_NET}",
         r"route. table own \S+ dev net1: gateway (192\.0\.2\.1|2001:db8::1).* \| -",
     ],
@@ -44,7 +41,7 @@ PATTERNS = {
     ],
     "two links in one subnet": [
         _ARP,
-        r"rule4 src [0-9.]+: - \| table own priority 32765",
+        rf"rule4 src [0-9.]+{_DETOUR}",
         r"route4 table own \S+ dev net2: - \| .*",
         r"route4 table main \S+ dev net1: (.*) \| \1 metric 1",
         rf"lookup .*: {_OVER_NET} \| {_OVER_NET}",

@@ -1,6 +1,6 @@
 """A program that translates a pod's networks and attaches them with the agent's own functions, without a cluster.
 
-It also runs on release 0.1.3. Each line of its input is a JSON list of a method's name and arguments.
+It also runs on releases 0.1.3 and 0.1.4. Each line of its input is a JSON list of a method's name and arguments.
 """
 
 import json

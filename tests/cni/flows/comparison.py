@@ -1,4 +1,4 @@
-"""Runs one scenario under the CNI plugins, release 0.1.3 and today's code, each in a new pod."""
+"""Runs one scenario under the CNI plugins, release 0.1.4 and today's code, each in a new pod."""
 
 from __future__ import annotations
 
@@ -13,7 +13,8 @@ from ipaddress import ip_address, ip_network
 from pathlib import Path
 
 from dragoman_testkit import netns
-from tests.cni.flows import probe, rules, topology
+from dragoman_testkit._dhcp_server import DhcpServer, serving
+from tests.cni.flows import probe, rules, topology, workload
 from tests.cni.flows.probe import Flow
 from tests.cni.flows.scenarios import Link, Scenario
 from tests.cni.flows.topology import Machines, ip
@@ -35,46 +36,111 @@ class Working:
 @dataclass(frozen=True, slots=True)
 class Comparison:
     machines: Machines
+    dhcp: DhcpServer
     programs: Path
     current: Callable
     released: Callable
     quiet_seconds: float = 0.015
-
-    def parameters(self, scenario: Scenario) -> list:
-        """Return the links' parameters of today's translation, and those of the release."""
-        links = asdict(scenario)["links"]
-        return [attacher("prepare", links, [])["parameters"] for attacher in (self.current, self.released)]
 
     def violations(
         self, scenario: Scenario, *, planted: Sequence[str] = (), retries: Sequence[float] = _RETRY_SECONDS
     ) -> list[str]:
         """Return the flows that break a rule. ``planted`` are ``ip`` commands that spoil today's routes."""
         cni, released = self._under_cni(scenario), self._under_release(scenario)
-        with self._pod(scenario) as pod:
-            notes = _attach(self.current, scenario, pod)
+        with self.own_pod(scenario) as (pod, notes):
             attached = rules.required(scenario, notes, cni.attached, released.attached)
             lost = rules.required(scenario, notes, cni.lost, released.lost)
 
             def check(phase: str, required: dict[Flow, str]) -> Iterator[str]:
                 result = self._probe(pod, scenario)
-                missing = required.keys() - result.working
-                for seconds in retries:
-                    if missing:
-                        missing -= probe.attempt(self.machines, pod, missing, seconds).working
+                missing = self._retried(pod, required.keys() - result.working, retries)
                 yield from (f"{phase}: works only under {required[flow]}: {flow}" for flow in sorted(missing))
                 yield from (f"{phase}: leaks: {flow}" for flow in rules.leaks(scenario, notes, result.over_eth0))
 
             ip(pod, *planted)
             found = list(check("attached", attached))
             ip(pod, f"link delete {scenario.lost}")
-            found += check("lost while the agent is down", lost)
+            found += check("lost while the agent is down", rules.without_agent(scenario, lost))
             self.current("detach", scenario.lost, pod.netns.path)
             found += check("lost", lost)
             self.current("attach", scenario.lost, pod.netns.path)
             return [*found, *check("repaired", rules.after_repair(scenario, attached))]
 
-    def _under_cni(self, scenario: Scenario) -> Working:
-        """Nothing works if the pod would not start."""
+    def violations_after_step(self, scenario: Scenario, *, planted: Sequence[str] = ()) -> list[str]:
+        """Return the flows that break a rule once the workload has changed its routes."""
+        with self.cni_pod(scenario) as pod:
+            if pod is None:
+                return []
+            reliable = _without_chance(pod, scenario, set(probe.flows_of(pod, scenario)))
+            accepted = self._take_step(pod, scenario, scenario.commands)
+            cni = self.reliable_flows(pod, scenario)
+            cni.working &= reliable
+        with self.own_pod(scenario) as (pod, notes):
+            ip(pod, *planted)
+            refused = set(accepted) - set(self._take_step(pod, scenario, accepted))
+            if refused and scenario.step == "delete":
+                return []  # Under CNI that was an IPv6 route merged with eth0's, and both have gone.
+            if refused:
+                return [f"works only under CNI: ip {line}" for line in sorted(refused)]
+            found = self.differences(pod, scenario, notes, cni)
+            if cni.tunnelled:
+                self.repair(pod, scenario)
+                found += [f"repaired: {line}" for line in self.leaks(pod, scenario, cni)]
+            return found
+
+    def failing(self, scenario: Scenario, names: Sequence[str]) -> list[str]:
+        """Return those of the named flows that do not work with today's code."""
+        with self.own_pod(scenario) as (pod, _):
+            topology.forget_neighbours(self.machines)
+            by_name = {str(flow): flow for flow in probe.flows_of(pod, scenario)}
+            return sorted(map(str, self._retried(pod, {by_name[name] for name in names}, _RETRY_SECONDS)))
+
+    def lost_in_upgrade(self, scenario: Scenario) -> list[str]:
+        """Return the flows that stop working when today's code attaches a lost link to a pod of the release."""
+        with self._pod(scenario) as pod:
+            _attach(self.released, scenario, pod)
+            before = self._probe(pod, scenario).working
+            ip(pod, f"link delete {scenario.lost}")
+            self.released("detach", scenario.lost, pod.netns.path)
+            self.current("prepare", asdict(scenario)["links"], topology.CLUSTER_NETWORKS)
+            self.current("attach", scenario.lost, pod.netns.path)
+            topology.forget_neighbours(self.machines)
+            return sorted(map(str, self._retried(pod, before, _RETRY_SECONDS)))
+
+    def reliable_flows(self, pod: netns.Pod, scenario: Scenario) -> probe.Result:
+        result = self._probe(pod, scenario)
+        chance = (result.working | result.tunnelled) - _without_chance(pod, scenario, result.working | result.tunnelled)
+        return probe.Result(working=result.working - chance, tunnelled=result.tunnelled - chance)
+
+    def differences(self, pod: netns.Pod, scenario: Scenario, notes: str, cni: probe.Result) -> list[str]:
+        """Return what fails or leaks in a pod whose workload has done the same as under the CNI plugins."""
+        topology.forget_neighbours(self.machines)
+        required = rules.after_step(scenario, notes, cni.working - cni.tunnelled)
+        missing = self._retried(pod, required, (self.quiet_seconds, *_RETRY_SECONDS))
+        return [f"works only under CNI: {flow}" for flow in sorted(missing)] + self.leaks(pod, scenario, cni)
+
+    def leaks(self, pod: netns.Pod, scenario: Scenario, cni: probe.Result) -> list[str]:
+        missing = rules.must_be_tunnelled(scenario, cni.tunnelled)
+        result = probe.attempt(self.machines, pod, missing, self.quiet_seconds)
+        # A request that a reverse-path filter drops has no reply that could leak.
+        sent = {flow for flow in missing if flow.direction == "out" or flow in result.working}
+        return [f"goes round the tunnel: {flow}" for flow in sorted(sent - result.tunnelled)]
+
+    def repair(self, pod: netns.Pod, scenario: Scenario) -> None:
+        """Lose a link, and attach it again."""
+        ip(pod, f"link delete {scenario.lost}")
+        self.current("detach", scenario.lost, pod.netns.path)
+        self.current("attach", scenario.lost, pod.netns.path)
+
+    @contextlib.contextmanager
+    def own_pod(self, scenario: Scenario) -> Iterator[tuple[netns.Pod, str]]:
+        """Yield a pod of today's code, and the notes about its changed flows."""
+        with self._pod(scenario) as pod:
+            yield pod, _attach(self.current, scenario, pod)
+
+    @contextlib.contextmanager
+    def cni_pod(self, scenario: Scenario) -> Iterator[netns.Pod | None]:
+        """Yield a pod of the CNI plugins, or None if it would not start."""
         with self._pod(scenario) as pod, tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as stack:
             stack.enter_context(self.machines["host"].entered())
             plugins = Plugins(self.programs, Path(folder))
@@ -86,11 +152,34 @@ class Comparison:
                 pooled = [address.partition("/")[0] for address in link.pooled]
                 plugins.add(link.config, link.entry, Path(pod.netns.path), pooled)
                 if scenario.moves_default and not _set_defaults(pod, link):
-                    return Working(set(), set())
+                    yield None
+                    return
             _separate_defaults(pod)
-            attached = _without_chance(pod, scenario, self._probe(pod, scenario).working)
+            yield pod
+
+    def _take_step(self, pod: netns.Pod, scenario: Scenario, commands: Sequence[str]) -> list[str]:
+        if scenario.step in workload.TUNNEL_STEPS:
+            workload.create_tunnel(pod, self.machines["host"])
+        return workload.run(pod, commands)
+
+    def _retried(self, pod: netns.Pod, missing: set[Flow], retries: Sequence[float]) -> set[Flow]:
+        """Return the flows that never work."""
+        for seconds in retries:
+            if missing:
+                missing = missing - probe.attempt(self.machines, pod, missing, seconds).working
+        return missing
+
+    def _under_cni(self, scenario: Scenario) -> Working:
+        with self.cni_pod(scenario) as pod:
+            if pod is None:
+                return Working(set(), set())
+            attached = self.reliable_flows(pod, scenario).working
             ip(pod, f"link delete {scenario.lost}")
-            return Working(attached, _without_chance(pod, scenario, self._probe(pod, scenario).working))
+            for link in scenario.links:
+                # An IPv6 default route escapes its removal while the kernel has merged it with the lost link's.
+                if scenario.moves_default and link.name != scenario.lost and "default-route" not in link.entry:
+                    _delete_defaults(pod, link.name)
+            return Working(attached, self.reliable_flows(pod, scenario).working)
 
     def _under_release(self, scenario: Scenario) -> Working:
         with self._pod(scenario) as pod:
@@ -110,17 +199,20 @@ class Comparison:
 
 @contextlib.contextmanager
 def started(programs: Path, folder: Path) -> Iterator[Comparison]:
-    python = releases.create_environment(releases.V0_1_3, folder / "release")
+    python = releases.create_environment(releases.V0_1_4, folder / "release")
     with (
         topology.machines() as machines,
-        _attacher(machines["host"], sys.executable, folder / "leases") as current,
-        _attacher(machines["host"], python, folder / "released-leases") as released,
+        running_attacher(machines["host"], sys.executable, folder / "leases") as current,
+        running_attacher(machines["host"], python, folder / "released-leases") as released,
+        contextlib.ExitStack() as stack,
     ):
-        yield Comparison(machines, programs, current, released)
+        with machines["lan0-1"].entered():
+            dhcp = stack.enter_context(serving("wire", topology.LEASE))
+        yield Comparison(machines, dhcp, programs, current, released)
 
 
 @contextlib.contextmanager
-def _attacher(host: netns.Pod, python: str | Path, folder: Path) -> Iterator[Callable]:
+def running_attacher(host: netns.Pod, python: str | Path, folder: Path) -> Iterator[Callable]:
     def call(*request):
         process.stdin.write(json.dumps(request) + "\n")
         process.stdin.flush()

@@ -20,10 +20,13 @@ from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns
 from tests.cni.flows.scenarios import Scenario
 from tests.cni.flows.topology import PEERS, Machines, Peer
+from tests.cni.flows.workload import TUNNEL
 
 _PORT, _BOUND_PORT = 5000, 5001
 _KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
 _TOKENS = itertools.count()
+_TOKEN_BYTES = 12
+_ALL_PROTOCOLS = 3
 
 
 class Flow(NamedTuple):
@@ -55,10 +58,14 @@ class Flow(NamedTuple):
 
 @dataclass(slots=True)
 class Result:
-    """``over_eth0`` has the flows of which the node has seen a packet from the pod, answered or not."""
+    """``over_eth0`` has the flows of which the node has seen a packet from the pod, answered or not.
+
+    ``tunnelled`` has the UDP flows of which a packet has entered the pod's tunnel.
+    """
 
     working: set[Flow] = field(default_factory=set)
     over_eth0: set[Flow] = field(default_factory=set)
+    tunnelled: set[Flow] = field(default_factory=set)
 
 
 def flows_of(pod: netns.Pod, scenario: Scenario) -> list[Flow]:
@@ -73,7 +80,7 @@ def flows_of(pod: netns.Pod, scenario: Scenario) -> list[Flow]:
         if is_server:
             flows.append(Flow("out", protocol, "unbound", "", "", peer))
         for link, address in own:
-            if (":" in address) != (":" in peer.address):
+            if link == TUNNEL or (":" in address) != (":" in peer.address):
                 continue
             # No other machine has a route back to the address. A packet to the node could still be a leak.
             can_answer = sides[link] == side or peer.role == "internet"
@@ -101,6 +108,7 @@ class _Round:
         self._result = Result()
 
     def run(self, flows: list[Flow], quiet_seconds: float) -> Result:
+        self._watch_tunnel()
         for name, machine in self._machines.items():
             with machine.entered():
                 for address, port in _servers(name, flows):
@@ -116,6 +124,21 @@ class _Round:
                 with contextlib.suppress(OSError):  # no route, or refused
                     key.data(key.fileobj)
         return self._result
+
+    def _watch_tunnel(self) -> None:
+        with self._machines["pod"].entered():
+            if TUNNEL not in dict(socket.if_nameindex()).values():
+                return
+            packets = self._stack.enter_context(socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM))
+        packets.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 22)
+        packets.bind((TUNNEL, _ALL_PROTOCOLS))
+        self._selector.register(packets, selectors.EVENT_READ, self._note_tunnelled)
+
+    def _note_tunnelled(self, packets: socket.socket) -> None:
+        packet = packets.recv(2000)
+        protocol = packet[9] if packet[0] >> 4 == 4 else packet[6]  # An ICMP error quotes the token too.
+        if protocol == socket.IPPROTO_UDP and (flow := self._by_token.get(packet[-_TOKEN_BYTES:])):
+            self._result.tunnelled.add(flow)
 
     def _socket(self, address: str, protocol: str) -> socket.socket:
         family = socket.AF_INET6 if ":" in address else socket.AF_INET
@@ -148,7 +171,7 @@ class _Round:
             client.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, flow.link.encode())
         with contextlib.suppress(BlockingIOError):
             client.connect(server)
-        token = str(next(_TOKENS)).encode()
+        token = str(next(_TOKENS)).zfill(_TOKEN_BYTES).encode()
         self._by_token[token] = flow
         if flow.protocol == "udp":
             client.send(token)

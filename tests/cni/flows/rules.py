@@ -1,8 +1,9 @@
-"""The two rules, and their exceptions.
+"""The three rules, and their exceptions.
 
-1. A flow that works under the CNI plugins works here, unless a note names it. So does one that works in 0.1.3, unless
-   it conflicts with those or with the second rule. The changelog lists these conflicts.
+1. A flow that works under the CNI plugins works here, unless a note names it. So does every flow that works in
+   0.1.4, if the workload changes no route.
 2. With ``default-route``, nothing takes the default route of ``eth0``, unless a note names it.
+3. What enters the workload's tunnel under the CNI plugins does so here, also after a link was lost and repaired.
 """
 
 from __future__ import annotations
@@ -11,15 +12,33 @@ from ipaddress import ip_address, ip_network
 
 from tests.cni.flows.probe import Flow
 from tests.cni.flows.scenarios import Link, Scenario
-from tests.cni.flows.topology import LANS
 
 _CLUSTER = ("node", "service", "pod")
 
 
 def required(scenario: Scenario, notes: str, cni: set[Flow], released: set[Flow]) -> dict[Flow, str]:
     """Return the flows that must work, each with where it does."""
-    of_release = {flow: "0.1.3" for flow in released - cni if not _gives_way(scenario, notes, flow)}
+    of_release = dict.fromkeys(released, "0.1.4")
     return of_release | {flow: "CNI" for flow in cni if not _is_named(scenario, notes, flow)}
+
+
+def without_agent(scenario: Scenario, lost: dict[Flow, str]) -> dict[Flow, str]:
+    """Return the flows that must work before the agent has seen the loss of a link.
+
+    A detour leads round the route of one link. If a second link's route takes over, the pod routes as under CNI.
+    """
+    if len(scenario.links) == 1:
+        return lost
+    return {flow: where for flow, where in lost.items() if where == "CNI"}
+
+
+def after_step(scenario: Scenario, notes: str, cni: set[Flow]) -> set[Flow]:
+    """Return the flows that must work after the workload's step."""
+    first, *others = scenario.links
+    if scenario.step == "tunnel by rules" and scenario.rp_filter == 1 and any(link.lan == first.lan for link in others):
+        # The workload's rules come first, so only one link passes the filter. Under CNI it answers ARP for both.
+        cni = {flow for flow in cni if flow.version == 6 or flow.peer.machine == "node"}
+    return {flow for flow in cni if not _is_named(scenario, notes, flow)}
 
 
 def after_repair(scenario: Scenario, attached: dict[Flow, str]) -> dict[Flow, str]:
@@ -54,9 +73,10 @@ def _must_avoid_eth0(scenario: Scenario, notes: str, flow: Flow) -> bool:
     return scenario.moves_default and not is_kept
 
 
-def _is_wildcard_reply(flow: Flow) -> bool:
-    """The routes choose the source address of such a reply, so only one link can serve a client."""
-    return (flow.direction, flow.protocol, flow.binding) == ("in", "udp", "unbound")
+def must_be_tunnelled(scenario: Scenario, cni: set[Flow]) -> set[Flow]:
+    """Return the flows that must enter the tunnel. The cluster's networks need not, and sbr uses its table."""
+    with_sbr = {link.name for link in scenario.links if link.has_sbr}
+    return {flow for flow in cni if flow.peer.role not in _CLUSTER and not (flow.has_source and flow.link in with_sbr)}
 
 
 def _covering(link: Link, flow: Flow) -> set:
@@ -66,7 +86,17 @@ def _covering(link: Link, flow: Flow) -> set:
 
 
 def _is_named(scenario: Scenario, notes: str, flow: Flow) -> bool:
-    return _is_taken_despite_sbr(scenario, notes, flow) or _needs_facts_of_the_node(notes, flow)
+    is_noted = _is_taken_despite_sbr(scenario, notes, flow) or _needs_facts_of_the_node(notes, flow)
+    return is_noted or _takes_guessed_router(scenario, flow)
+
+
+def _takes_guessed_router(scenario: Scenario, flow: Flow) -> bool:
+    """Under CNI, an IPv6 socket that is bound to a link finds the ``table`` of sbr only because it has no route.
+
+    The kernel then chooses a source address and looks again. ``keep-cluster-routes`` gives the link a default route.
+    """
+    annotated = {link.name for link in scenario.links if link.annotations and "table" in link.config["plugins"][-1]}
+    return (flow.version, flow.binding) == (6, "device") and flow.link in annotated and flow.peer.role == "remote"
 
 
 def _needs_facts_of_the_node(notes: str, flow: Flow) -> bool:
@@ -84,68 +114,3 @@ def _is_taken_despite_sbr(scenario: Scenario, notes: str, flow: Flow) -> bool:
     is_unbound_call = (flow.direction, flow.binding) == ("out", "unbound")
     is_noted = any(str(network) in notes for network in taken)
     return is_noted and is_unbound_call and flow.peer.role in ("intranet", "remote")
-
-
-def _follows_lease(scenario: Scenario, flow: Flow) -> bool:
-    """Packets without a source address have one default route. The cluster's networks do not need it."""
-    is_leased = not scenario.moves_default and any(link.has_leased_default for link in scenario.links)
-    return is_leased and flow.version == 4 and not flow.has_source and flow.peer.role not in (*_CLUSTER, "neighbour")
-
-
-def _gives_way(scenario: Scenario, notes: str, flow: Flow) -> bool:
-    """Return whether a flow of 0.1.3 needs a route that would take the packets of one of CNI, or leak."""
-    if _follows_lease(scenario, flow) or _has_rival_routers(scenario, flow):
-        return True
-    with_sbr = [link for link in scenario.links if link.has_sbr]
-    # In 0.1.3 the annotation gave such a link all default routes, and protected eth0 from the other links too.
-    took_default = any(link.annotations and _outranking(link) for link in with_sbr)
-    if took_default and flow.peer.role == "remote" and not flow.has_source:
-        return True
-    if flow.peer.machine != "node":
-        on_lan = [link for link in with_sbr if flow.peer.machine.startswith(link.lan)]
-        return any(_is_confined(link, flow) for link in on_lan) or _has_equal_routes(scenario, flow)
-    if _must_avoid_eth0(scenario, notes, flow):
-        return True
-    if flow.version not in scenario.versions:  # the internet, which a link's router has answered
-        return any(_is_confined(link, flow) for link in with_sbr)
-    return took_default and len(scenario.links) > 1
-
-
-def _has_rival_routers(scenario: Scenario, flow: Flow) -> bool:
-    """Return whether two links of one subnet lead to the peer by different routers, of which CNI's choice wins."""
-    on_lan = [link for link in scenario.links if flow.peer.machine.startswith(link.lan) and not link.has_sbr]
-    routers = [_routers(link, flow) for link in on_lan]
-    return flow.peer.role != "neighbour" and len(routers) == 2 and all(routers) and len(routers[0] | routers[1]) > 1
-
-
-def _routers(link: Link, flow: Flow) -> set[str]:
-    """``keep-cluster-routes`` makes the subnet's gateway the last resort."""
-    gateway = next(lan for lan in LANS if lan.name == link.lan).host(flow.version, 1)
-    routes = [route for route in link.ipam.get("routes", ()) if ip_network(route["dst"]) in _covering(link, flow)]
-    chosen = {router for router in link.entry.get("default-route", ()) if ip_address(router).version == flow.version}
-    return {route.get("gw", gateway) for route in routes} | chosen | ({gateway} if link.annotations else set())
-
-
-def _outranking(link: Link) -> set:
-    """Return the halves and the defaults with a priority, which 0.1.3 left in the main table in spite of sbr."""
-    routes = [(ip_network(route["dst"]), "priority" in route) for route in link.ipam.get("routes", ())]
-    return {network for network, ranked in routes if network.prefixlen == 1 or (ranked and not network.prefixlen)}
-
-
-def _is_confined(link: Link, flow: Flow) -> bool:
-    """Return whether the flow took a route of a link with sbr that it does not take under CNI."""
-    if _is_wildcard_reply(flow):
-        return True
-    if flow.peer.role == "neighbour":
-        return False
-    covering = _covering(link, flow)
-    if flow.link == link.name:  # 0.1.3 dropped a route within a wider one
-        return len(covering) > 1
-    # The address of another link, or a socket without one.
-    return bool(covering if flow.link else covering & _outranking(link))
-
-
-def _has_equal_routes(scenario: Scenario, flow: Flow) -> bool:
-    """Return whether two links have the same specific route to the peer, of which CNI's choice wins."""
-    first, *others = (_covering(link, flow) for link in scenario.links)
-    return flow.peer.role != "neighbour" and any(network.prefixlen for other in others for network in first & other)

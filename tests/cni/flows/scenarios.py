@@ -6,10 +6,8 @@ from dataclasses import dataclass
 from random import Random
 
 from dragoman_hookspecs import JsonObject
-from tests.cni.flows.topology import LANS, ROUTERS, WIDE, Lan
-
-_DEFAULT = {4: "0.0.0.0/0", 6: "::/0"}
-_HALVES = {4: ("0.0.0.0/1", "128.0.0.0/1"), 6: ("::/1", "8000::/1")}
+from tests.cni.flows import workload
+from tests.cni.flows.topology import DEFAULT, HALVES, LANS, ROUTERS, VERSIONS, WIDE, Lan
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +33,7 @@ class Link:
 
     @property
     def has_default(self) -> bool:
-        return any(route["dst"] in _DEFAULT.values() for route in self.ipam.get("routes", ()))
+        return any(route["dst"] in DEFAULT.values() for route in self.ipam.get("routes", ()))
 
     @property
     def has_leased_default(self) -> bool:
@@ -44,17 +42,27 @@ class Link:
     @property
     def has_sbr(self) -> bool:
         """Whether sbr takes its routes out of the main table."""
-        return {"type": "sbr"} in self.config["plugins"]
+        return any(plugin["type"] == "sbr" and "table" not in plugin for plugin in self.config["plugins"])
 
 
 @dataclass(frozen=True, slots=True)
 class Scenario:
-    """``lost`` names the link that is deleted. ``versions`` are the IP versions of ``eth0``."""
+    """``lost`` names the link that is deleted. ``versions`` are the IP versions of ``eth0``.
+
+    ``step`` is what the workload does, with that link if it needs one.
+    """
 
     links: list[Link]
     lost: str = "net1"
     versions: tuple[int, ...] = (4, 6)
     rp_filter: int = 0
+    step: str = "tunnel as default"
+
+    @property
+    def commands(self) -> list[str]:
+        (name,) = (link.lan for link in self.links if link.name == self.lost)
+        (lan,) = (lan for lan in LANS if lan.name == name)
+        return [line for version in VERSIONS for line in workload.commands(self.step, self.lost, lan, version)]
 
     @property
     def moves_default(self) -> bool:
@@ -79,7 +87,13 @@ def generate(seed: int) -> Scenario:
         _link(random, number, lan, has_default=number == with_default, is_leased=number == leased)
         for number, lan in enumerate(lans, 1)
     ]
-    return Scenario(links, random.choice(links).name, random.choice([(4,), (4, 6), (4, 6)]), random.choice([0, 1, 2]))
+    return Scenario(
+        links,
+        lost=random.choice(links).name,
+        versions=random.choice([(4,), (4, 6), (4, 6)]),
+        rp_filter=random.choice([0, 1, 2]),
+        step=random.choice(workload.STEPS),
+    )
 
 
 def _link(random: Random, number: int, lan: Lan, *, has_default: bool, is_leased: bool) -> Link:
@@ -111,7 +125,7 @@ def _link(random: Random, number: int, lan: Lan, *, has_default: bool, is_leased
 
 def _routes(random: Random, lan: Lan, version: int) -> list[JsonObject]:
     chosen = [(lan.remote(version, router), router) for router in ROUTERS if random.random() < 0.35]
-    for destinations, chance in (([WIDE[version]], 0.3), ([_DEFAULT[version]], 0.35), (_HALVES[version], 0.08)):
+    for destinations, chance in (([WIDE[version]], 0.3), ([DEFAULT[version]], 0.35), (HALVES[version], 0.08)):
         if random.random() < chance:
             router = random.choice(ROUTERS)
             chosen += [(destination, router) for destination in destinations]

@@ -15,11 +15,13 @@ from pathlib import Path
 
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns
-from dragoman_testkit._dhcp_server import Offer, serving
+from dragoman_testkit._dhcp_server import Offer
 
 VERSIONS = (4, 6)
 ROUTERS = (1, 254)
 """Their host numbers in each LAN."""
+DEFAULT = {4: "0.0.0.0/0", 6: "::/0"}
+HALVES = {4: ("0.0.0.0/1", "128.0.0.0/1"), 6: ("::/1", "8000::/1")}
 WIDE = {4: "10.0.0.0/8", 6: "fd00::/16"}
 """Covers the cluster, and the hosts behind all routers."""
 
@@ -78,7 +80,7 @@ PEERS = tuple(_peers())
 """A ``client`` calls a node port that keeps its address. Only the node reaches the ``intranet``."""
 CLUSTER_NETWORKS = ["10.96.0.0/12", "fd00:96::/108", *(peer.address for peer in PEERS if peer.role == "node")]
 """What an agent reads from the API server."""
-_LEASE = Offer(routes=(("10.21.0.0/16", "192.0.2.254"), ("0.0.0.0/0", "192.0.2.1")), seconds=3600)
+LEASE = Offer(routes=(("10.21.0.0/16", "192.0.2.254"), ("0.0.0.0/0", "192.0.2.1")), seconds=3600)
 _GATEWAYS = {4: "10.244.1.1", 6: "fe80::1"}
 _ETH0 = {4: "10.244.1.2/24", 6: "fd00:244:0:1::2/64"}
 
@@ -107,8 +109,6 @@ def machines() -> Iterator[Machines]:
                 ip(host, f"link add wire link {lan.name} netns {machine.netns.path} type macvlan mode bridge")
                 addresses = [_add_address(lan.cidr(version, number), "wire") for version in VERSIONS]
                 ip(machine, "link set wire up", *addresses)
-        with found["lan0-1"].entered():
-            stack.enter_context(serving("wire", _LEASE))
         yield found | {"host": host}
 
 
