@@ -48,6 +48,7 @@ KNOWN = {
     "two links with sbr": Scenario([static(number, {"0.0.0.0/0": 1}, SBR) for number in (1, 2)], lost="net2"),
     "an IPv6 socket without a route": generate(593),
     "sbr in the subnet of a lost link": generate(52),
+    "a pinned link beside sbr with the default route": generate(475),
     "merged IPv6 default routes": generate(900),
     "a lost VPN": Scenario([static(1, {}, **{"default-route": ["192.0.2.1"]})]),
     "equal routes": Scenario([static(1, {"10.16.0.0/12": 1}), static(2, {"10.16.0.0/12": 1})]),

@@ -3,9 +3,9 @@
 A rule can look into the main table and reject the result by its prefix length, or by the group of its link. This is
 the detour round the route to 192.0.2.0/24 over link 3::
 
-    lookup main suppress_ifgroup 2000003     a route over any other link wins, such as a tunnel's
-    lookup main suppress_prefixlength 24     so does any more specific route
-    to 192.0.2.0/24 lookup 2000002           what remains is that route
+    to 192.0.2.0/24 lookup main suppress_ifgroup 2000003    a route over any other link wins, such as a tunnel's
+    lookup main suppress_prefixlength 24                    so does any more specific route
+    to 192.0.2.0/24 lookup 2000002                          what remains is that route
 
 The kernel decides this for each packet, so nobody has to watch the workload. Two cases look like the given route: one
 that replaces it over the same link, and a main table that has no route to the destination at all.
@@ -44,14 +44,15 @@ class Detour:
 
 def rules(detours: Sequence[Detour], common: Entry) -> list[Entry]:
     """Return the rules for detours of one family, each with the keys of ``common``. The longest prefix comes first."""
-    # With one link for all rivals, as in most pods, one rule lets the routes over other links win.
-    has_one_group = len({detour.rival.group if detour.rival else None for detour in detours}) == 1
+    # If one link has the default route and all other rivals, one rule lets the routes over other links win.
+    groups = {detour.rival.group if detour.rival else None for detour in detours}
+    is_one_rule = len(groups) == 1 and any(detour.rival and not detour.rival.length for detour in detours)
     found: dict[object, Entry] = {}
     for detour in sorted(detours, key=_rank):
         to = entries.selector("dst", detour.destination)
         steps = []
         if rival := detour.rival:
-            steps.append({"suppress_ifgroup": rival.group} | ({} if has_one_group else to))
+            steps.append({"suppress_ifgroup": rival.group} | ({} if is_one_rule else to))
             if rival.length < detour.destination.max_prefixlen:
                 steps.append({"suppress_prefixlen": rival.length})
         else:
