@@ -1,5 +1,6 @@
 """A bridge of the node that is gone, or has no way to the network."""
 
+import os
 import queue
 import re
 import threading
@@ -155,14 +156,15 @@ def wired(name, master="master br0"):
 
 
 WORKLOADS = f"{wired('veth0123abcd')}; {wired('vb-machine')}; tuntap add tap0 mode tap; link set tap0 up master br0"
+NEEDS_TAP = pytest.mark.skipif(not os.access("/dev/net/tun", os.W_OK), reason="this user cannot open /dev/net/tun")
 STACKED = f"{wired('eth2', '')}; link set eth1 nomaster; link add over up master br0"
 
 
 @pytest.mark.parametrize(
     ("ports", "fault", "repair", "cause"),
     [
-        (WORKLOADS, "link set switch down", "link set switch up", "eth1 has no carrier"),
-        (WORKLOADS, "link set eth1 down", "link set eth1 up", "eth1 is down"),
+        pytest.param(WORKLOADS, "link set switch down", "link set switch up", "eth1 has no carrier", marks=NEEDS_TAP),
+        pytest.param(WORKLOADS, "link set eth1 down", "link set eth1 up", "eth1 is down", marks=NEEDS_TAP),
         (
             wired("enp2s0"),
             "link set switch down; link set enp2s0 down",
@@ -211,6 +213,7 @@ def test_a_bridge_whose_uplink_has_left_the_node_is_unhealthy(node_bridge, tmp_p
     assert health(bench) == ""
 
 
+@NEEDS_TAP
 def test_a_bridge_without_an_uplink_is_usable_while_it_is_up(node_bridge, tmp_path):
     bench = manager(tmp_path)
     bench.scan()
