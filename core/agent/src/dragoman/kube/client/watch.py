@@ -78,13 +78,13 @@ class WatchStream:
     def stop(self) -> None:
         """End the watch; the thread closes the connection."""
         self._running.discard(self)
+        self._deliver(None)  # first, because the thread reports the shutdown as a broken stream
         with self._lock:
             if self._response is not None and not self._stopped:
                 # The stream may have ended by itself; then there is nothing to wake.
                 with contextlib.suppress(Exception):
                     self._response.shutdown()
             self._stopped = True
-        self._deliver(None)
 
     def _follow(self) -> None:
         # However this thread exits, the consumer must be woken.
