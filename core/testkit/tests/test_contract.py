@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.kernel
+pytestmark = [pytest.mark.kernel, pytest.mark.variation]
 
 MANAGERS = sorted(Path(__file__).parent.glob("*_managers.py"))
 
@@ -91,7 +91,6 @@ def failures(tmp_path_factory: pytest.TempPathFactory) -> Mapping[str, set[str]]
     return found
 
 
-@pytest.mark.variation
 @pytest.mark.parametrize("manager", KEEPING)
 def test_a_manager_that_keeps_the_contract_passes(failures: Mapping[str, set[str]], manager: str) -> None:
     assert failures[manager] == set()

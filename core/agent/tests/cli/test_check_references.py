@@ -135,6 +135,7 @@ WARNINGS = {
 }
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("words", WARNINGS)
 def test_a_name_whose_target_seems_to_be_given_gets_a_warning(check, words):
     faults, (warning,) = check(*WARNINGS[words])
@@ -158,6 +159,7 @@ VALID = {
 }
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize("case", VALID)
 def test_valid_input_passes_without_a_warning(check, case):
     assert check(*VALID[case]) == ([], [])
@@ -176,6 +178,7 @@ BROKEN = "agent: {port: 1\n"
 RELEASE = manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "a", {"chart": {"spec": {"chart": "dragoman"}}})
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("text", "errors"),
     [

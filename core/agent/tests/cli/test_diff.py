@@ -269,6 +269,7 @@ async def test_a_changed_secret_counts_but_is_not_shown(api, diff):
     assert "hunter" not in output
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("key", "code"), [("multus.dragoman.dev/legacy-routes", 1), ("multus.dragoman.dev/status", 0), ("example.com/a", 0)]
 )
@@ -283,6 +284,7 @@ async def test_an_object_without_a_namespace_is_sought_in_the_chosen_one(api, di
     assert "shop/lan: created" in await diff(written("ResourceClaimTemplate"), options=["-n", "shop"])
 
 
+@pytest.mark.variation
 @pytest.mark.parametrize(
     ("edit", "words"),
     [
@@ -298,6 +300,7 @@ async def test_a_change_of_the_agents_pods_is_named(diff, edit, words):
     assert words in await diff(edited)
 
 
+@pytest.mark.variation
 async def test_only_an_object_that_helm_no_longer_renders_is_deleted(api, diff):
     def settings(controller):
         body = config_map(STORAGE)
