@@ -33,6 +33,7 @@ class Received:
 
     type: str
     ip: str | None
+    mac: str = field(default="", compare=False)
 
 
 @dataclass(slots=True)
@@ -51,7 +52,7 @@ class DhcpServer:
         asked, offer = dict(_options(request[240:])), self.offer
         type_, named = asked[53][0], asked.get(50, request[12:16])
         ip = socket.inet_ntoa(named) if any(named) else None
-        self.received.append(Received(_TYPES[type_], ip))
+        self.received.append(Received(_TYPES[type_], ip, request[28:34].hex(":")))
         if offer is None or type_ not in (_DISCOVER, _REQUEST):
             return None
         address = ipaddress.IPv4Interface(offer.address)

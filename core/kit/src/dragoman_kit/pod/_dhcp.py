@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from dragoman_kit.pod._packets import BROADCAST, IPV4, PacketSocket, checksum, receive
+from dragoman_kit.pod._packets import BROADCAST, IPV4, PacketSocket, PortSocket, checksum, receive
 
 _DISCOVER, _OFFER, _REQUEST, _DECLINE, _ACK, _NAK, _RELEASE = range(1, 8)
 _SERVER_PORT, _CLIENT_PORT, _UDP = 67, 68, 17
@@ -57,9 +57,12 @@ class Lease:
         return self.address.partition("/")[0]
 
 
-def open_socket(name: str) -> PacketSocket:
-    """Open a socket for DHCP on a link of the calling thread's namespace."""
-    return PacketSocket(name, IPV4, {0: 0x45, 9: _UDP, 22: 0, 23: _CLIENT_PORT})
+def open_socket(name: str, guest_mac: str | None = None) -> PacketSocket:
+    """Open a socket for DHCP on a link of the calling thread's namespace, or for the guest that has taken the link."""
+    replies = {0: 0x45, 9: _UDP, 22: 0, 23: _CLIENT_PORT}
+    if guest_mac:
+        return PortSocket(name, IPV4, replies, bytes.fromhex(guest_mac.replace(":", "")))
+    return PacketSocket(name, IPV4, replies)
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +78,11 @@ class Client:
     broadcast: bool
     stopped: threading.Event
     mtu: int = _MIN_REPLY_BYTES
+
+    @property
+    def is_for_guest(self) -> bool:
+        """Whether it asks on behalf of a virtual machine."""
+        return isinstance(self.socket, PortSocket)
 
     def acquire(self, seconds: float, preferred: str | None = None) -> Lease:
         """Get a new lease, for the ``preferred`` address if the server agrees. Also raises ``LeaseRefused``."""

@@ -11,7 +11,7 @@ from dragoman_kit.pod._attached import find_attached
 from dragoman_kit.pod._leases import Leases
 
 _ADVICE = "the client keeps trying, and the agent logs why it fails; check the DHCP server and the path to it"
-_GUEST_ADVICE = "If the server refuses the address, restart the virtual machine"
+_GUEST_ADVICE = "If both work, restart the virtual machine"
 
 
 def lease_problems(record: Record, leases: Leases) -> tuple[Problem, ...]:

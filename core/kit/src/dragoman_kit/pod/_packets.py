@@ -17,6 +17,8 @@ BROADCAST = b"\xff" * 6
 
 _SOL_PACKET, _ADD_MEMBERSHIP = 263, 1
 _MAX_BYTES = 4096
+_ALL_PROTOCOLS = 0x0003
+_SOURCE_AT, _PROTOCOL_AT, _PAYLOAD_AT = 6, 12, 14
 
 
 class PacketSocket:
@@ -26,11 +28,13 @@ class PacketSocket:
     link costs nothing.
     """
 
+    _TYPE = socket.SOCK_DGRAM
+
     def __init__(self, name: str, protocol: int, match: dict[int, int]) -> None:
         self.protocol = protocol
         self._name = name
         try:
-            self._socket = socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK)
+            self._socket = socket.socket(socket.AF_PACKET, self._TYPE | socket.SOCK_NONBLOCK)
         except PermissionError:
             raise OSError(errno.EACCES, "the agent lacks the capability CAP_NET_RAW") from None
         try:
@@ -73,6 +77,32 @@ class PacketSocket:
         for offset, value in match.items():
             program += [(LOAD_BYTE, 0, 0, offset), (JUMP_IF_EQUAL, 1, 0, value), DROP]
         attach(self._socket, [*program, ACCEPT])
+
+
+class PortSocket(PacketSocket):
+    """Sends and receives on a bridge's port on behalf of the host with ``mac``, which is behind that bridge."""
+
+    _TYPE = socket.SOCK_RAW
+
+    def __init__(self, name: str, protocol: int, match: dict[int, int], mac: bytes) -> None:
+        in_frame = dict(enumerate(protocol.to_bytes(2), _PROTOCOL_AT))
+        for offset, value in match.items():
+            in_frame[_PAYLOAD_AT + offset] = value
+        # Only a socket for all protocols gets a frame before the bridge takes it.
+        super().__init__(name, _ALL_PROTOCOLS, in_frame)
+        self.protocol = protocol
+        self.mac = mac
+
+    def send(self, payload: bytes, mac: bytes) -> None:
+        """Send a packet from the host's MAC, since a spoof check or a switch may drop any other."""
+        super().send(mac + self.mac + self.protocol.to_bytes(2) + payload, mac)
+
+    def read(self) -> tuple[bytes, bytes] | None:
+        """Return a waiting packet and its sender's MAC; None if it was for another host."""
+        frame = self._socket.recv(_MAX_BYTES)
+        if frame[:_SOURCE_AT] not in (self.mac, BROADCAST):
+            return None
+        return frame[_PAYLOAD_AT:], frame[_SOURCE_AT:_PROTOCOL_AT]
 
 
 def receive(sockets: Sequence[PacketSocket], seconds: float) -> Iterator[tuple[int, bytes, bytes]]:

@@ -15,6 +15,7 @@ from dragoman_hookspecs import DeviceError, Netns, Route
 from dragoman_kit import files, netns
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure
 from dragoman_kit.pod import _dhcp, _lease_file, _neighbours
+from dragoman_kit.pod._attached import guest_mac
 from dragoman_kit.pod._dhcp import Lease, LeaseRefused
 from dragoman_kit.pod._lease_file import LeasedLink, StoredLease
 from dragoman_kit.pod._routing import changes, leased_default, numbers, routes
@@ -90,7 +91,8 @@ class Renewal(threading.Thread):
             self.link = dataclasses.replace(self.link, target=target)
         if lease := self.lease:
             with contextlib.suppress(OSError, DeviceError), self._client() as (inside, _, client):
-                if lease.ip != self.link.host_ip:
+                # The host gets its address back, and a guest may have migrated with its own.
+                if lease.ip != self.link.host_ip and not client.is_for_guest:
                     client.release(lease)
                 self._remove_address(inside, lease)
         files.remove(self.path, durable=False)
@@ -118,6 +120,9 @@ class Renewal(threading.Thread):
         """Renew the lease, get a new one if it has ended, or finish applying it."""
         with self._client() as (inside, link, client):
             old = self.lease
+            if old is not None and client.is_for_guest:
+                self._renew_for_guest(client, old)
+                return
             if old is None or old.expires_at <= time.monotonic():
                 if old is not None:
                     self._end(inside, old)
@@ -139,9 +144,24 @@ class Renewal(threading.Thread):
             self._end(inside, lease)
             raise
 
+    def _renew_for_guest(self, client: _dhcp.Client, lease: Lease) -> None:
+        """Ask for the same address, also after the lease has ended: KubeVirt has given it to the guest for good."""
+        try:
+            new = client.renew(lease, _RENEW_SECONDS)
+        except LeaseRefused:
+            self._store_as_ended(lease)
+            raise
+        if new.ip != lease.ip:
+            self._store_as_ended(lease)
+            raise LeaseRefused(f"DHCP server {new.server} assigns {new.ip}, which a running guest cannot take")
+        self._store(new, applied=True)
+
+    def _store_as_ended(self, lease: Lease) -> None:
+        self._store(dataclasses.replace(lease, expires_at=min(lease.expires_at, time.monotonic())), applied=False)
+
     def _end(self, inside: Netlink, lease: Lease) -> None:
         # Stored first: the next agent would take the missing address of a valid lease for the workload's change.
-        self._store(dataclasses.replace(lease, expires_at=min(lease.expires_at, time.monotonic())), applied=False)
+        self._store_as_ended(lease)
         self._remove_address(inside, lease)
         # The kernel keeps the routes if the link has another IPv4 address.
         self._remove_routes(inside, keep=[])
@@ -184,8 +204,9 @@ class Renewal(threading.Thread):
                 raise _LinkGone("the link vanished while it waited for DHCP")
             if not _neighbours.is_ethernet(link):
                 raise DeviceError(f"link {link.name} is not Ethernet and cannot use dhcp")
+            mac = guest_mac(inside.links(), link) if link.master else None
             with netns.entered(handle):
-                packets = _dhcp.open_socket(link.name)
+                packets = _dhcp.open_socket(link.name, mac)
             with packets:
                 # An ipvlan link receives unicast only for addresses that it already has.
                 broadcast = link.kind == "ipvlan"
