@@ -112,5 +112,5 @@ def _is_taken_despite_sbr(scenario: Scenario, notes: str, flow: Flow) -> bool:
     """
     taken = [network for link in scenario.links if link.has_sbr for network in _covering(link, flow)]
     is_unbound_call = (flow.direction, flow.binding) == ("out", "unbound")
-    is_noted = any(str(network) in notes for network in taken)
+    is_noted = "binds no source address" in notes and any(network.prefixlen > 1 for network in taken)
     return is_noted and is_unbound_call and flow.peer.role in ("intranet", "remote")

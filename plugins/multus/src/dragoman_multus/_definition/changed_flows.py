@@ -26,8 +26,9 @@ def of_definition(network: Network) -> Iterator[FlowChanged]:
     elif network.has_own_table:
         yield FlowChanged(
             "",
-            f"unlike under Multus, a client that binds no source address reaches {_destinations(network)} over this "
-            "link, except for the cluster's networks; this matters only for a host there that the link cannot reach",
+            "unlike under Multus, a client that binds no source address uses this link for its subnet and specific "
+            "routes, except for the cluster's networks; nothing needs doing unless only eth0 reaches a host there; in "
+            "that case narrow the route, or bind the client to the address of eth0",
         )
     elif network.has_leased_default and network.routing is Routing.UNTIL_UPGRADED:
         yield FlowChanged("", f"{UNTIL_UPGRADED}, the DHCP server's router does not become the default route")
