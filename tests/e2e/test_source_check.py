@@ -62,6 +62,14 @@ def connects(node, name, source, destination):
     return False
 
 
+async def dropped(node, name):
+    """Return the pod's counters that are not 0, by reason."""
+    pattern = rf'dragoman_source_check_dropped_packets_total{{[^}}]*pod="{name}",reason="(\w+)"}} (\d+)'
+    counters = re.findall(pattern, await node.agent.ask("metrics"))
+    assert counters
+    return {reason: int(packets) for reason, packets in counters if int(packets)}
+
+
 async def waits(node, name, reason):
     await node.until(lambda: reason in str(node.events(name)), "the pod says why it waits")
     assert node.phase(name) == "Pending"
@@ -71,9 +79,9 @@ async def test_a_class_demands_the_check_and_it_outlasts_the_agent_damage_and_a_
     create(node, "app", parameters=STATIC | {"podIfName": "net1", "detectConflicts": True})
     await node.running("app")
     assert connects(node, "app", OWN4, ROUTER)
+    assert await dropped(node, "app") == {}
     assert not misjudged(node, "app")
-    metrics = await node.agent.ask("metrics")
-    assert re.search(r'dragoman_source_check_dropped_packets_total{[^}]*pod="app",reason="vlan"} 4\.0', metrics)
+    assert (await dropped(node, "app"))["vlan"] == 4
 
     await node.agent.kill()
     assert not misjudged(node, "app")
@@ -85,6 +93,25 @@ async def test_a_class_demands_the_check_and_it_outlasts_the_agent_damage_and_a_
     packets.run(node.node.pods.netns("app"), "ip", "link", "delete", "net1")
     await eventually(lambda: connects(node, "app", OWN4, ROUTER), "the link is restored")
     assert not misjudged(node, "app")
+
+
+@pytest.mark.variation
+async def test_forged_arp_never_leaves_a_dhcp_link_and_counts_once_that_has_its_lease(node):
+    def forges():
+        mac = link_of(node, "waiting")["address"]
+        sent = {"forged": frames.Frame("", frames.mac(mac) + frames.arp(mac, "192.0.2.99"))}
+        return bool(arrivals(sent, (node.node.pods.netns("waiting"), "net1"), (node.wire.path, "lan")))
+
+    create(node, "waiting", parameters={"podIfName": "net1", "dhcp": True})
+    await waits(node, "waiting", "DHCP")
+    assert not forges()
+    with contextlib.ExitStack() as stack:
+        with packets.inside(node.wire.path):
+            stack.enter_context(serving("lan", Offer(address="192.0.2.50/24")))
+        await node.running("waiting")
+        assert not forges()
+        assert await dropped(node, "waiting") == {"neighbour": 1}
+        await node.node.drain()
 
 
 @pytest.mark.variation
@@ -110,6 +137,7 @@ async def test_leased_link_local_autoconfigured_and_temporary_addresses_are_the_
         await node.running("leased")
         announced(frames.ip("192.0.2.50"))
         assert connects(node, "leased", "192.0.2.50", ROUTER)
+        assert await dropped(node, "leased") == {}
 
         node.wire.advertise("2001:db8:7::")
         server.change(address="192.0.2.60/24")
@@ -118,6 +146,7 @@ async def test_leased_link_local_autoconfigured_and_temporary_addresses_are_the_
             ends = (f"{each}%net1", "fe80::1%net1") if each.startswith("fe80") else (each, "2001:db8:7::1")
             await eventually(lambda ends=ends: connects(node, "leased", *ends), f"{each} is usable")
         await eventually(lambda: connects(node, "leased", "192.0.2.60", ROUTER), "the new lease is usable")
+        assert await dropped(node, "leased") == {}
         assert (forges("192.0.2.60"), forges("192.0.2.50")) == (True, False)
         assert not node.events("leased", "DeviceDrifted")
         await node.node.drain()
@@ -188,3 +217,20 @@ async def test_a_rule_for_multus_tenants_demands_the_check(node):
     await node.running("tenant")
     assert not misjudged(node, "tenant", "routed")
     await waits(node, "mimic", "mac: is locked")
+
+
+@pytest.mark.variation
+async def test_the_commands_tell_a_checked_pod_from_one_that_is_older_than_the_check(node):
+    node.apply(objects.device_class("later", objects.manager_is("macvlan")))
+    create(node, "early", "later")
+    await node.running("early")
+    node.api.delete("deviceclasses", "later")
+    node.apply(objects.device_class("later", objects.manager_is("macvlan"), {"linkPlugins": {"sourceCheck": {}}}))
+    create(node, "late", "later", {"podIfName": "net1", "addresses": ["192.0.2.6/24"]})
+    await node.running("late")
+    await node.until(lambda: "'type': 'sourceCheck'" in str(node.api.list("resourceclaims")), "the link is reported")
+
+    status = await node.run("status", "--cluster")
+    assert (status.code, "PodsWithoutSourceCheck: pod default/early: " in status.out) == (3, True), status
+    assert "source check: it sends only" in (await node.run("explain", "pod/late")).out
+    assert "source check: it sends only" not in (await node.run("explain", "pod/early")).out

@@ -201,6 +201,7 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
         f"dragoman_pod_receive_bytes_total{{{LINK}}}": "0+60x200",
         f"dragoman_pod_transmit_bytes_total{{{LINK}}}": "0+120x200",
         f'dragoman_policy_dropped_packets_total{{{LINK},direction="ingress"}}': "0+180x200",
+        f'dragoman_source_check_dropped_packets_total{{{LINK},reason="mac"}}': "0+240x200",
     }
     expected = {
         "Devices": {'{pool="lan",health="Healthy"}': 1, '{pool="old",health="Healthy"}': 4},
@@ -212,6 +213,7 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
         "Received by pod, top 10 (needs monitoring.trafficCounters)": {'{namespace="red",pod="p"}': 8},
         "Sent by pod, top 10 (needs monitoring.trafficCounters)": {'{namespace="red",pod="p"}': 16},
         "Dropped by network policy, top 10": {'{namespace="red",pod="p",direction="ingress"}': 3},
+        "Dropped by the source check, top 10": {'{namespace="red",pod="p",interface="net1",reason="mac"}': 4},
     }
     of_hardware = {
         "RDMA: received": ("rdma_receive_bytes", 8),
@@ -255,7 +257,9 @@ def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, 
     flows.install_crd(case.node)
     case.create(flows.policy("all", {flows.FOR_CLASS: "shared"}, {}, []))
     case.agent.restart()
-    case.create(objects.claim("nic", objects.request("net", "shared")), objects.pod("red", objects.of_claim("nic")))
+    checked = objects.config({"linkPlugins": {"sourceCheck": {}}})
+    case.create(objects.claim("nic", objects.request("net", "shared"), config=[checked]))
+    case.create(objects.pod("red", objects.of_claim("nic")))
     configs.install(case.node)
     crds = [f"--filename={path}" for path in (helm.DEPLOY / "crds").glob("address*.yaml")]
     case.node.kubectl("apply", "--server-side", "--force-conflicts", *crds)
