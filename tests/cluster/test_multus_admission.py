@@ -12,7 +12,7 @@ from tests.cluster.harness import objects
 from tests.cluster.harness.api import ApiError
 from tests.cluster.harness.driver.agent import request_token
 from tests.cluster.harness.programs import helm
-from tests.cluster.harness.projects import multus
+from tests.cluster.harness.projects import multus, neighbours
 from tests.cluster.harness.projects.multus import NETWORKS, STATUS, annotated
 from tests.cluster.harness.waiting import until
 
@@ -121,7 +121,9 @@ def test_beside_multus_a_pod_gets_its_networks_from_exactly_one_of_them(node):
         twin = copy.deepcopy(pod) | {"metadata": {"name": "twin", "annotations": pod["metadata"]["annotations"]}}
         assert stored(api, twin)["resourceClaims"] == pod["spec"]["resourceClaims"]
         twin["metadata"]["annotations"] = {OURS: "lan", NETWORKS: "mesh"}
-        with pytest.raises(ApiError, match="differ"):
+        with pytest.raises(
+            ApiError, match=r"differ.*manifest, and also list it in the chart value multus\.leftToMultus"
+        ):
             stored(api, twin)
         with pytest.raises(ApiError, match="longer than 8192 characters"):
             stored(api, annotated("long", "a" * (MAX_LENGTH + 1)))
@@ -166,6 +168,22 @@ def test_a_patch_of_the_annotation_is_accepted_and_its_repeat_changes_nothing(no
         assert patched("lan,storage")["resourceVersion"] == first["resourceVersion"]
         assert patched("")["annotations"] == {OURS: "lan", REQUESTED if coexist else NETWORKS: ""}
         assert REQUESTED not in patched("lan")["annotations"]
+
+
+def test_a_network_that_a_webhook_adds_stays_with_multus_through_updates(node):
+    def patched(name, **metadata):
+        return api.patch("Pod", name, {"metadata": metadata})["metadata"]["annotations"]
+
+    with policies(node, "multus-mesh", leftToMultus=["istio-cni"]) as api, neighbours.mesh(node, api.namespace):
+        split = {OURS: "lan", NETWORKS: "default/istio-cni"}
+        assert api.create(annotated("web", "lan", **UNSCHEDULABLE))["metadata"]["annotations"] == split
+        assert patched("web", labels={"a": "b"}) == split
+        assert patched("web", annotations={NETWORKS: "lan"}) == split, "as kubectl apply of the same manifest"
+        assert patched("web", annotations={NETWORKS: "wan"}) == split | {REQUESTED: "wan"}
+
+        advised = "lan, default/istio-cni"
+        assert not api.create(annotated("both", advised, **UNSCHEDULABLE))["spec"].get("resourceClaims")
+        assert patched("both", labels={"a": "b"}) == {NETWORKS: advised}
 
 
 def test_a_pod_can_be_updated_after_the_replaced_resources_have_changed(node):

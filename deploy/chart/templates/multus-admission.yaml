@@ -1,6 +1,10 @@
 {{- if include "dragoman.multusEnabled" . }}
 {{- $coexists := include "dragoman.multusCoexists" . }}
 {{- $maxLength := 8192 }}
+{{- $forWebhooks := "write that network into the annotation in the pod's manifest" }}
+{{- if $coexists }}
+{{- $forWebhooks = print $forWebhooks ", and also list it in the chart value multus.leftToMultus. Multus then serves all networks of the pod" }}
+{{- end }}
 {{- if .Values.multus.namespaces }}
 # Gives a pod with Multus's annotation a claim, whose template the controller creates. Applying it twice changes nothing.
 # dragoman_multus/_pod/admission.py does the same in the sandbox, and names templates alike.
@@ -172,15 +176,14 @@ spec:
     - expression: variables.theirs == "" || variables.ours in ["", variables.theirs]
       message: >-
         the annotations k8s.v1.cni.cncf.io/networks and multus.dragoman.dev/networks differ: remove the second from a
-        copied pod, or have the webhook that adds a network leave this pod out
+        copied pod. If a webhook adds a network, {{ $forWebhooks }}
     - expression: >-
         variables.ours != "" && {{ if $coexists }}variables.theirs == "" && {{ end }}size(variables.limits) == 0 &&
         !has(object.spec.nodeName) && object.metadata.?labels[?"multus.dragoman.dev/converted"].orValue("") == "true" &&
         variables.containers.all(each, each.resources.?claims.orValue([]).exists(claim, claim.name == "multus"))
       message: >-
         the pod would start without its networks or get them twice, because a webhook added the annotation
-        k8s.v1.cni.cncf.io/networks or changed the pod after its conversion. Write the annotation into the manifest,
-        or list the network in the chart value multus.leftToMultus
+        k8s.v1.cni.cncf.io/networks or changed the pod after its conversion. If it adds a network, {{ $forWebhooks }}
 ---
 {{ include "dragoman.multusBinding" (list . "multus-convert" "Validating") }}
 {{- if not $coexists }}
@@ -220,6 +223,8 @@ spec:
         !{{ include "dragoman.multusContainers" "oldObject" }}.exists(each, each.resources.?limits[?name].hasValue()))
     - name: sysctlIndexes
       expression: variables.sysctlLines.transformList(index, line, variables.movedSysctls.contains(line), index)
+    - name: kept
+      expression: oldObject.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("")
   mutations:
     {{- include "dragoman.multusRemoveLimits" . | nindent 4 }}
     - patchType: JSONPatch
@@ -227,15 +232,19 @@ spec:
         expression: >-
           {{ include "dragoman.multusRemoveSysctls" . }}
     {{- if $coexists }}
-    # A changed request is kept where only the controller sees it, which writes an event.
+    # A changed request is kept where only the controller sees it, which writes an event. A pod can have had Multus's
+    # key from its start, with a network that a webhook has added. Multus needs that for the pod's next sandbox.
     - patchType: JSONPatch
       jsonPatch:
         expression: >-
-          !("k8s.v1.cni.cncf.io/networks" in variables.annotations) ? [] :
+          !("k8s.v1.cni.cncf.io/networks" in variables.annotations) ||
+          (variables.kept != "" && variables.kept == variables.theirs) ? [] :
           [JSONPatch{op: "move", from: "/metadata/annotations/k8s.v1.cni.cncf.io~1networks",
                      path: "/metadata/annotations/multus.dragoman.dev~1requested-networks"}] +
           (variables.theirs != variables.ours ? [] :
-            [JSONPatch{op: "remove", path: "/metadata/annotations/multus.dragoman.dev~1requested-networks"}])
+            [JSONPatch{op: "remove", path: "/metadata/annotations/multus.dragoman.dev~1requested-networks"}]) +
+          (variables.kept in ["", variables.ours] ? [] :
+            [JSONPatch{op: "add", path: "/metadata/annotations/k8s.v1.cni.cncf.io~1networks", value: variables.kept}])
     {{- end }}
 ---
 {{ include "dragoman.multusBinding" (list . "multus-update" "Mutating") }}

@@ -89,6 +89,19 @@ def test_a_pod_that_stays_with_multus_is_not_to_be_recreated(subject, objects, w
     assert (words in cause.text, "added after" in cause.text, "recreate" in cause.advice) == (True, False, False)
 
 
+@pytest.mark.parametrize(
+    "evidence",
+    [
+        {"kind": "NetworkAttachmentDefinition", "metadata": LEFT | {"name": "mesh"}},
+        {"kind": "Event", "involvedObject": {"uid": "u"}, "reason": "PartlyConverted"},
+    ],
+)
+def test_a_network_from_a_webhook_is_not_taken_for_a_later_change(evidence):
+    (cause,) = explained(explain_annotation, edited(KEY, "mesh"), [evidence])
+    assert "'mesh' was added after the pod's conversion" in cause.text
+    assert "also write it into the annotation" in cause.advice
+
+
 def test_only_the_pods_own_warnings_that_stay_true_are_causes():
     events = [
         {"kind": "Event", "involvedObject": {"uid": uid}, "reason": reason, "message": f"{reason} of {uid}"}

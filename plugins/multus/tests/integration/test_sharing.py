@@ -196,6 +196,18 @@ async def test_a_changed_annotation_gets_one_event_and_another_spelling_none(wor
     assert world.events("same") == ""
 
 
+async def test_a_pod_with_a_network_from_a_webhook_is_told_the_set_up_that_works(world):
+    world.define(LAN)
+    world.pod("web", "default/lan")
+    pod = world.api.get("pods", "web", "a")
+    pod["metadata"]["annotations"]["k8s.v1.cni.cncf.io/networks"] = "default/istio-cni"
+    world.api.update(pod)
+    async with world.controller(left_to_multus=("istio-cni",)):
+        await world.until(lambda: "PartlyConverted: 'default/istio-cni'" in world.events("web"))
+    assert "multus.leftToMultus, and also write it into the annotation" in world.events("web")
+    assert "NetworkChangeNeedsNewPod" not in world.events("web")
+
+
 async def test_a_converted_pod_of_longhorn_learns_that_it_needs_multus_and_a_bridge_limit_is_no_loss(world):
     marker = "bridge.network.kubevirt.io/br1"
     world.define({"type": "bridge", "bridge": "br1"}, **{"k8s.v1.cni.cncf.io/resourceName": marker})

@@ -207,6 +207,18 @@ def ipam_extensions(node: Node, namespace: str) -> contextlib.AbstractContextMan
     return _webhook(node, namespace, "ipam-claims", ["CREATE", "UPDATE"], _with_references)
 
 
+def mesh(node: Node, namespace: str) -> contextlib.AbstractContextManager[None]:
+    """Run a webhook that appends default/istio-cni to the networks of each new pod, as Istio does under Multus."""
+    return _webhook(node, namespace, "mesh", ["CREATE"], _with_mesh)
+
+
+def _with_mesh(_api: Api, pod: Object) -> Object:
+    text = _annotations(pod).get(NETWORKS, "")
+    if "istio-cni" in text:
+        return {}
+    return {"/metadata/annotations": _annotations(pod) | {NETWORKS: f"{text}, default/istio-cni".removeprefix(", ")}}
+
+
 @contextlib.contextmanager
 def _webhook(node: Node, namespace: str, name: str, operations: Sequence[str], mutate: Mutation) -> Iterator[None]:
     """Serve over HTTPS on the API server's loopback."""

@@ -11,6 +11,7 @@ from dragoman_multus._controller import events
 from dragoman_multus._controller.requests import Request
 from dragoman_multus._controller.watches import Pod, TemplateName
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION, UNAVAILABLE
+from dragoman_multus._pod.admission import PARTLY_CONVERTED, WEBHOOK_ADVICE, partly_converted
 from dragoman_multus._pod.annotation import differ
 from dragoman_multus._pod.refusal import Refusal
 
@@ -49,7 +50,9 @@ def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:
         if unused := sorted(set(pod.limits) - request.resources):
             message = f"its limit for {', '.join(unused)} was removed, but none of its networks gives it such a device"
             yield "ResourceLimitRemoved", message
-    if differ(pod.text.networks, pod.requested, pod.template.namespace):
+    if pod.for_multus and differ(pod.text.networks, pod.for_multus, pod.template.namespace):
+        yield PARTLY_CONVERTED, f"{partly_converted(pod.for_multus)}: {WEBHOOK_ADVICE}"
+    elif differ(pod.text.networks, pod.requested, pod.template.namespace):
         message = f"its annotation {NETWORKS_ANNOTATION} was changed, but only a new pod gets other networks"
         advice = "recreate the pod"
         if pod.is_virtual_machine:

@@ -16,7 +16,7 @@ from dragoman_multus._controller.conflicts import Wire
 from dragoman_multus._controller.definitions import DEFINITION_ANNOTATION, DRIVER_LABEL, Definition, evaluate
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._definition.generated import API_VERSION, DRA_VERSION
-from dragoman_multus._definition.names import DEFINITIONS, network_of
+from dragoman_multus._definition.names import DEFINITIONS, NETWORKS_ANNOTATION, network_of
 from dragoman_multus._definition.network import NetworkName
 from dragoman_multus._pod import link_sysctls, vf_count
 from dragoman_multus._pod.admission import (
@@ -94,6 +94,7 @@ class Pod:
     """A converted pod that has not ended.
 
     ``requested`` is what somebody has changed the networks in ``text`` to. ``limits`` were removed.
+    ``for_multus`` is what Multus still finds in its annotation, if any networks are left to Multus.
     ``awaited_claim`` is the claim that its status names, as long as it waits for a node.
     """
 
@@ -102,6 +103,7 @@ class Pod:
     template: TemplateName
     text: RequestText
     requested: str
+    for_multus: str
     limits: tuple[str, ...]
     has_node: bool
     awaited_claim: str
@@ -155,7 +157,10 @@ class Watches:
         read_claim = partial(_claim, driver=context.driver_name)
         self.claim_informer = self._watch(f"{dra}/resourceclaims", read_claim, self.claims, self.pending_claims)
         self._watch(api_path(f"{dra}/resourceclaimtemplates", labels=ours), _template, self.templates)
-        self._watch(api_path("/api/v1/pods", labels={CONVERTED_LABEL: "true"}), _pod, self.pods, self.pods_by_uid)
+        converted = api_path("/api/v1/pods", labels={CONVERTED_LABEL: "true"})
+        self._watch(
+            converted, partial(_pod, multus_has_networks=bool(settings.left_to_multus)), self.pods, self.pods_by_uid
+        )
         slices = api_path(f"{dra}/resourceslices", fields={"spec.driver": context.driver_name})
         self._watch(slices, Slice.of, self.offers, self.agents.slices)
         reports = f"/apis/{API_VERSION}/nodereports"
@@ -253,7 +258,7 @@ def _template(body: JsonObject) -> Template:
     )
 
 
-def _pod(body: JsonObject) -> Pod | None:
+def _pod(body: JsonObject, *, multus_has_networks: bool) -> Pod | None:
     metadata, status = body["metadata"], body.get("status") or {}
     claim = next(filter(named_template, body["spec"].get("resourceClaims") or ()), None)
     if claim is None or status.get("phase") in ("Succeeded", "Failed"):
@@ -267,6 +272,7 @@ def _pod(body: JsonObject) -> Pod | None:
         template=TemplateName(metadata["namespace"], named_template(claim)),
         text=text,
         requested=requested(annotations),
+        for_multus=annotation(body, NETWORKS_ANNOTATION) if multus_has_networks else "",
         limits=tuple(filter(None, annotation(body, LIMITS_ANNOTATION).split(","))),
         has_node=has_node,
         awaited_claim="" if has_node or metadata.get("deletionTimestamp") else generated.get(POD_CLAIM, ""),

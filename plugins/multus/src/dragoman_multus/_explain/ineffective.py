@@ -17,6 +17,7 @@ from dragoman_multus._explain.unconverted import (
     multus_links,
     why_left_to_multus,
 )
+from dragoman_multus._explain.warnings import own_events
 from dragoman_multus._pod import admission
 from dragoman_multus._pod.annotation import differ
 from dragoman_multus._pod.workloads import is_misspelt
@@ -41,7 +42,7 @@ def _findings(request: ExplainSubject) -> Iterator[Cause | Fact]:
         return
     annotations = object_at(pod, "metadata", "annotations")
     if template_of(pod):
-        yield from _changed(annotations, pod["metadata"]["namespace"])
+        yield from _changed(request, annotations)
     elif not admission.asks_for_networks(annotations.get(NETWORKS_ANNOTATION)):
         causes = list(_misplaced(pod["metadata"], request.workload)) or list(_of_workload(request))
         yield from causes
@@ -73,14 +74,25 @@ def _unconverted(request: ExplainSubject) -> Iterator[Cause | Fact]:
         yield _not_converted(request)
 
 
-def _changed(annotations: JsonObject, namespace: str) -> Iterator[Cause]:
+def _changed(request: ExplainSubject, annotations: JsonObject) -> Iterator[Cause]:
     old, new = str(annotations.get(admission.REQUEST_ANNOTATION, "")), str(admission.requested(annotations))
-    if differ(old, new, namespace):
+    if not differ(old, new, request.subject["metadata"]["namespace"]):
+        return
+    if NETWORKS_ANNOTATION in annotations and _is_partly_converted(request):
+        yield Cause(text=admission.partly_converted(new), advice=admission.WEBHOOK_ADVICE)
+    else:
         old, new = (" ".join(each.split()) for each in (old, new))
         yield Cause(
             text=f"its annotation {NETWORKS_ANNOTATION} was changed from '{old}' to '{new}' after it was created",
             advice=_ONLY_NEW,
         )
+
+
+def _is_partly_converted(request: ExplainSubject) -> bool:
+    """The controller's event expires, and a tenant may be unable to read the definition, so either is enough."""
+    if why_left_to_multus(request.subject, request.objects):
+        return True
+    return any(event.get("reason") == admission.PARTLY_CONVERTED for event in own_events(request))
 
 
 def _misplaced(metadata: JsonObject, workload: str) -> Iterator[Cause]:

@@ -132,7 +132,7 @@ MUTATING_WEBHOOK: Final = (
     ),
     (
         "Check each one. If it reads or writes k8s.v1.cni.cncf.io/networks, write its result into the manifest, or "
-        "leave its namespaces out of multus.namespaces."
+        "leave its namespaces out of multus.namespaces. A network that it adds must also be in multus.leftToMultus."
     ),
 )
 VALIDATION: Final = (

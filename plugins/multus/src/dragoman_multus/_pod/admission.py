@@ -31,6 +31,12 @@ POLICY: Final = "multus-convert"
 """The end of the MutatingAdmissionPolicy's name."""
 MAX_LENGTH: Final = 8192
 """Of the networks and sysctls, in characters. The policy's hash must fit into 63 bits and into CEL's cost limit."""
+PARTLY_CONVERTED: Final = "PartlyConverted"
+"""The reason of the event about a pod to which a webhook has added a network for Multus."""
+WEBHOOK_ADVICE: Final = (
+    "keep the webhook's network in multus.leftToMultus, and also write it into the annotation in the pod's manifest; "
+    "Multus then serves all networks of a new pod"
+)
 
 _ALPHABET: Final = '"{}[],:/@ .-_' + string.digits + string.ascii_letters + r"\+=*;"
 _ANY_TAINT: Final = {"operator": "Exists", "effect": "NoSchedule"}
@@ -92,6 +98,14 @@ def requested(annotations: JsonObject) -> str:
     """Return the text of a converted pod's annotation as its owner last wrote it."""
     keys = (NETWORKS_ANNOTATION, CHANGE_ANNOTATION, REQUEST_ANNOTATION)
     return next((str(annotations[key]) for key in keys if key in annotations), "")
+
+
+def partly_converted(added: str) -> str:
+    """Describe a converted pod that has Multus's annotation again, with the text ``added``."""
+    return (
+        f"'{' '.join(added.split())}' was added after the pod's conversion, as by a webhook, and is left to Multus. "
+        "Dragoman serves its other networks, and a container that was added too does not wait for them"
+    )
 
 
 def named_template(claim: JsonObject) -> str:
