@@ -33,7 +33,7 @@ metadata:
 _MANIFESTS = {
     "agent-access.yaml": ["agent-access"],
     "controller-access.yaml": ["controller-access"],
-    "install/dragoman.yaml": ["settings", "agent", "controller", "admission", "pool-protection"],
+    "install/dragoman.yaml": ["settings", "agent", "controller", "admission", "pool-protection", "vf-count-admission"],
 }
 """Files under deploy/manifests and their templates. Agents that run on the host need only those at the top."""
 _AGENT_PATHS = re.compile(r'^ *- \{name: DRAGOMAN_PATHS__\w+, value: ".*"\}\n', re.MULTILINE)
