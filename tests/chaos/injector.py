@@ -16,14 +16,13 @@ from concurrent.futures import ThreadPoolExecutor, wait
 from pathlib import Path
 from typing import Any
 
-from tests.chaos import kernel, processes
+from tests.chaos import api_servers, kernel, processes
 from tests.chaos.installation import SINGLE_CDI_SPEC
 from tests.chaos.loop import Loop
 from tests.chaos.lost_nodes import lose_node
 from tests.chaos.schedule import LOSS, Fault
 from tests.chaos.supervisor import NETWORK, POWER, Supervisor
 from tests.cluster.harness.api import Api, ApiError
-from tests.cluster.harness.nodes import parts
 from tests.cluster.harness.nodes.cluster import Cluster
 from tests.cluster.harness.nodes.cluster_network import PROXY
 from tests.cluster.harness.nodes.container_runtime import RUNTIME
@@ -70,7 +69,8 @@ class Injector:
         self._over = threading.Event()
         # Helm leaves a release locked if it loses the API server half way, so those two never overlap. Rollouts do.
         self._api = threading.Lock()
-        self._turns = dict.fromkeys(("upgrade", "rollback"), threading.Lock()) | {"api-outage": threading.Lock()}
+        self._turns = dict.fromkeys(("upgrade", "rollback"), threading.Lock())
+        self._turns |= dict.fromkeys(("api-outage", "freeze-api-server", "restart-api-servers"), threading.Lock())
         self._turns[LOSS] = threading.Lock()
         self._state_faults: set[int] = set()
         self._stack = contextlib.ExitStack()
@@ -121,7 +121,7 @@ class Injector:
         self._cluster.api.delete("Node", node.name)
 
     @contextlib.contextmanager
-    def control_plane_down(self, programs: Sequence[str] = parts.CONTROL_PLANE) -> Iterator[None]:
+    def control_plane_down(self, programs: Sequence[str]) -> Iterator[None]:
         """Kill these programs. Afterwards start them, and wait for the API server."""
         with self._api:
             with contextlib.ExitStack() as stack:
@@ -157,7 +157,9 @@ class Injector:
             "kill-agent": lambda: self._signal([node], "agent", signal.SIGKILL),
             "freeze-agent": lambda: self._signal([node], "agent", signal.SIGSTOP),
             "kill-controller": lambda: self._signal(self._cluster.nodes, "controller", signal.SIGKILL),
-            "api-outage": lambda: self.control_plane_down(["kube-apiserver"]),
+            "api-outage": lambda: self.control_plane_down(self._cluster.api_servers),
+            "freeze-api-server": lambda: api_servers.one_frozen(self._cluster.control_plane),
+            "restart-api-servers": lambda: api_servers.restarted_in_turn(self._cluster.control_plane, self._api),
             "delete-node": lambda: self._delete_node(node),
             LOSS: lambda: self._lose_node(node),
             "upgrade": lambda: self._upgrade(fault),

@@ -58,7 +58,7 @@ class Restores:
         log.info("restoring etcd %s --bump-revision", "with" if bump_revision else "without")
         with self._workload.going_back(self._scheduled):
             self._checker.expect_restore(self._scheduled)
-            with self._injector.control_plane_down():
+            with self._injector.control_plane_down(self._cluster.control_programs):
                 etcd.restore(self._cluster.control_plane, bump_revision=bump_revision)
             self._checker.restored_at = time.monotonic()
             self._injector.restart_kubelets()

@@ -20,7 +20,7 @@ from tests.chaos.rules import Finding
 from tests.chaos.schedule import BACKUP, RESTORE, ROUND, Fault
 from tests.chaos.stateful import Stateful
 from tests.chaos.workload import ON_NETWORKS, Workload
-from tests.cluster.harness.nodes.cluster import Cluster, fresh_cluster
+from tests.cluster.harness.nodes.cluster import LIKE_PRODUCTION, Cluster, fresh_cluster
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.tools import Failed
 from tests.cluster.harness.waiting import NotReached, until
@@ -61,7 +61,7 @@ def run(
     archives += [agent_image.released_archive()] * any(fault.kind == "rollback" for fault in faults)
     outcome = Outcome()
     log.info("starting %d nodes", NODES)
-    with fresh_cluster(NODES, _KUBELET, archives) as cluster:
+    with fresh_cluster(NODES, _KUBELET, archives, like_production=LIKE_PRODUCTION) as cluster:
         try:
             values = installation.values(cluster) | installation.of_a_run()
             if separate_cdi_specs or (bug and bug.separate_cdi_specs):

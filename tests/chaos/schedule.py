@@ -26,9 +26,9 @@ class Kind:
 
 
 KINDS = {
-    "kill-agent": Kind(8),
+    "kill-agent": Kind(7),
     "freeze-agent": Kind(4, 8),
-    "kill-controller": Kind(5),
+    "kill-controller": Kind(4),
     "kill-kubelet": Kind(5, 6),
     "kill-runtime": Kind(5, 6),
     "partition": Kind(5, 20),
@@ -36,6 +36,8 @@ KINDS = {
     "full-cdi-disk": Kind(5, 12),
     "reboot": Kind(2, 5, early=True),
     "api-outage": Kind(1, 10, early=True),
+    "freeze-api-server": Kind(1, 70, early=True),  # twice the balancer's timeout
+    "restart-api-servers": Kind(1, early=True),
     # Kubernetes deletes the pods of a missing Node after 40 to 60 s.
     "delete-node": Kind(1, 70, early=True),
     "upgrade": Kind(1, early=True),
