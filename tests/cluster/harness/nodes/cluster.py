@@ -29,7 +29,7 @@ _COMMON_VALUES: dict[str, Any] = {
 } | ({"host.preset": "crio"} if IS_CRIO else {})
 CHART_VALUES = _COMMON_VALUES | {"apiServer.host": files.ADDRESS}
 """What the chart needs where there is neither a registry nor kube-proxy."""
-LIKE_PRODUCTION = {"simple": False, "production": True}[os.environ.get("DRAGOMAN_KUBE_SHAPE", "simple")]
+LIKE_PRODUCTION = {"simple": False, "production": True}[os.environ.get("DRAGOMAN_KUBE_SHAPE", "production")]
 """Which cluster the fleet and chaos suites get."""
 
 
