@@ -29,6 +29,7 @@ from dragoman_kit import netns
 from dragoman_kit.managers import InPodManager
 from dragoman_kit.netlink import Netlink, add_route, address_entry, route_entry
 from dragoman_kit.pod import find_inside
+from dragoman_kit.pod._routing import owners
 from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.bench import allocate, host_links
 from dragoman_testkit.contract import ManagerContract, reconfigure_link
@@ -158,6 +159,7 @@ class TestBridges(ManagerContract):
         inside.set_link(eth0 := inside.link("eth0").index, up=True)
         inside.add_address(address_entry("10.0.0.2/24") | {"index": eth0})
         add_route(inside, eth0, route_entry(Route(destination="default", gateway="10.0.0.1")))
+        owners.mark_runtime_links(inside)  # These marks stay, so that a repair can tell the workload's links.
         before = links_of(pod)
         record = self.prepare(
             bench,
