@@ -14,6 +14,8 @@ from dragoman_testkit.contract._observed import assert_described, is_created_in_
 from dragoman_testkit.contract.base import ContractBase, target
 from dragoman_testkit.netns import Pod
 
+_GROUP = 9
+_KIT_GROUPS = 2_000_000
 _MAC = 2
 """Position in the values of ``host_links``."""
 
@@ -136,12 +138,19 @@ def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record,
         suite.simulate_workload(record, pod)
         left = next((link for link in _pod_links(pod).values() if link[:1] == found[:1]), found)
         view = _PodView(
-            link=found[_MAC + 1 :],
+            link=_without_kit_group(found)[_MAC + 1 :],
             mac=found[_MAC] if found and not is_created_in_pod(record) else None,
             settings=settings,
             changed_mac=bool(found) and left[_MAC] != found[_MAC],
         )
         return _end_pod(bench, record, pod), view
+
+
+def _without_kit_group(link: tuple[object, ...]) -> tuple[object, ...]:
+    """The kit derives a link's group from its index, which differs for a link that was created again."""
+    if link and isinstance(index := link[0], int) and link[_GROUP] == _KIT_GROUPS + index:
+        return (*link[:_GROUP], 0, *link[_GROUP + 1 :])
+    return link
 
 
 def use_and_free(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> None:
