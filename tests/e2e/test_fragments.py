@@ -5,12 +5,27 @@ import signal
 
 import pytest
 
-from tests.e2e import objects
+from tests.e2e import objects, thirdparty
 from tests.e2e.setups.configs import ATTRIBUTES, fragment
 from tests.e2e.setups.node_object import change_node
 from tests.e2e.trial import UPLINK, eventually
 
 pytestmark = pytest.mark.variation
+
+# A manager that finds a fault only when it is created, after the settings have been read.
+PICKY = """
+from dataclasses import replace
+from dragoman_macvlan import plugin as macvlan
+
+
+def create(context, settings):
+    if any(entry.name == "green" for entry in settings.ifaces):
+        raise ValueError("the switch has no green network")
+    return macvlan.create(context, settings)
+
+
+plugin = replace(macvlan, create=create)
+"""
 
 
 async def test_fragments_come_and_go_beside_the_nodes_own_devices_and_its_pods(make_trial):
@@ -90,3 +105,18 @@ async def test_a_drop_in_adds_a_network_and_keeps_it_while_the_file_is_damaged(m
         return any(f"drops parentIfName={UPLINK}" in note for note in (await trial.agent.ask("overview"))["notes"])
 
     await eventually(is_noted, "the status names the lost entry")
+
+
+async def test_a_fragment_that_a_manager_refuses_holds_up_no_other(make_trial, tmp_path):
+    trial = await make_trial(blockedPlugins=["macvlan"], deviceManagerConfigs={})
+    thirdparty.install(tmp_path, "picky", PICKY)
+    trial.environ.update(thirdparty.path(tmp_path))
+    trial.apply(fragment("blue"), fragment("green"), fragment("red"))
+    await trial.start()
+    await trial.until(lambda: trial.published().keys() == {"blue-mv", "red-mv"}, "the other networks are offered")
+
+    async def is_named():
+        messages = [each["message"] for each in (await trial.agent.ask("overview"))["problems"]]
+        return any("ConfigFragment green is left out" in each and "no green network" in each for each in messages)
+
+    await eventually(is_named, "the refused fragment is a problem")

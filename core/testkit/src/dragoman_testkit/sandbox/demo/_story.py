@@ -30,7 +30,7 @@ class Story:
         self._out = out
         self._coloured = out.isatty() and "NO_COLOR" not in os.environ
         plain = "utf" not in (out.encoding or "").lower()
-        self._ok, self._bad, self._bar, self._arrow = ("ok", "NO", "|", "->") if plain else ("✓", "✗", "│", "→")
+        self._ok, self._bad, self._bar = ("ok", "NO", "|") if plain else ("✓", "✗", "│")
         self._steps = 0
 
     def title(self, text: str, line: str) -> None:
