@@ -16,16 +16,16 @@ from dragoman_addresses import pool_provider
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
-from dragoman_kit.causes import NodeCauses
+from dragoman_kit.causes import NodeCauses, NodeChain
 from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.integration.conftest import api  # noqa: F401 - a fixture
-from tests.compat.stored import POLICIES, RELEASES, SINCE_0_1_1, SINCE_0_1_2, SINCE_0_1_3, opened, records
+from tests.compat.stored import NETWORKS, POLICIES, RELEASES, SINCE_0_1_1, SINCE_0_1_2, SINCE_0_1_3, opened, records
 from tests.objects.addresses import NODES, node_object
 
 CRDS = Path(__file__).parents[2] / "deploy/crds"
 
 
-@pytest.mark.parametrize("stored", RELEASES + POLICIES, ids=str)
+@pytest.mark.parametrize("stored", RELEASES + POLICIES + NETWORKS, ids=str)
 def test_each_is_valid_under_todays_crd(stored):
     """CEL rules are not evaluated. A field that the API server would prune is missed by the listing of names."""
     for body in (each for each in stored.objects if each["apiVersion"].startswith("dragoman.dev/")):
@@ -103,3 +103,10 @@ def test_the_status_of_each_claim_is_read(stored):
     with opened(stored.node) as ledger:
         recorded = {(row.claim.uid, row.manager): row.parameters for row in ledger.allocations()}
     assert {(row.uid, row.manager): row.parameters for _, row in rows} == recorded
+
+
+@pytest.mark.parametrize("stored", NETWORKS, ids=str)
+def test_the_reports_chain_is_read(stored):
+    chain = NodeChain.of(stored.one("NodeReport")["status"])
+    assert chain.first_failure(["netdev"], pools=["fast"]) is None
+    assert chain.first_failure(["sr-iov"]).reason == "NotConfigured"

@@ -33,6 +33,7 @@ from dragoman_testkit.bench import Bench, context
 from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sriov import SimulatedCard
 from tests.compat.stored import (
+    NETWORKS,
     POLICIES,
     RELEASES,
     SINCE_0_1_1,
@@ -58,7 +59,7 @@ def pod():
     ("file", "counts"),
     [
         pytest.param(each.node, (each.devices, each.links), id=f"{each}-node")
-        for each in RELEASES + POLICIES + WITH_OPTIONS
+        for each in RELEASES + POLICIES + WITH_OPTIONS + NETWORKS
     ]
     + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES]
     + [pytest.param(each.path("bond.db"), (3, 3), id=f"{each}-bond") for each in SINCE_0_1_2],
@@ -136,8 +137,9 @@ def test_a_host_nic_returns_with_what_its_snapshot_holds(stored, pod, tmp_path):
 
 
 @pytest.mark.kernel
+@pytest.mark.parametrize("stored", RELEASES + NETWORKS, ids=str)
 def test_a_dhcp_lease_is_renewed_and_released(stored, pod, tmp_path):
-    record = replace(records(stored.node)["dhcp"], netns=pod.netns)
+    record = replace(records(stored.node)["leased" if stored in NETWORKS else "dhcp"], netns=pod.netns)
     was, now = record.snapshot, time.monotonic()
     ip(
         "link add uplink0 index 100 up type veth peer name wire index 101",

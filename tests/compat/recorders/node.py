@@ -79,6 +79,12 @@ def start(stack, *command, **options):
     stack.callback(stack.enter_context(subprocess.Popen(command, **options)).terminate)
 
 
+def start_dhcp_server(stack):
+    dnsmasq = [build.tools() / "usr/sbin/dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0"]
+    dnsmasq += ["--leasefile-ro", "--no-ping", "--dhcp-range=192.0.2.50,192.0.2.50,12h"]
+    start(stack, *dnsmasq, f"--interface={UPLINK}-wire", env=build.tool_environment())
+
+
 @pytest.mark.asyncio(loop_scope="session")
 async def test_record(tmp_path, request):
     ipam = {"subnet": "203.0.113.0/24", "dataDir": str(tmp_path)}
@@ -95,9 +101,7 @@ async def test_record(tmp_path, request):
         trial.api.update(with_zone(trial.api.get("nodes", node.name)))
         await asyncio.to_thread(subprocess.run, ["ip", "-batch", "-"], input=HOST.encode(), check=True)
         with ExitStack() as stack:
-            dnsmasq = [build.tools() / "usr/sbin/dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0"]
-            dnsmasq += ["--leasefile-ro", "--no-ping", "--dhcp-range=192.0.2.50,192.0.2.50,12h"]
-            start(stack, *dnsmasq, f"--interface={UPLINK}-wire", env=build.tool_environment())
+            start_dhcp_server(stack)
             start(stack, sys.executable, "-m", "dragoman", "--config", node.settings_file, "controller")
             await trial.start()
             await fail_a_takeover(trial)

@@ -1,0 +1,94 @@
+"""Write what the count of VFs, shared VLANs, moved default routes and user namespaces store to ``recorded/``."""
+
+import json
+import shutil
+import subprocess
+import sys
+from contextlib import ExitStack
+
+import pytest
+
+from dragoman_multus._pod.admission import admit
+from dragoman_testkit.sandbox import kernel
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.compat.recorders import KINDS, OUTPUT, PLURALS, save_node
+from tests.compat.recorders.node import start, start_dhcp_server
+from tests.e2e import objects
+from tests.e2e.trial import UPLINK
+from tests.e2e.workplace import workplace
+
+NICS = ("nic0", "nic1", "nic2", "nic3")
+"""They stand for VFs."""
+MULTUS = {
+    "namespaces": ["default"],
+    "resources": ["example.com/fast"],
+    "countVfs": "always",
+    "trunks": {UPLINK: ["100-199"]},
+}
+SETTINGS = {
+    "deviceManagerConfigs": {"netdev": {"selectors": [{"ifNames": list(NICS)}]}},
+    "pools": [{"name": "fast", "filter": {}, "attributes": {"resourceName": {"value": "fast"}}}],
+    "pluginConfigs": {"multus": MULTUS},
+}
+MACVLAN = {"type": "macvlan", "master": UPLINK}
+RANGE = {"type": "whereabouts", "range": "198.18.2.0/24", "routes": [{"dst": "0.0.0.0/0"}]}
+NETWORKS = {
+    "fast": [{"type": "host-device"}],
+    "bridged": [{"type": "bridge", "bridge": "br1", "vlan": 100}],
+    "tagged": [MACVLAN | {"master": f"{UPLINK}.101"}],
+    "leased": [MACVLAN | {"ipam": {"type": "dhcp"}}],
+    "confined": [MACVLAN | {"ipam": RANGE | {"gateway": "198.18.2.1"}}, {"type": "sbr"}],
+    "routed": [MACVLAN | {"ipam": RANGE | {"gateway": "198.18.2.2"}}],
+}
+PODS = {
+    "counted": "fast,fast,fast",
+    "leased": "leased",
+    "confined": "confined",
+    "routed": '[{"name": "routed", "default-route": ["198.18.2.2"]}]',
+}
+
+
+def definitions():
+    for name, plugins in NETWORKS.items():
+        annotations = {"k8s.v1.cni.cncf.io/resourceName": "example.com/fast"} if name == "fast" else {}
+        yield {
+            "apiVersion": "k8s.cni.cncf.io/v1",
+            "kind": "NetworkAttachmentDefinition",
+            "metadata": {"name": name, "namespace": "default", "annotations": annotations},
+            "spec": {"config": json.dumps({"plugins": plugins})},
+        }
+
+
+def pods():
+    for name, networks in PODS.items():
+        pod = objects.pod(name)
+        pod["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/networks": networks}
+        pod["spec"]["hostUsers"] = name != "routed"
+        yield admit(pod, ())
+
+
+def furnish(stack):
+    """Give the node its NICs, and its uplink a DHCP server."""
+    kernel.furnish(NICS)
+    subprocess.run(["ip", "address", "add", "192.0.2.1/24", "dev", f"{UPLINK}-wire"], check=True)
+    start_dhcp_server(stack)
+
+
+@pytest.mark.asyncio(loop_scope="session")
+async def test_record():
+    def is_reported():
+        return any("chain" in report.get("status", {}) for report in trial.api.list("nodereports"))
+
+    async with workplace() as make:
+        trial = await make(api=ApiServer(extra=KINDS), **SETTINGS)
+        with ExitStack() as stack:
+            furnish(stack)
+            await trial.start()
+            await trial.until(is_reported, "the controller can see that the agent shares VLANs")
+            start(stack, sys.executable, "-m", "dragoman", "--config", trial.node.settings_file, "controller")
+            trial.apply(*definitions(), *pods())
+            await trial.running(*PODS)
+            await trial.settled()
+            await trial.agent.kill()
+            save_node(trial, OUTPUT / "networks", (*PLURALS, "resourceslices"))
+            shutil.copytree(trial.node.cdi_dir, OUTPUT / "networks/cdi")
