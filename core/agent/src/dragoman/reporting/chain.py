@@ -10,7 +10,7 @@ import msgspec
 
 from dragoman.model.causes import Facts
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
-from dragoman.model.devices.publication import Decision
+from dragoman.model.devices.publication import Decision, Intended
 from dragoman.model.problems import Problem
 from dragoman.model.spelling import near_miss
 from dragoman.plugins import PluginState
@@ -176,7 +176,8 @@ def _why_empty(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> S
     if earlier := _before_pools(chain, types, mismatch.wanted):
         return earlier
     others = chain.other_failures(types)
-    if match := _matching(pool.filter, candidates.others):
+    elsewhere = [decision for decision in candidates.others if decision.intended is not Intended.UNNEEDED]
+    if match := _matching(pool.filter, elsewhere):
         cause = f"{match.device.name} fits its filter, but {candidates.why_not.cause}"
         return Stop(Step.IN_POOL, f"{others[0].message}; {cause}" if others else cause, candidates.why_not.advice)
     if others and not mismatch.looks_misspelt:
