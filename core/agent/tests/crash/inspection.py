@@ -56,7 +56,7 @@ def _own(link: LinkInfo) -> dict[str, Any]:
         "up": link.up,
         "mtu": link.mtu,
         "mac": link.mac,
-        "group": link.group,
+        "group": "by index" if link.group == 2_000_000 + link.index else link.group,
         "master": link.master,
         "rp_filter": _sysctl(link.name, "rp_filter"),
         "forwarding": _sysctl(link.name, "forwarding"),

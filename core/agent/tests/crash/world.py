@@ -50,7 +50,7 @@ PARAMETERS: Mapping[str, Mapping[str, Any]] = {
     },
 }
 
-_PLAIN = {"mtu": 1500, "group": 0, "addresses": set(), "routes": set(), "forwarding": "0"}
+_PLAIN = {"mtu": 1500, "group": "by index", "addresses": set(), "routes": set(), "forwarding": "0"}
 _INSIDE: Mapping[str, Mapping[str, Any]] = {
     "eth1": {
         "name": "net1",
