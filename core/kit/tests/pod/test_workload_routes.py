@@ -158,6 +158,26 @@ def test_new_routes_of_a_lease_neither_copy_nor_hide_the_workloads(site, server,
     assert ip(site.pod, "route show table all").count(REMOTE[0]) == 1
 
 
+def test_a_new_lease_does_not_bring_back_the_ipv6_route_that_the_workload_deleted(site, server, leases):
+    """A VPN for IPv4 only does that, so that nothing goes round it."""
+    site.attach(1, leases=leases, **LEASED)
+    ip(site.pod, "route delete ::/0")
+    change_lease(server, address="192.0.2.60/24")
+    for bind in (True, False):
+        with udp(site.pod, ETH0[1], bind=bind) as client, pytest.raises(OSError, match="unreachable"):
+            client.connect((REMOTE[1], 53))
+
+
+def test_the_loss_of_a_link_does_not_bring_back_the_default_routes_that_the_workload_deleted(site):
+    site.attach(1, **KEPT)
+    site.attach(2, addresses=("198.51.100.2/24",))
+    ip(site.pod, *["route delete default", "route delete ::/0"] * 2, "link delete net2")
+    site.detach(2)
+    for source, remote in zip((*ETH0, *own(1)), REMOTE * 2, strict=True):
+        with udp(site.pod, source) as client, pytest.raises(OSError, match="unreachable"):
+            client.connect((remote, 53))
+
+
 def test_a_leased_address_answers_the_hosts_of_a_second_network_there(site, leases):
     site.attach(1, leases=leases, **LEASED)
     site.attach(2, addresses=("198.51.100.2/24",))

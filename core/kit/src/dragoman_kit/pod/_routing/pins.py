@@ -83,5 +83,13 @@ def _detours(inside: Netlink, owners: Owners, index: int, winners: dict[Subnet, 
         if any(covering):
             yield Detour(destination, table, Rival(destination.prefixlen, owners.group(other)))
     for network in reached:
-        if not network.prefixlen and network not in winners:
+        if not network.prefixlen and network not in winners and _is_kept_aside(inside, owners, index, network):
             yield Detour(network, table, None)
+
+
+def _is_kept_aside(inside: Netlink, owners: Owners, index: int, default: Subnet) -> bool:
+    """Return whether Dragoman keeps a link's default route out of the main table. If not, the workload deleted it."""
+    if index == owners.cluster:
+        return bool(inside.table(numbers.REMOVED_TABLE))
+    of_family = [rule for rule in link_tables.rules(inside, index) if rule["family"] == entries.family_of(default)]
+    return any("oifname" in rule and detours.is_plain(rule) for rule in of_family)
