@@ -8,6 +8,7 @@ import time
 import pytest
 
 from tests.chaos import processes
+from tests.cluster.fleet import bridges
 from tests.cluster.harness.projects import multus
 from tests.cluster.harness.projects.multus import annotated, definition
 from tests.kubevirt import LAUNCHER_LABELS, Namespace, interface_of, take_link
@@ -30,11 +31,11 @@ INSTANCE = {"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "n
 def _network(session_cluster):
     session_cluster.repair()
     with contextlib.ExitStack() as stack:
+        stack.enter_context(bridges.wired(session_cluster, "vmbr"))
+        stack.enter_context(bridges.exempted(session_cluster, "vmbr"))
         for node in session_cluster.nodes:
-            node.run(
-                "sh", "-ec", "ip link add vmbr up type bridge; ip link set uplink1 master vmbr; ip netns add guest"
-            )
-            stack.callback(node.run, "sh", "-ec", "ip link delete vmbr; ip netns delete guest")
+            node.run("ip", "netns", "add", "guest")
+            stack.callback(node.run, "ip", "netns", "delete", "guest")
         stack.enter_context(multus.installed(session_cluster, {"multus.namespaces": ["*"], "multus.coexist": False}))
         multus.wait_for_policies(session_cluster.api)
         session_cluster.api.create(definition("lan", LAN))
