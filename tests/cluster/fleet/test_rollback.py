@@ -1,7 +1,7 @@
-"""On three nodes under pod churn, the whole release is upgraded from 0.1.3 and rolled back.
+"""On three nodes under pod churn, the whole release is upgraded from 0.1.3 or 0.1.4 and rolled back.
 
-The definitions of a bridge's VLANs move to one device and back. Their pods need a kernel whose bridges filter VLANs;
-on another one they use the untagged network. A definition with sbr gets a parameter that 0.1.3 does not know.
+From 0.1.3, the definitions of a bridge's VLANs move to one device and back, and one with sbr gets a new parameter.
+Pods use the untagged network if the kernel's bridges cannot filter VLANs.
 """
 
 import pytest
@@ -15,11 +15,10 @@ from tests.cluster.harness.nodes.node import UPLINKS
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.projects import multus
 from tests.cluster.harness.waiting import until
-from tests.compat.releases import V0_1_3
+from tests.compat.releases import V0_1_3, V0_1_4
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 
-OLD = V0_1_3[:7]
 VLANS = (101, 102, 103)
 RANGE = {"type": "whereabouts", "range": "198.19.200.0/24", "gateway": "198.19.200.1"}
 ROUTED = {"plugins": [{"type": "bridge", "bridge": "br9", "ipam": RANGE}, {"type": "sbr"}]}
@@ -43,12 +42,12 @@ def shapes():
 
 
 @pytest.fixture
-def fleet(cluster):
-    cluster.import_images(agent_image.released_archive(V0_1_3))
+def fleet(cluster, release):
+    cluster.import_images(agent_image.released_archive(release))
     fleet, api = Fleet(cluster), cluster.api.within(NAMESPACE)
     try:
-        cluster.install(values(cluster) | {"image.tag": OLD}, chart=agent_image.released_chart(V0_1_3))
-        wait_for_release(fleet, OLD)
+        cluster.install(values(cluster) | {"image.tag": release[:7]}, chart=agent_image.released_chart(release))
+        wait_for_release(fleet, release[:7])
         api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         api.apply({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}})
         multus.wait_for_policies(api)
@@ -60,7 +59,7 @@ def fleet(cluster):
         api.create(multus.definition("routed", ROUTED))
         with Checker(cluster) as fleet.checker, Workload(cluster, shapes=shapes(), pace=4.0) as fleet.load:
             fleet.load.wait_started(TIMEOUT)
-            fleet.failures(handover=False)  # those of 0.1.3 while all pods start at once are not the upgrade's
+            fleet.failures(handover=False)  # those while all pods start at once are not the upgrade's
             yield fleet
     finally:
         cluster.kubectl("delete", "pods,resourceclaims,resourceclaimtemplates", "--all", f"--namespace={NAMESPACE}")
@@ -111,12 +110,12 @@ def is_confined(cluster):
     return "confineRoutes" in str(cluster.api.get("DeviceClass", f"multus.{NAMESPACE}.routed")["spec"])
 
 
-def start_vpn_pod(cluster):
+def start_vpn_pod(cluster, name):
     """Return a function that reads its routes and rules."""
     api = cluster.api.within(NAMESPACE)
-    api.create(multus.annotated("vpn", '[{"name": "routed", "default-route": ["198.19.200.1"]}]'))
-    until(lambda: api.get("Pod", "vpn")["status"]["phase"] == "Running", "the pod runs", TIMEOUT)
-    return lambda: cluster.kubectl("exec", f"--namespace={NAMESPACE}", "vpn", "--", "sh", "-c", "ip route; ip rule")
+    api.create(multus.annotated(name, '[{"name": "routed", "default-route": ["198.19.200.1"]}]'))
+    until(lambda: api.get("Pod", name)["status"]["phase"] == "Running", "the pod runs", TIMEOUT)
+    return lambda: cluster.kubectl("exec", f"--namespace={NAMESPACE}", name, "--", "sh", "-c", "ip route; ip rule")
 
 
 def prepare_rollback(cluster):
@@ -130,23 +129,47 @@ def prepare_rollback(cluster):
             api.delete("Pod", pod["metadata"]["name"])
 
 
-def test_pods_keep_starting_through_an_upgrade_from_0_1_3_and_a_rollback(cluster, fleet):
+def check_nothing_is_left(fleet):
+    assert fleet.load.settle(TIMEOUT) == []
+    fleet.load.drain()
+    fleet.checker.check_clean()
+    assert fleet.violations() == []
+
+
+@pytest.mark.parametrize("release", [V0_1_3], ids=["0.1.3"])
+def test_pods_keep_starting_while_their_classes_change_in_an_upgrade_and_a_rollback(cluster, fleet, release):
     cluster.install(values(cluster))
     wait_for_release(fleet, agent_image.STANDARD)
     check_service(fleet, vlan_devices=1)
     until(lambda: is_confined(cluster), "the class has the new parameter", TIMEOUT)
-    read_routes = start_vpn_pod(cluster)
+    read_routes = start_vpn_pod(cluster, "vpn")
     routes = read_routes()
     assert [line.split()[4] for line in routes.splitlines() if line.startswith("default")] == ["net1"]
 
     prepare_rollback(cluster)
     cluster.helm("rollback", helm.NAME)
-    wait_for_release(fleet, OLD)
+    wait_for_release(fleet, release[:7])
     check_service(fleet, vlan_devices=len(VLANS))
     assert read_routes() == routes
     cluster.kubectl("delete", f"--namespace={NAMESPACE}", "pod", "vpn")
+    check_nothing_is_left(fleet)
 
-    assert fleet.load.settle(TIMEOUT) == []
-    fleet.load.drain()
-    fleet.checker.check_clean()
-    assert fleet.violations() == []
+
+@pytest.mark.parametrize("release", [V0_1_4], ids=["0.1.4"])
+def test_pods_keep_starting_and_keep_their_routes_in_an_upgrade_and_a_rollback(cluster, fleet, release):
+    read_old = start_vpn_pod(cluster, "old")
+    old_routes = read_old()
+
+    cluster.install(values(cluster))
+    wait_for_release(fleet, agent_image.STANDARD)
+    check_service(fleet, vlan_devices=1)
+    assert read_old() == old_routes
+    read_new = start_vpn_pod(cluster, "new")
+    new_routes = read_new()
+
+    cluster.helm("rollback", helm.NAME)
+    wait_for_release(fleet, release[:7])
+    check_service(fleet, vlan_devices=1)
+    assert (read_old(), read_new()) == (old_routes, new_routes)
+    cluster.kubectl("delete", f"--namespace={NAMESPACE}", "pod", "old", "new")
+    check_nothing_is_left(fleet)
