@@ -22,8 +22,8 @@ def held(holder, check=None, **options):
     return body
 
 
-def facts(body):
-    request = ExplainSubject(subject=WEB, claims=[body], driver=DRIVER, objects=Objects([], unknown=""))
+def facts(body, *classes):
+    request = ExplainSubject(subject=WEB, claims=[body], driver=DRIVER, objects=Objects(classes, unknown=""))
     return [f"{fact.interface} {fact.text}" for fact in explain_checked_links(request)]
 
 
@@ -40,6 +40,14 @@ def test_explain_names_the_check_only_on_the_pods_own_checked_link():
     assert "a reply from another link's address is dropped" in fact
     assert "under routed" in facts(held(WEB, {"routed": ["10.0.0.0/8"]}))[0]
     assert facts(held(WEB)) == facts(held(DB, {})) == []
+
+
+def test_explain_says_that_a_link_is_older_than_its_class_s_check():
+    lan = device_class("shop.lan")
+    assert facts(held(WEB), lan) == []
+    demand(lan["spec"]["config"], {})
+    (fact,) = facts(held(WEB), lan)
+    assert fact.startswith("net1 source check: none")
 
 
 def test_explain_does_not_promise_a_check_that_is_not_repaired():

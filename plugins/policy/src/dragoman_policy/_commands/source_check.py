@@ -16,13 +16,15 @@ _PODS_SHOWN: Final = 10
 
 
 def explain_checked_links(request: ExplainSubject) -> Iterator[Fact]:
-    """Yield a line for each link that the agent reports as checked."""
+    """Yield a line for each link that the agent reports as checked, or that is older than its class's check."""
     uid = text_at(request.subject, "metadata", "uid")
     for claim in request.claims:
         for device in reported_devices(claim, request.driver):
             is_own = request.subject["kind"] != "Pod" or device.pod_uid == uid
             if is_own and TYPE in device.status.link_plugins:
                 yield Fact(interface=device.interface, text=f"source check: {_effect(device)}")
+            elif is_own and not _was_demanded(device) and _is_demanded_now(request, device):
+                yield Fact(interface=device.interface, text="source check: none, because it was demanded only later")
 
 
 def _effect(device: ReportedDevice) -> str:
@@ -57,18 +59,24 @@ def unchecked_pods(request: ExplainStatus) -> Iterator[Problem]:
             reason="PodsWithoutSourceCheck",
             message=f"pod {some(sorted(pods), _PODS_SHOWN)}: the source check was added to {some(sorted(networks))} "
             "later, so such a pod can still send from any address",
-            advice="recreate these pods, one first: a new pod waits if the check cannot be enforced for it",
+            advice="recreate one such pod, and the others once it runs: a pod waits if its check cannot be enforced",
         )
 
 
 def _demanding_classes(request: ExplainStatus) -> set[str]:
-    names = set()
-    for body in request.objects.list(DEVICE_CLASSES) or ():
-        entries = objects_at(body, "spec", "config")
-        ours = [entry for entry in entries if text_at(entry, "opaque", "driver") == request.driver]
-        if _has_check(object_at(entry, "opaque", "parameters") for entry in ours):
-            names.add(body["metadata"]["name"])
-    return names
+    classes = request.objects.list(DEVICE_CLASSES) or ()
+    return {body["metadata"]["name"] for body in classes if _demands(body, request.driver)}
+
+
+def _is_demanded_now(request: ExplainSubject, device: ReportedDevice) -> bool:
+    classes = request.objects.list(DEVICE_CLASSES) or ()
+    return any(_demands(body, request.driver) for body in classes if body["metadata"]["name"] == device.device_class)
+
+
+def _demands(device_class: JsonObject, driver: str) -> bool:
+    entries = objects_at(device_class, "spec", "config")
+    ours = [entry for entry in entries if text_at(entry, "opaque", "driver") == driver]
+    return _has_check(object_at(entry, "opaque", "parameters") for entry in ours)
 
 
 def _was_demanded(device: ReportedDevice) -> bool:
