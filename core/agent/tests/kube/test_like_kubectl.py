@@ -30,6 +30,14 @@ async def test_the_client_has_the_outcome_in_the_table(row, certificates, tmp_pa
     assert row.requests or "certificate" in str(failure)
 
 
+@pytest.mark.parametrize(("shows", "advice"), [("past", "clock"), ("future", "clock"), ("of-no-usage", "kubeconfig")])
+async def test_a_refused_certificate_comes_with_advice(shows, advice, certificates, tmp_path):
+    with serving(Row(shows=shows), certificates, tmp_path):
+        async with KubeClient(Access(kubeconfig=tmp_path / "kubeconfig"), timeout=60) as client:
+            with pytest.raises(ServerUnavailable, match=advice):
+                await client.get("/version")
+
+
 async def test_a_pod_follows_a_rotated_authority_past_a_damaged_file(certificates, tmp_path, monkeypatch):
     (tmp_path / "token").write_text("example")
     with serving(Row(trusts="namesake"), certificates, tmp_path) as server:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ssl
 from collections.abc import Iterable, Mapping
 from http import HTTPStatus
 from typing import Any
@@ -19,6 +20,8 @@ REPLACED = "Replaced"
 _GATEWAY = frozenset({HTTPStatus.BAD_GATEWAY, HTTPStatus.SERVICE_UNAVAILABLE, HTTPStatus.GATEWAY_TIMEOUT})
 """A load balancer's statuses when it reaches no API server. The server's own come with a ``Status`` body."""
 
+_OUTSIDE_VALIDITY = (9, 10)
+"""OpenSSL's X509_V_ERR_CERT_NOT_YET_VALID and X509_V_ERR_CERT_HAS_EXPIRED."""
 
 REDACTED = "[redacted]"
 _SHORTEST_SECRET = 8
@@ -137,6 +140,16 @@ def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> 
     # The server's message names its subject only if it has a kind.
     asked = "" if kind else what
     return ApiError(status, parsed.reason or "", message, tuple(details.causes or ()), kind=kind, what=asked)
+
+
+def certificate_advice(error: Exception) -> str:
+    """Return a clause to append if urllib3 has refused the server's certificate, and otherwise nothing."""
+    cause = error.args[0] if error.args else None
+    if not isinstance(cause, ssl.SSLCertVerificationError):
+        return ""
+    if cause.verify_code in _OUTSIDE_VALIDITY:
+        return "; compare this machine's clock with the dates of the server's certificate and its authority"
+    return "; check the server's address, and the authority in the kubeconfig or in a pod's ca.crt"
 
 
 def event_failure(what: str, body: bytes) -> ApiError | ServerUnavailable:

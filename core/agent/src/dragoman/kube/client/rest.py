@@ -23,7 +23,7 @@ from dragoman.aio.threads import DaemonThreads
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.continuity import Continuity
 from dragoman.kube.client.decoding import read
-from dragoman.kube.client.errors import AccessError, ServerUnavailable
+from dragoman.kube.client.errors import AccessError, ServerUnavailable, certificate_advice
 from dragoman.kube.client.watch import WatchStream
 from dragoman_hookspecs import ApiRefused
 
@@ -195,7 +195,7 @@ class KubeClient:
                     raise ServerUnavailable(f"{method} {path}: the connection broke: {error}") from error
             except (HTTPError, OSError) as error:
                 self.drop_idle_connections()
-                why = _OBJECT_REPR.sub("", str(error))
+                why = _OBJECT_REPR.sub("", str(error)) + certificate_advice(error)
                 raise ServerUnavailable(f"{method} {path}: the API server cannot be reached: {why}") from error
             except AccessError as error:
                 why = f"the credentials were rejected and cannot be renewed: {error}"
