@@ -58,7 +58,8 @@ class NodeState:
         if self.is_out_of_service:
             return (
                 "its addresses are freed within a minute if the controller runs, except those of pods that tolerate "
-                f"the taint {_OUT_OF_SERVICE}; then delete the Node, or start the machine and remove the taint"
+                f"the taint {_OUT_OF_SERVICE}; once the replacements of its pods run, delete the Node, "
+                "or start the machine and remove the taint"
             )
         return f"bring the node back; or, to release its pods and addresses, {shutdown_advice(self.name)}"
 
