@@ -178,6 +178,15 @@ def test_the_loss_of_a_link_does_not_bring_back_the_default_routes_that_the_work
             client.connect((remote, 53))
 
 
+def test_a_further_route_of_a_lease_does_not_bring_back_one_that_the_workload_deleted(site, server, leases):
+    site.attach(1, leases=leases, **LEASED)
+    routes = [("0.0.0.0/0", GATEWAYS[0]), ("198.18.1.0/24", GATEWAYS[0])]
+    change_lease(server, routes=routes)
+    ip(site.pod, "route delete default dev net1", "route delete 198.18.1.0/24")
+    change_lease(server, routes=[*routes, ("198.18.2.0/24", GATEWAYS[0])])
+    assert [site.way(to)[0] for to in (REMOTE[0], "198.18.1.1", "198.18.2.1")] == ["eth0", "eth0", "net1"]
+
+
 def test_a_leased_address_answers_the_hosts_of_a_second_network_there(site, leases):
     site.attach(1, leases=leases, **LEASED)
     site.attach(2, addresses=("198.51.100.2/24",))

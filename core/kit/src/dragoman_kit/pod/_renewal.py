@@ -237,15 +237,25 @@ class Renewal(threading.Thread):
         # The server's default route must not take the pod off the cluster network unasked.
         return numbers.FALLBACK_METRIC + self.link.index
 
-    def _add_routes(self, inside: Netlink, lease: Lease, old: Lease | None, *, own: bool) -> None:
-        """Replace the server's routes. With ``own``, also add the claim's, which went with the previous address."""
-        wanted = [
+    def _route_entries(self, lease: Lease) -> list[Entry]:
+        return [
             _configure.route_entry(
                 Route(destination=to, gateway=via or None, metric=self._metric, table=self.link.table)
             )
             | {"proto": numbers.DHCP, "flags": _ON_LINK if via else 0}
             for to, via in lease.routes
         ]
+
+    def _removed_by_workload(self, inside: Netlink, lease: Lease) -> list[Entry]:
+        """Return the routes of an applied lease that the link no longer has."""
+        protocols = (numbers.DHCP, numbers.LEASED_DEFAULT)
+        present = {_key(entry) for entry in inside.routes(self.link.index) if entry["proto"] in protocols}
+        return [entry for entry in self._route_entries(lease) if _key(entry) not in present]
+
+    def _add_routes(self, inside: Netlink, lease: Lease, old: Lease | None, *, own: bool) -> None:
+        """Replace the server's routes. With ``own``, also add the claim's, which went with the previous address."""
+        removed = self._removed_by_workload(inside, old) if old and self._applied else []
+        wanted = [route for route in self._route_entries(lease) if route not in removed]
         default = next((route for route in wanted if not route["dst_len"]), None)
         if self.link.default_route:
             # A second route to the router would stay when the workload replaces the first.
