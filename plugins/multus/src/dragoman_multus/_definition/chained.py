@@ -73,7 +73,7 @@ def _sbr(plugin: Fields, network: Network) -> Network:
         return network
     if not table:
         advice = "write a default router into sbr's gateways, and other routes into ipam"
-        plugin.note("type", f"a route that the pod adds to table 100 has no effect; {advice}")
+        plugin.note("type", f"sbr works, but a route that the pod adds to table 100 has no effect; for those, {advice}")
     return replace(network, source_routing=SourceRouting(table=table, gateways=gateways, keeps_subnet=keeps_subnet))
 
 
