@@ -4,6 +4,7 @@ import contextlib
 import socket
 import struct
 import subprocess
+import time
 from dataclasses import replace
 from functools import partial
 
@@ -339,6 +340,19 @@ def test_changed_rules_are_found_and_repaired(rig, place, command):
     rig.bench.repair(rig.link)
     assert rig.arrivals(FORGED, xdp_socket) == {"IPv4"}
     assert rig.bench.verify(rig.link) == [""]
+
+
+def test_damage_that_a_new_agent_finds_is_not_undone_before_it_is_reported(rig):
+    """The agent reports only what a second verification confirms."""
+    add_macvlan(1)
+    rig.attach()
+    rig.restart()
+    packets.run(rig.path, "nft", "flush ruleset")
+    removed = ["its source check in the pod was removed"]
+    assert rig.bench.verify(rig.link) == removed
+    packets.run(rig.path, "ip", "address", "add", frames.OTHER4, "dev", "net1")
+    time.sleep(0.5)  # no state shows that nothing is going to happen
+    assert rig.bench.verify(rig.link) == removed
 
 
 def test_a_sweep_keeps_the_tables_of_others(rig):

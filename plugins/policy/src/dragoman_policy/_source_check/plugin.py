@@ -196,7 +196,7 @@ class SourceCheck:
             with check.lock:
                 if not self._is_current(check):
                     return ""
-                self._watcher.add(link.id, link.netns)
+                # Only a write begins to watch the link. An earlier event would undo damage before it is reported.
                 damage = check.damage()
                 if not (damage or check.is_written):
                     self._updates.add(link.id)
