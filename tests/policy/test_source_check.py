@@ -1,9 +1,8 @@
-"""The source check's link plugin against the kernel: the contract suite, and real frames."""
+"""The source check's link plugin against the kernel, with real frames."""
 
 import contextlib
 import socket
 import struct
-import subprocess
 import time
 from dataclasses import replace
 from functools import partial
@@ -19,13 +18,14 @@ from dragoman_kit.netlink import Netlink
 from dragoman_policy._plugin import source_check
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.bench import context
-from dragoman_testkit.contract import LinkBench, LinkPluginContract
+from dragoman_testkit.contract import LinkBench
 from dragoman_testkit.contract._link_bench import add_host_link, describe, move_in
 from tests.cluster.harness.waiting import until
 from tests.lab.features import EGRESS_HOOK, needs, since
 from tests.policy import frames, packets
 from tests.policy.frames import Frame, arrivals, packet_socket, passing, qdisc_bypass, xdp_socket
 from tests.policy.kernels import install_nft
+from tests.policy.two_pods import TwoPods, known, ruleset
 
 pytestmark = [pytest.mark.nftables, pytest.mark.kernel, needs(EGRESS_HOOK)]
 
@@ -33,25 +33,6 @@ MAC, OWN4, OWN6 = "02:00:00:00:f1:01", "192.0.2.1", "2001:db8::1"
 FRAMES = frames.catalogue(MAC, OWN4, OWN6)
 FORGED = {name: FRAMES[name] for name in ("IPv4", "IPv4 of a neighbour", "another MAC")}
 NAMES = ["@net", "sctp", "a\\*", "x*", "*", '"', "$x", "{a}", "-", "fifteen-bytes-x", "réseau-网", "7"]
-
-
-class TwoPods:
-    """A cluster with the pods of the suite's links."""
-
-    def watch(self, path, on_event, stopped):
-        for name in ("pod-1", "pod-2"):
-            on_event("ADDED", {"metadata": {"namespace": "default", "name": name, "uid": name}})
-        on_event("SYNCED", {})
-        stopped.wait()
-
-
-def known(link):
-    return replace(link, pod=replace(link.pod, uid=link.pod.name))
-
-
-def ruleset():
-    listing = subprocess.run(["nft", "--stateless", "list", "ruleset"], check=True, text=True, capture_output=True)
-    return sorted(listing.stdout.splitlines())
 
 
 def add_macvlan(number):
@@ -62,44 +43,6 @@ def add_macvlan(number):
             netlink.set_link(netlink.link(name).index, up=True)
         parent = netlink.link(f"parent{number}").index
         netlink.add_link(f"eth{number}", "macvlan", link=parent, address=f"02:00:00:00:f1:0{number}")
-
-
-class TestContract(LinkPluginContract):
-    descriptor = source_check
-
-    @pytest.fixture(autouse=True)
-    def _one_agent_at_a_time(self):
-        """The threads of a killed agent end. Here they would repair what the next one removes."""
-        created = []
-
-        def create(context, settings):
-            if created:
-                created.pop().stop()
-            created.append(source_check.create(context, settings))
-            return created[-1]
-
-        self.descriptor = replace(source_check, create=create)
-
-    def context(self, folder):
-        return replace(super().context(folder), cluster=TwoPods())
-
-    def describe_link(self, link):
-        return known(link)
-
-    def create_link(self, number):
-        """Without carrier, no link-local address appears in the rules between two of the suite's comparisons."""
-        super().create_link(number)
-        with Netlink() as netlink:
-            netlink.set_link(netlink.link(f"eth{number}-wire").index, up=False)
-
-    def observe_pod(self):
-        return ruleset()
-
-    def observe_host(self, state_dir):
-        return ruleset()
-
-    def simulate_drift(self, link):
-        packets.run(link.netns.path, "nft", "flush", "ruleset")
 
 
 class Rig:
