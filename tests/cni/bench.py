@@ -13,7 +13,6 @@ from pathlib import Path
 import yaml
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.files import write_atomic
 from dragoman_multus._definition import generated, translate
 from dragoman_multus._pod import annotation, claims
 from dragoman_testkit import netns
@@ -110,7 +109,7 @@ def _translated(trial: Trial, config: JsonObject, entries: Sequence[JsonObject])
     claim = claims.claim_spec(attachments, {network.name: network}, DRIVER)
     # The controller would append the fragment to the node's settings.
     settings = trial.settings() | generated.fragment(network)["spec"]["spec"]
-    write_atomic(trial.node.settings_file, yaml.safe_dump(settings).encode(), durable=False)
+    trial.write_settings(yaml.safe_dump(settings))
     trial.agent.send(signal.SIGHUP)
     trial.apply(*filter(None, [generated.pool(network), generated.device_class(network, DRIVER)]))
     trial.apply(objects.template(name, claim.spec))

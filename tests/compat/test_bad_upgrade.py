@@ -20,7 +20,7 @@ async def test_wrong_paths_are_found_without_the_old_agents_help(request, releas
         old = trial.agent
         old.python = request.getfixturevalue("released_python")
         known = {key: value for key, value in trial.settings().items() if key != "monitoring"}  # a later key
-        trial.node.settings_file.write_text(yaml.safe_dump(known))
+        trial.write_settings(yaml.safe_dump(known))
         await trial.start()
         trial.start_pod("before")
         await trial.running("before")

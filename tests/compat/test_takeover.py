@@ -106,7 +106,7 @@ async def test_pods_keep_their_devices_and_everything_is_freed(released_python, 
         old.python = released_python
         if release == FIRST:
             settings = {key: value for key, value in trial.settings().items() if key != "monitoring"}  # a later key
-            trial.node.settings_file.write_text(yaml.safe_dump(settings))
+            trial.write_settings(yaml.safe_dump(settings))
         await trial.start()
         for manifest in yaml.safe_load_all((HERE / "released" / "pods.yaml").read_text()):
             manifest["metadata"]["namespace"] = "default"

@@ -59,7 +59,7 @@ async def test_status_names_what_is_wrong_even_with_a_broken_settings_file(make_
     )
     await trial.start()
     trial.start_pod("odd", request=objects.request(device_class_name="odd"))
-    trial.node.settings_file.write_text(trial.node.settings_file.read_text() + "broken: [")
+    trial.write_settings(trial.node.settings_file.read_text() + "broken: [")
     await shows(trial, "PluginDegraded", "InvalidSettings")
 
     status, plugins = await asyncio.gather(trial.run("status"), trial.run("plugins", "-o", "yaml"))

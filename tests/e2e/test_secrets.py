@@ -69,7 +69,7 @@ async def test_planted_secrets_reach_no_bundle_log_event_or_status(make_trial):
     await trial.start()
     trial.start_pod("a", request=objects.request(device_class_name="leaky"))
     await trial.until(lambda: trial.events("a", "FailedPrepare"), "the prepare fails")
-    trial.node.settings_file.write_text(f"{trial.node.settings_file.read_text()}password: *{MARK}8\n")
+    trial.write_settings(f"{trial.node.settings_file.read_text()}password: *{MARK}8\n")
 
     async def has_refused_the_file():
         return "has no anchor" in json.dumps(await trial.agent.ask("overview"))

@@ -40,7 +40,7 @@ async def test_a_holder_outlives_the_removal_of_its_section_and_a_restart_with_b
     await trial.agent.kill()
     trial.api.delete("nodeconfigs", "sandbox")
     good = trial.node.settings_file.read_text()
-    trial.node.settings_file.write_text("{{{")
+    trial.write_settings("{{{")
     await trial.start()
     await trial.until(lambda: set(trial.published()) == devices, "only the free device of odd is withdrawn")
     assert "dragoman_config_valid 0.0" in await trial.agent.ask("metrics")
@@ -50,7 +50,7 @@ async def test_a_holder_outlives_the_removal_of_its_section_and_a_restart_with_b
 
     await trial.agent.kill()
     await trial.start()
-    trial.node.settings_file.write_text(good)
+    trial.write_settings(good)
     trial.agent.send(signal.SIGHUP)
 
     async def is_corrected():

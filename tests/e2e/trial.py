@@ -16,6 +16,7 @@ from typing import Any
 import yaml
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.files import write_atomic
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.agent_process import AgentProcess
 from dragoman_testkit.sandbox.apiserver import ApiServer
@@ -118,9 +119,13 @@ class Trial:
         read: JsonObject = yaml.safe_load(self.node.settings_file.read_text())
         return read
 
+    def write_settings(self, text: str) -> None:
+        """Replace the settings file in one step. A busy machine can stall a write for longer than the agent waits."""
+        write_atomic(self.node.settings_file, text.encode(), durable=False)
+
     def configure(self, **changes: Any) -> None:
         """Change the settings file."""
-        self.node.settings_file.write_text(yaml.safe_dump({**self.settings(), **changes}))
+        self.write_settings(yaml.safe_dump({**self.settings(), **changes}))
 
     def reload(self, **changes: Any) -> None:
         """Change the settings file, and have the agent read it now."""
@@ -298,7 +303,7 @@ async def borrowed(trial: Trial) -> AsyncIterator[Trial]:
 
     yield trial
     if trial.node.settings_file.read_text() != settings:
-        trial.node.settings_file.write_text(settings)
+        trial.write_settings(settings)
         trial.agent.send(signal.SIGHUP)
         await eventually(is_restored, "the settings are as before the test")
     await trial.clean()

@@ -11,7 +11,6 @@ from typing import Any
 import yaml
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.files import write_atomic
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.sandbox.kubelet import Timings
@@ -69,7 +68,7 @@ class Node(Trial):
     def configure(self, **changes: Any) -> None:
         """Replace top-level settings; None removes one. The agent has to notice that by itself."""
         settings = {key: value for key, value in (self.settings() | changes).items() if value is not None}
-        write_atomic(self.node.settings_file, yaml.safe_dump(settings).encode(), durable=False)
+        self.write_settings(yaml.safe_dump(settings))
 
     def managers(self, **sections: JsonObject | None) -> None:
         """Replace sections of ``deviceManagerConfigs``; None removes one."""

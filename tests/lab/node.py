@@ -18,7 +18,6 @@ import yaml
 
 from dragoman.config.model import Limits
 from dragoman_hookspecs import JsonObject, json_key
-from dragoman_kit.files import write_atomic
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.cdi import Edits, Unresolvable
 from dragoman_testkit.sandbox.kubelet import Timings
@@ -173,7 +172,7 @@ class Lab(Trial):
             await self.agent.start()
 
     def _reload(self, settings: JsonObject) -> None:
-        write_atomic(self.node.settings_file, yaml.safe_dump(settings).encode(), durable=False)
+        self.write_settings(yaml.safe_dump(settings))
         self.agent.send(signal.SIGHUP)
 
 

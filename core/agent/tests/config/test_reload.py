@@ -30,10 +30,14 @@ def node_config(spec):
 
 
 async def reload(live, spec):
-    done = asyncio.Event()
-    live.on_change.append(done.set)
     live.offer(node_config(spec))
     live.request_reload()
+    await serve_request(live)
+
+
+async def serve_request(live):
+    done = asyncio.Event()
+    live.on_change.append(done.set)
     async with asyncio.TaskGroup() as tasks:
         running = tasks.create_task(Reloader(live, SystemClock(), Installed, lambda _: asyncio.sleep(0)).run())
         await done.wait()
@@ -76,6 +80,48 @@ def test_a_start_with_a_rejected_node_config_uses_the_last_applied_one(live):
 def test_a_damaged_copy_is_ignored(tmp_path, content):
     (tmp_path / last_applied.FILE).write_bytes(content)
     assert last_applied.read(tmp_path) is None
+
+
+class Editor(SystemClock):
+    """Writes a file in place: it is empty from ``truncate`` until some time has passed."""
+
+    def __init__(self, path):
+        self.path, self.text = path, None
+
+    def truncate(self, then_write):
+        self.path.write_text("")
+        self.text = then_write
+
+    async def sleep(self, seconds):
+        if self.text:
+            self.path.write_text(self.text)
+            self.text = None
+
+
+@pytest.mark.parametrize(("text", "level"), [("logging: {level: debug}", "debug"), ("loging: {}", "error")])
+@pytest.mark.parametrize("cause", ["an earlier SIGHUP", "a NodeConfig"])
+async def test_a_reload_waits_for_a_file_that_is_being_written(main, cause, text, level):
+    main.write_text("logging: {level: error}")
+    editor = Editor(main)
+    live = LiveSettings(Source(main, environ={"DRAGOMAN_PATHS__STATE_DIR": str(main.parent)}), editor)
+    if cause == "an earlier SIGHUP":
+        live.request_reload()
+    editor.truncate(then_write=text)
+    if cause == "a NodeConfig":
+        live.offer(node_config({"pools": []}))
+    await serve_request(live)
+    assert live.now.logging.level == level
+
+
+async def test_a_file_that_changes_while_it_is_read_is_read_again(main):
+    editor, edits = Editor(main), ["new"]
+
+    def read():
+        if edits:
+            editor.truncate(then_write=edits.pop())
+        return main.read_text()
+
+    assert await FileWatcher(main, editor).read_settled(read) == "new"
 
 
 async def test_a_config_map_swap_and_a_new_drop_in_are_noticed(tmp_path):

@@ -76,14 +76,15 @@ class LiveSettings:
             callback()
 
     def request_reload(self) -> None:
-        """Read the files again, and retry a rejected NodeConfig."""
+        """Read the files now, and retry a rejected NodeConfig. The caller has finished writing them."""
+        self.watcher.mark_settled()
         self.requested.set()
 
     def offer(self, node_config: JsonObject | None) -> None:
         """Record the node's NodeConfig as read from the API server; None if there is none."""
         if (wanted := _essentials(node_config)) != self.wanted:
             self.wanted = wanted
-            self.request_reload()
+            self.requested.set()
 
     def start_locally(self, accept: Callable[[Settings], None]) -> None:
         """Fall back to the last good settings if ``accept`` raises for those without a NodeConfig."""

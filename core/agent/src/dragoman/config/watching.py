@@ -6,8 +6,11 @@ folders that appear later, and still works on a node that has run out of inotify
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
+from collections.abc import Callable
 from pathlib import Path
+from typing import TypeVar
 
 from dragoman.aio.clock import Clock
 from dragoman.config.files import candidates
@@ -16,6 +19,8 @@ INTERVAL = 2.0
 SETTLE = 0.25
 """Seconds for which changed files must stay the same, so that one is not read while it is being written."""
 
+T = TypeVar("T")
+
 
 class FileWatcher:
     """Watches a main settings file and its ``conf.d``. Create it before the files are first read."""
@@ -23,16 +28,33 @@ class FileWatcher:
     def __init__(self, main: Path, clock: Clock) -> None:
         self._main = main
         self._clock = clock
-        self._seen = self._fingerprint()
+        self._seen = self._settled = self._fingerprint()
 
     async def changed(self) -> None:
-        """Return once the files have changed and settled."""
+        """Return once the files have changed."""
         while (current := self._fingerprint()) == self._seen:
             await self._clock.sleep(INTERVAL)
-        while current != self._seen:
-            self._seen = current
-            await self._clock.sleep(SETTLE)
-            current = self._fingerprint()
+        self._seen = current
+
+    def mark_settled(self) -> None:
+        """Take the files as completely written in their present state."""
+        self._settled = self._fingerprint()
+
+    async def read_settled(self, read: Callable[[], T]) -> T:
+        """Call ``read`` in a thread, at a time when nobody writes the files.
+
+        A file that is written in place is empty for a moment, and empty settings are valid: they withdraw all devices.
+        """
+        while True:
+            before = self._fingerprint()
+            if before == self._settled:
+                content = await asyncio.to_thread(read)
+                if self._fingerprint() == before:
+                    return content
+            else:
+                await self._clock.sleep(SETTLE)
+                if self._fingerprint() == before:
+                    self._settled = before
 
     def _fingerprint(self) -> dict[Path, tuple[int, ...]]:
         found: dict[Path, tuple[int, ...]] = dict.fromkeys(candidates(self._main), ())

@@ -35,7 +35,7 @@ class Reloader:
         """Request a reload whenever the files change, until cancelled."""
         while True:
             await self._live.watcher.changed()
-            self._live.request_reload()
+            self._live.requested.set()
 
     async def run(self) -> None:
         """Serve reload requests, one at a time, until cancelled."""
@@ -71,7 +71,7 @@ class Reloader:
 
         wanted, files, file_error = live.wanted, local.files, None
         try:
-            files = await asyncio.to_thread(local.source.read_files)
+            files = await live.watcher.read_settled(local.source.read_files)
         except DragomanError as unreadable:
             file_error = unreadable
         error = await attempt(files, wanted)
