@@ -3,6 +3,7 @@
 import json
 import socket
 import subprocess
+import time
 from pathlib import Path
 
 from dragoman_hookspecs import Link, Parameters, Route
@@ -58,6 +59,16 @@ def exchange(client, server):
         server.sendto(b"the reply", sender)
         assert client.recv(100) == b"the reply"
     return sender[0]
+
+
+def change_lease(server, **changes):
+    """Return once the client renews the changed lease, and so has applied it."""
+    server.change(refuses_others=False, **changes)
+    seen = len(server.transactions)
+    deadline = time.monotonic() + 60
+    while len(server.transactions) < seen + 2:
+        assert time.monotonic() < deadline
+        time.sleep(0.05)
 
 
 class Site:

@@ -106,8 +106,8 @@ def client(server, pod, tmp_path):
 
 def renewed(server):
     """Wait until one more renewal is complete, which the one after it shows."""
-    count = len(server.received)
-    until(lambda: len(server.received) >= count + 2)
+    count = len(server.transactions)
+    until(lambda: len(server.transactions) >= count + 2)
 
 
 def test_a_renewal_replaces_the_servers_routes_and_keeps_the_claims(server, client):

@@ -4,7 +4,6 @@ import contextlib
 import logging
 import socket
 import threading
-import time
 
 import pytest
 
@@ -20,6 +19,7 @@ from core.kit.tests.pod.routed_site import (
     SERVICES,
     Site,
     add_addresses,
+    change_lease,
     exchange,
     ip,
     mac,
@@ -219,11 +219,9 @@ def test_source_routing_follows_a_dhcp_lease(site, tmp_path):
         site.attach(1, leases=leases, addresses=(), dhcp=True, source_routing=True)
         site.replies_on(1, ["192.0.2.50"])
 
-        server.change(address="192.0.2.60/24", routes=[("0.0.0.0/0", NEIGHBOURS[0])], refuses_others=False)
-        deadline = time.monotonic() + 60
-        while "from 192.0.2.60" not in (rules := ip(site.pod, "rule")):
-            assert time.monotonic() < deadline
-            time.sleep(0.1)
+        change_lease(server, address="192.0.2.60/24", routes=[("0.0.0.0/0", NEIGHBOURS[0])])
+        rules = ip(site.pod, "rule")
+        assert "from 192.0.2.60" in rules
         assert "192.0.2.50" not in rules
         assert site.way(REMOTE[0], "192.0.2.60") == ("net1", NEIGHBOURS[0])
         site.replies_on(1, ["192.0.2.60"])
@@ -248,11 +246,8 @@ def test_a_leased_default_route_comes_and_goes_with_the_router_even_after_a_rest
         restarted.resume()
 
         for router in (GATEWAYS[0], NEIGHBOURS[0], None):
-            server.change(routes=[("0.0.0.0/0", router)] if router else [])
-            deadline = time.monotonic() + 60
-            while site.way(REMOTE[0]) != (("net1", router) if router else over_eth0):
-                assert time.monotonic() < deadline
-                time.sleep(0.1)
+            change_lease(server, routes=[("0.0.0.0/0", router)] if router else [])
+            assert site.way(REMOTE[0]) == (("net1", router) if router else over_eth0)
             assert site.way(CLUSTER[0]) == over_eth0
         restarted.stop()
         site.detach(1)

@@ -2,7 +2,6 @@
 
 import contextlib
 import logging
-import time
 
 import pytest
 
@@ -16,6 +15,7 @@ from core.kit.tests.pod.routed_site import (
     SERVICES,
     Site,
     add_addresses,
+    change_lease,
     ip,
     own,
     udp,
@@ -63,16 +63,6 @@ def repair(site, **parameters):
     ip(site.pod, "link delete net1")
     site.detach(1)
     site.attach(1, **parameters)
-
-
-def change_lease(server, **changes):
-    """Return once the client renews the changed lease, and so has applied it."""
-    server.change(refuses_others=False, **changes)
-    seen = len(server.received)
-    deadline = time.monotonic() + 60
-    while len(server.received) < seen + 2:
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
 
 
 def links_to(site, destinations, *sources):

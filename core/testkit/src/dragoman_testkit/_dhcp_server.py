@@ -42,6 +42,8 @@ class DhcpServer:
 
     offer: Offer | None
     received: list[Received] = field(default_factory=list)
+    transactions: set[bytes] = field(default_factory=set)
+    """The IDs in ``received``. A retransmission adds none."""
 
     def change(self, **changes: Any) -> None:
         """Change fields of the offer, and answer again."""
@@ -49,10 +51,13 @@ class DhcpServer:
 
     def answer(self, request: bytes) -> bytes | None:
         """Return the reply to a message, if it gets one."""
-        asked, offer = dict(_options(request[240:])), self.offer
+        asked = dict(_options(request[240:]))
         type_, named = asked[53][0], asked.get(50, request[12:16])
         ip = socket.inet_ntoa(named) if any(named) else None
         self.received.append(Received(_TYPES[type_], ip, request[28:34].hex(":")))
+        self.transactions.add(request[4:8])
+        # Read last, so that a message that is listed after a change gets the changed offer.
+        offer = self.offer
         if offer is None or type_ not in (_DISCOVER, _REQUEST):
             return None
         address = ipaddress.IPv4Interface(offer.address)
