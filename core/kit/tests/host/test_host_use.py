@@ -16,12 +16,9 @@ from dragoman_kit.host import (
     set_node_endpoints,
 )
 from dragoman_testkit import netns as namespaces
+from tests.iproute import ip, wait_until_local
 
 pytestmark = pytest.mark.kernel
-
-
-def ip(*commands):
-    subprocess.run(["ip", "-batch", "-"], input="\n".join(commands), text=True, check=True)
 
 
 @pytest.fixture(autouse=True)
@@ -33,6 +30,7 @@ def nics(host):
             ip(f"link add eth{n} type veth peer name port{n}")
             host.set_link(host.link(f"port{n}").index, net_ns_fd=handle, up=True)
             ip(f"link set eth{n} up", f"addr add 10.0.{n}.2/24 dev eth{n}", f"addr add fd00:{n}::2/64 dev eth{n} nodad")
+        wait_until_local("fd00::2", "fd00:1::2", "fd00:2::2", "fd00:3::2")
         yield switch
     set_node_endpoints(NodeEndpoints())
 

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from dragoman_hookspecs import Link, Parameters, Route
 from dragoman_kit.pod import move_back, move_in, snapshot
+from tests.iproute import wait_until_local
 
 GATEWAYS = ("192.0.2.1", "2001:db8::1")
 DEFAULTS = tuple(Route(destination="default", gateway=gateway) for gateway in GATEWAYS)
@@ -87,6 +88,8 @@ class Site:
         ip(node, "link set lo up", "link set pod up", *add_addresses("lo", (*NODE, *CLUSTER)))
         ip(node, *add_addresses("pod", ("10.244.1.1/24", "169.254.1.1", "fe80::1/64")), f"route add {ETH0[1]} dev pod")
         ip(pod, *add_addresses("eth0", ETH0), *CLUSTER_DEFAULTS[cni], "route add default via fe80::1 dev eth0")
+        with pod.entered():
+            wait_until_local(ETH0[1])
 
     def cable(self, number):
         self.host.add_link(f"nic{number}", "veth", peer=f"port{number}", address=mac(number))
