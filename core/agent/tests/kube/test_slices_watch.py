@@ -138,11 +138,16 @@ async def test_a_recreated_slice_is_owned_by_the_current_node(
     assert server.list("resourceslices")[0]["metadata"]["ownerReferences"][0]["uid"] == uid
 
 
+@pytest.mark.parametrize("creator", ["this agent", "an earlier agent"])
 async def test_the_slices_of_a_deleted_node_come_back_only_with_the_node(
-    server: ApiServer, publisher: SlicePublisher, clock: VirtualClock
-) -> None:
+    server, client, versions, publisher, clock, creator
+):
     node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": NODE}}
     server.create(node)
+    if creator == "an earlier agent":
+        earlier = SlicePublisher(client, versions, clock, driver=DRIVER, node=NODE)
+        await earlier.publish(pool("a"))
+        await earlier.aclose()
     await publisher.publish(pool("a"))
     server.delete("nodes", NODE)
     await watching(server)

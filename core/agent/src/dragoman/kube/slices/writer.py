@@ -24,7 +24,7 @@ class SliceWriter:
         self._driver = driver
         self._node = node
         self._owner: list[JsonObject] = []
-        self._has_seen_node = False
+        self._needs_owner = False
 
     @property
     def selector(self) -> str:
@@ -34,7 +34,11 @@ class SliceWriter:
     async def fetch(self, api: Api) -> SliceList:
         """List the slices of this node and driver."""
         path = collection(api)
-        return decode(path, await self._client.get(path, {"fieldSelector": self.selector}), SliceList)
+        listed = decode(path, await self._client.get(path, {"fieldSelector": self.selector}), SliceList)
+        # After a restart the slices exist already, so the Node is not read until they are deleted, perhaps with it.
+        if any(item.stored().metadata.get("ownerReferences") for item in listed.items or ()):
+            self._needs_owner = True
+        return listed
 
     async def create(self, api: Api, name: str, pool: JsonObject, content: JsonObject) -> StoredSlice:
         """Create a slice owned by the Node."""
@@ -75,12 +79,12 @@ class SliceWriter:
         try:
             node = decode(path, await self._client.get(path), dict[str, Any])
         except ApiError as error:
-            if self._has_seen_node:
+            if self._needs_owner:
                 # Nothing would delete a slice without an owner once the machine is gone too.
                 raise Unavailable(f"slices wait until Node {self._node}, their owner, can be read: {error}") from error
             logger.bind(node=self._node).warning("slices are published without an owner: {}", error)
             return None
-        self._has_seen_node = True
+        self._needs_owner = True
         return str(node["metadata"]["uid"])
 
     def _body(self, api: Api, metadata: JsonObject, pool: JsonObject, content: JsonObject) -> JsonObject:
