@@ -108,6 +108,8 @@ class Fleet:
         # Kubernetes replaces all pods at once that have not been ready for that long.
         youngest = max(datetime.fromisoformat(since).timestamp() for since in before.values())
         time.sleep(max(0, youngest + MIN_READY + 2 - time.time()))
+        # The rollout that started these agents may have held containers back, which the one in the block must not.
+        assert self.failures(handover=True) == []
         for event in self.cluster.api.list("Event", fieldSelector="reason=UpgradeBlocked"):
             self.cluster.api.delete("Event", event["metadata"]["name"])
         yield
