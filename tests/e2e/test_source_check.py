@@ -104,6 +104,8 @@ async def test_forged_arp_never_leaves_a_dhcp_link_and_counts_once_that_has_its_
 
     create(node, "waiting", parameters={"podIfName": "net1", "dhcp": True})
     await waits(node, "waiting", "DHCP")
+    # The agent's event can come before the runtime has finished the sandbox; a refused container cannot.
+    await node.until(lambda: node.waits("waiting"), "the container is refused")
     assert not forges()
     with contextlib.ExitStack() as stack:
         with packets.inside(node.wire.path):
