@@ -80,6 +80,7 @@ async def test_a_vf_that_vanishes_stops_no_container_and_rejoins(lab):
     await lab.running("app")
     await has_members(lab, *PFS)
     [before] = await lab.ip("link show bond0", "app")
+    at_start = lab.events("app", "DeviceNotAttached")  # the pod may have waited for carrier, or for its annotation
     for lost, pf in PFS.items():
         await asyncio.to_thread(vfs.set_count, 0, pf)
         await bonded.warned(lab, "BondDegraded", f"of request {lost} is lost")
@@ -89,7 +90,7 @@ async def test_a_vf_that_vanishes_stops_no_container_and_rejoins(lab):
         await asyncio.to_thread(vfs.set_count, 1, pf)
         await has_members(lab, *PFS)
     assert (await lab.ip("link show bond0", "app"))[0]["ifindex"] == before["ifindex"]
-    assert lab.events("app", "DeviceNotAttached") in ([], ["device bond: no member of bond0 has carrier yet"])
+    assert lab.events("app", "DeviceNotAttached") == at_start
 
 
 @pytest.mark.extended
