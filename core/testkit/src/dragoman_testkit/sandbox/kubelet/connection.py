@@ -23,7 +23,7 @@ def _channel(path: Path, authority: str) -> grpc.aio.Channel:
         ("grpc.default_authority", authority),
         # Else a kubelet that starts again would inherit the connections and backoffs of its previous run.
         ("grpc.use_local_subchannel_pool", 1),
-        ("grpc.min_reconnect_backoff_ms", 100),
+        # Not min_reconnect_backoff_ms: despite its name, that is how long the driver has to accept a connection.
         ("grpc.initial_reconnect_backoff_ms", 100),
         ("grpc.max_reconnect_backoff_ms", 1000),
     ]
