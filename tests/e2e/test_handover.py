@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.pods import Hold
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
@@ -108,7 +109,8 @@ async def test_a_handover_finishes_an_attach_and_a_pod_that_starts_meanwhile_has
 
     slow.play(recover_devices="block")
     await eventually(lambda: slow.calls("recover_devices") == 2, "the new agent recovers")
-    assert len(trial.pod_links("slow")) == 1
+    (sandbox,) = trial.node.runtime.sandboxes.values()  # the kubelet may not know it yet
+    assert len({link.name for link in kernel.links(sandbox.netns_path)} - {"lo", "eth0"}) == 1
     hold.release("during")
     await eventually(lambda: trial.node.runtime.nri.waits, "the runtime has reported the pod to the agent")
     assert trial.events("during") == []

@@ -2,6 +2,7 @@
 
 import pytest
 
+from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
 from tests.e2e.trial import eventually, holds
 
@@ -47,7 +48,10 @@ async def test_beside_a_named_claim_slow_lookups_hold_back_only_its_consumers(tr
     assert refusals(trial, "plain") == refusals(trial, "own") == []
 
 
-async def test_without_the_watch_a_pod_that_may_be_a_consumer_waits_for_its_lookup(trial):
+async def test_without_the_watch_a_pod_that_may_be_a_consumer_waits_for_its_lookup(make_trial):
+    # The lookup gives up after 5 s, so the runtime must get past the sandbox and to the container well before that.
+    trial = await make_trial(nri=NriOptions(request_timeout=3.0))
+    await trial.start()
     trial.apply(objects.claim("nic", NIC), objects.pod("first", claims={"nic": "nic"}))
     await trial.running("first")
     trial.api.faults.freeze_watches()
