@@ -9,11 +9,10 @@ from typing import Any
 
 import pytest
 
-from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.pods import Hold
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
-from tests.e2e.trial import MakeTrial, Trial, eventually, holds
+from tests.e2e.trial import MakeTrial, Trial, claimed_links, eventually, holds
 
 LONG_TIMEOUT = NriOptions(request_timeout=60.0)
 """A runtime that waits long enough for a new agent process to start."""
@@ -110,7 +109,7 @@ async def test_a_handover_finishes_an_attach_and_a_pod_that_starts_meanwhile_has
     slow.play(recover_devices="block")
     await eventually(lambda: slow.calls("recover_devices") == 2, "the new agent recovers")
     (sandbox,) = trial.node.runtime.sandboxes.values()  # the kubelet may not know it yet
-    assert len({link.name for link in kernel.links(sandbox.netns_path)} - {"lo", "eth0"}) == 1
+    assert len(claimed_links(sandbox.netns_path)) == 1
     hold.release("during")
     await eventually(lambda: trial.node.runtime.nri.waits, "the runtime has reported the pod to the agent")
     assert trial.events("during") == []

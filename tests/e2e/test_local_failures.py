@@ -59,6 +59,7 @@ async def test_without_the_watch_a_pod_that_may_be_a_consumer_waits_for_its_look
     trial.apply(objects.pod("second", claims={"nic": "nic"}, containers={"app": []}))
     await trial.until(lambda: bool(trial.waits("second")) or trial.phase("second") == "Running", "it was tried")
     assert "waits for the API server" in trial.waits("second")
+    await trial.clean()
 
 
 async def test_a_pod_that_started_without_its_device_gets_a_warning(trial):

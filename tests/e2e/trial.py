@@ -266,7 +266,7 @@ class Trial:
 
     def pod_links(self, pod: str) -> dict[str, LinkView]:
         """Return the links in a pod that a claim brought."""
-        return {link.name: link for link in kernel.links(self.node.pods.netns(pod)) if link.name not in ("lo", "eth0")}
+        return claimed_links(self.node.pods.netns(pod))
 
     def guards(self) -> list[Path]:
         """List the CDI specs of open guards."""
@@ -355,6 +355,11 @@ async def holds(condition: Callable[[], bool], what: str, seconds: float) -> Non
     while time.monotonic() < end:
         assert condition(), what
         await asyncio.sleep(_LOOK)
+
+
+def claimed_links(netns: Path) -> dict[str, LinkView]:
+    """Return the links in a pod's namespace, without those that every pod has."""
+    return {link.name: link for link in kernel.links(netns) if link.name not in ("lo", "eth0")}
 
 
 def names(devices: Sequence[JsonObject]) -> set[str]:
