@@ -91,11 +91,21 @@ def vfio_node(function: Path) -> str:
     return f"/dev/vfio/{(function / 'iommu_group').resolve().name}"
 
 
-def reload_driver(nic: Nic) -> None:
-    """Unbind a card and bind its default driver, as reloading the module does. Its VFs are destroyed."""
+def unbind_driver(nic: Nic) -> None:
+    """Leave a card without a driver. Its link and its VFs are destroyed."""
     (nic.path / "driver/unbind").write_text(nic.address)
+
+
+def bind_driver(nic: Nic) -> None:
+    """Bind a card's default driver."""
     (nic.path / "driver_override").write_text("\n")
     Path("/sys/bus/pci/drivers_probe").write_text(nic.address)
+
+
+def reload_driver(nic: Nic) -> None:
+    """Unbind a card and bind it again, as reloading the module does."""
+    unbind_driver(nic)
+    bind_driver(nic)
 
 
 def boot() -> None:

@@ -76,11 +76,15 @@ async def test_a_vfio_claim_holds_containers_back_while_its_pfs_driver_is_reload
     await lab.running("dpdk")
     old = nodes_of(0)
 
-    await asyncio.to_thread(hardware.reload_driver, NICS["pf0"])
-    await eventually(lambda: lab.next_container("dpdk") is None, "new containers are held back")
-    await lab.until(lambda: lab.events("dpdk", "DeviceLost"), "the pod has an event")
-    vfs.set_count(1, "pf1")
-    assert nodes_of(0, "pf1") == old
+    await asyncio.to_thread(hardware.unbind_driver, NICS["pf0"])
+    try:
+        await eventually(lambda: lab.next_container("dpdk") is None, "new containers are held back")
+        await lab.until(lambda: lab.events("dpdk", "DeviceLost"), "the pod has an event")
+        # Another VF takes the IOMMU group now: once the driver is back, the agent may be quicker.
+        vfs.set_count(1, "pf1")
+        assert nodes_of(0, "pf1") == old
+    finally:
+        await asyncio.to_thread(hardware.bind_driver, NICS["pf0"])
     await lab.sh(f"ip link set {NICS['pf0'].link_name()} name pf0 up")
 
     await eventually(lambda: lab.next_container("dpdk"), "containers can be created again")
