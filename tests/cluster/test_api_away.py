@@ -110,6 +110,7 @@ def test_a_conflict_with_another_hand_does_not_keep_the_agent_from_its_own(stand
     assert _names(stand) == names
 
 
+@pytest.mark.extended
 def test_a_slice_that_the_server_refuses_does_not_cost_the_others(stand: Case) -> None:
     with _refused(stand, "dummy150"):
         stand.agent.terminate()

@@ -59,6 +59,7 @@ def test_a_node_ends_with_who_started_it_and_the_next_one_sweeps_up_its_folder()
 
 
 @pytest.mark.usefixtures("session_node")
+@pytest.mark.extended
 def test_a_node_to_play_with_is_kept_until_it_is_taken_down() -> None:
     if DISK.exists():
         pytest.skip(f"somebody plays with a node: {DISK} is there")
