@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman_kit.pod._dhcp import LeaseRefused, parse_reply
+from dragoman_kit.pod._dhcp.client import LeaseRefused, parse_reply
 
 ACK, NAK = 5, 6
 OPTIONS = {53: [ACK], 54: [192, 0, 2, 1], 51: [0, 0, 3, 32], 1: [255, 255, 255, 0], 3: [192, 0, 2, 254]}

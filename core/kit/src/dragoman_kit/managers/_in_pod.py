@@ -41,7 +41,7 @@ from dragoman_kit.host import identity, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod import Leases, _autoconfigured, _links, delete_inside
 from dragoman_kit.pod._created import OpenPod, open_pod
-from dragoman_kit.pod._lease_problems import lease_problems
+from dragoman_kit.pod._dhcp.problems import lease_problems
 
 S = TypeVar("S")
 

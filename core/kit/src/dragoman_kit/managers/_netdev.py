@@ -45,7 +45,7 @@ from dragoman_kit.managers._shared_vlans import foreign_class_error
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 from dragoman_kit.netlink._link_snapshot import as_snapshot
 from dragoman_kit.pod import Leases, _autoconfigured, _links, move_back, move_in
-from dragoman_kit.pod._lease_problems import lease_problems
+from dragoman_kit.pod._dhcp.problems import lease_problems
 
 S = TypeVar("S")
 

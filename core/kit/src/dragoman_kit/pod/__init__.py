@@ -11,7 +11,7 @@ The module ``source_routing`` keeps a link's routing table in line with addresse
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 from dragoman_kit.pod._attached import FoundLink, find_attached
 from dragoman_kit.pod._created import delete_inside
-from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._link_watcher import LinkChanges, LinkWatcher
 from dragoman_kit.pod._links import find_inside, move_in, snapshot
 from dragoman_kit.pod._muting import set_muted

@@ -12,7 +12,7 @@ from dragoman_kit.host import created_links
 from dragoman_kit.host._snapshot import partial_snapshot
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod import _links
-from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._pod_link import PodLink
 from dragoman_kit.pod._restore import undo_shared
 

@@ -31,7 +31,7 @@ from dragoman_kit.host import _host_routes, _lifetimes, identity
 from dragoman_kit.host._snapshot import find_unchanged, partial_snapshot, take_snapshot
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
-from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._pod_link import PodLink
 from dragoman_kit.pod._restore import move_back
 from dragoman_kit.wording import some

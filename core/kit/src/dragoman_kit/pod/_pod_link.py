@@ -18,8 +18,8 @@ from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, st
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
 from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
 from dragoman_kit.pod import _inherited, _neighbours, _shaping
-from dragoman_kit.pod._lease_file import LeasedLink
-from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._dhcp.lease_file import LeasedLink
+from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._routing import changes, cluster, confinement, link_tables, numbers, owners, subnets
 from dragoman_kit.pod._routing.routes import add_route
 from dragoman_kit.pod._routing.written import add_rule, join_vrf

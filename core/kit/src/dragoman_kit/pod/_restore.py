@@ -20,7 +20,7 @@ from dragoman_kit.netlink._configure import noting
 from dragoman_kit.netlink._link_snapshot import LinkSnapshot, as_snapshot
 from dragoman_kit.netlink._linkinfo import SETTABLE_FLAGS
 from dragoman_kit.pod import _inherited, _shaping
-from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._dhcp.leases import Leases
 from dragoman_kit.pod._routing import changes
 
 SPARE_NAME = "dragoman%d"

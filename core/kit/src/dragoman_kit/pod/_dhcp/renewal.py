@@ -14,10 +14,11 @@ from pathlib import Path
 from dragoman_hookspecs import DeviceError, Netns, Route
 from dragoman_kit import files, netns
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure
-from dragoman_kit.pod import _dhcp, _lease_file, _neighbours
+from dragoman_kit.pod import _neighbours
 from dragoman_kit.pod._attached import guest_mac
-from dragoman_kit.pod._dhcp import Lease, LeaseRefused
-from dragoman_kit.pod._lease_file import LeasedLink, StoredLease
+from dragoman_kit.pod._dhcp import lease_file
+from dragoman_kit.pod._dhcp.client import Client, Lease, LeaseRefused, open_socket
+from dragoman_kit.pod._dhcp.lease_file import LeasedLink, StoredLease
 from dragoman_kit.pod._routing import changes, leased_default, numbers, routes
 
 ACQUIRE_SECONDS = 10.0
@@ -137,14 +138,14 @@ class Renewal(threading.Thread):
                 self._bind(inside, link, client, new)
         self.bound.set()
 
-    def _renew(self, inside: Netlink, client: _dhcp.Client, lease: Lease) -> Lease:
+    def _renew(self, inside: Netlink, client: Client, lease: Lease) -> Lease:
         try:
             return client.renew(lease, _RENEW_SECONDS)
         except LeaseRefused:
             self._end(inside, lease)
             raise
 
-    def _renew_for_guest(self, client: _dhcp.Client, lease: Lease) -> None:
+    def _renew_for_guest(self, client: Client, lease: Lease) -> None:
         """Ask for the same address, also after the lease has ended: KubeVirt has given it to the guest for good."""
         try:
             new = client.renew(lease, _RENEW_SECONDS)
@@ -167,7 +168,7 @@ class Renewal(threading.Thread):
         self._remove_routes(inside, keep=[])
         self._update_derived_routes(inside, lease, None)
 
-    def _bind(self, inside: Netlink, link: LinkInfo, client: _dhcp.Client, new: Lease) -> None:
+    def _bind(self, inside: Netlink, link: LinkInfo, client: Client, new: Lease) -> None:
         """Put an address on the link that it does not have now."""
         if old := self.lease:
             self._end(inside, old)
@@ -195,7 +196,7 @@ class Renewal(threading.Thread):
         self._store(new, applied=True)
 
     @contextlib.contextmanager
-    def _client(self) -> Iterator[tuple[Netlink, LinkInfo, _dhcp.Client]]:
+    def _client(self) -> Iterator[tuple[Netlink, LinkInfo, Client]]:
         if not netns.same(self.link.target):
             raise _LinkGone("the pod ended while its link waited for DHCP")
         with netns.opened(self.link.target) as handle, Netlink.inside(handle) as inside:
@@ -206,16 +207,16 @@ class Renewal(threading.Thread):
                 raise DeviceError(f"link {link.name} is not Ethernet and cannot use dhcp")
             mac = guest_mac(inside.links(), link) if link.master else None
             with netns.entered(handle):
-                packets = _dhcp.open_socket(link.name, mac)
+                packets = open_socket(link.name, mac)
             with packets:
                 # An ipvlan link receives unicast only for addresses that it already has.
                 broadcast = link.kind == "ipvlan"
-                yield inside, link, _dhcp.Client(packets, self.link.client_id, broadcast, self.stopped, link.mtu)
+                yield inside, link, Client(packets, self.link.client_id, broadcast, self.stopped, link.mtu)
 
     def _store(self, lease: Lease, *, applied: bool) -> None:
         self.lease, self._applied = lease, applied
         try:
-            _lease_file.write(self.path, StoredLease(link=self.link, lease=lease, applied=applied))
+            lease_file.write(self.path, StoredLease(link=self.link, lease=lease, applied=applied))
         except OSError as error:
             # A running pod follows its lease even on a full disk. A new one waits: no later agent would renew it.
             if not self.bound.is_set():

@@ -13,10 +13,10 @@ from pathlib import Path
 
 from dragoman_hookspecs import AttachPending, Netns
 from dragoman_kit.host import tags
-from dragoman_kit.pod import _lease_file
-from dragoman_kit.pod._dhcp import Lease
-from dragoman_kit.pod._lease_file import LeasedLink
-from dragoman_kit.pod._renewal import ACQUIRE_SECONDS, Renewal
+from dragoman_kit.pod._dhcp import lease_file
+from dragoman_kit.pod._dhcp.client import Lease
+from dragoman_kit.pod._dhcp.lease_file import LeasedLink
+from dragoman_kit.pod._dhcp.renewal import ACQUIRE_SECONDS, Renewal
 
 _MAX_WAITING = 12
 
@@ -62,7 +62,7 @@ class Leases:
         if renewal := self._renewals.get(path):
             return renewal.lease
         with contextlib.suppress(OSError, ValueError):  # ``resume`` reports a damaged file
-            return _lease_file.read(path).lease
+            return lease_file.read(path).lease
         return None
 
     def release(self, identity: str, target: Netns | None = None) -> None:
@@ -114,7 +114,7 @@ class Leases:
 
     def _load(self, path: Path) -> Renewal | None:
         try:
-            stored = _lease_file.read(path)
+            stored = lease_file.read(path)
         except FileNotFoundError:
             return None
         except (OSError, ValueError) as error:

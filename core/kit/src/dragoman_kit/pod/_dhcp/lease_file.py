@@ -11,7 +11,7 @@ from pathlib import Path
 from dragoman_hookspecs import Netns
 from dragoman_kit import files
 from dragoman_kit.netlink import Entry
-from dragoman_kit.pod._dhcp import Lease
+from dragoman_kit.pod._dhcp.client import Lease
 
 _LATER_KEYS = ("host_ip", "default_route")
 """Fields of the link that are stored at the top, because earlier versions accept new keys only there."""

@@ -8,7 +8,7 @@ from dragoman_hookspecs import DeviceError, Link, Problem, Record
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.pod._attached import find_attached
-from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._dhcp.leases import Leases
 
 _ADVICE = "the client keeps trying, and the agent logs why it fails; check the DHCP server and the path to it"
 _GUEST_ADVICE = "If both work, restart the virtual machine"

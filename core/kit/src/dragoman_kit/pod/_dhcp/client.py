@@ -1,4 +1,4 @@
-"""The exchanges of a DHCPv4 client (RFC 2131). ``_renewal`` decides when to send them.
+"""The exchanges of a DHCPv4 client (RFC 2131). ``renewal`` decides when to send them.
 
 pyroute2 encodes the requests. Its decoder knows neither split options nor option overload, so replies are parsed here.
 """
