@@ -78,7 +78,10 @@ class Netlink(_rtnl.Rtnl):
             raise
 
     def add_link(self, name: str, kind: str, **options: Any) -> None:
-        """Create a link. ``options`` are pyroute2's, such as ``link`` (the parent's index) or ``macvlan_mode``."""
+        """Create a link. ``options`` are pyroute2's, such as ``link`` (the parent's index) or ``macvlan_mode``.
+
+        An option that pyroute2 does not know is left out, with a warning in the log.
+        """
         options = {"ifname": name, "kind": kind, **options}
         self.request(wire.LINK, _RTM_LINK, wire.new_link(options), _CREATE)
 

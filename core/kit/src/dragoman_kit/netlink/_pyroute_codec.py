@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import logging
+from collections.abc import Iterator
 from typing import Any
 
 import pyroute2  # noqa: F401 - before its modules, or this import and another thread's can wait for each other
@@ -9,12 +11,15 @@ from pyroute2.netlink import nla_base, nla_slot, nlmsg
 from pyroute2.netlink.nfnetlink import nfgen_msg
 from pyroute2.netlink.rtnl.fibmsg import fibmsg
 from pyroute2.netlink.rtnl.ifaddrmsg import ifaddrmsg
+from pyroute2.netlink.rtnl.ifinfmsg import ifinfmsg
 from pyroute2.requests.link import LinkFieldFilter, LinkIPRouteFilter
 from pyroute2.requests.main import RequestProcessor
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.netlink import _messages
 from dragoman_kit.netlink.wire import narrow
+
+_log = logging.getLogger(__name__)
 
 Entry = JsonObject
 MessageClass = Any
@@ -59,12 +64,48 @@ def flatten(message: Any) -> Entry:
 
 
 def new_link(options: JsonObject) -> Entry:
-    """Return the entry that creates a link, from pyroute2's keywords."""
+    """Return the entry that creates a link, from pyroute2's keywords. Logs a warning for those that it lacks."""
     request = RequestProcessor(context=options, prime=options)
     request.add_filter(LinkFieldFilter())
     request.add_filter(LinkIPRouteFilter("add"))
     request.finalize()
-    return dict(request.items())
+    entry = dict(request.items())
+
+    # Not an error, because a released plugin may work well without its option.
+    if unknown := list(_unknown_link_options(entry, options)):
+        kind = options.get("kind")
+        known = ", ".join(_options_of_kind(kind)) or "none"
+        _log.warning(
+            "link %s does not get %s: pyroute2 has no such option; its options for %s links are: %s",
+            options.get("ifname"),
+            ", ".join(unknown),
+            kind,
+            known,
+        )
+    return entry
+
+
+def _unknown_link_options(entry: Entry, options: JsonObject) -> Iterator[str]:
+    """Yield the options that ``encode`` would leave out. Those of the kind are in ``IFLA_LINKINFO`` by now."""
+    message, fields = LINK(), dict(LINK.fields)
+    for key in entry:
+        if key not in fields and not message.valid_nla(key if key.isupper() else LINK.name2nla(key)):
+            yield key
+
+    # pyroute2 accepts these two without looking them up.
+    kind, peer = options.get("kind"), options.get("peer")
+    if "mode" in options and "mode" not in entry and not any(name.endswith("mode") for name in _options_of_kind(kind)):
+        yield "mode"
+    if kind == "veth" and isinstance(peer, dict):
+        yield from (f"peer.{key}" for key in peer if not message.valid_nla(LINK.name2nla(key)))
+
+
+def _options_of_kind(kind: str | None) -> list[str]:
+    data = ifinfmsg.ifinfo.data_map.get(kind)
+    if data is None:
+        return []
+    names = [name.removeprefix(data.prefix or "IFLA_").lower() for name, *_ in data.nla_map if isinstance(name, str)]
+    return ["peer"] if kind == "veth" else [name for name in names if not name.endswith("unspec")]
 
 
 def header_only(fields: tuple[tuple[str, str], ...]) -> MessageClass:
