@@ -177,6 +177,13 @@ async def hook_hangs(node):
     await node.running("app")
 
 
+@fault("PluginDegraded", "watch_health keeps failing", naming=["plugin odd", "sensors"], also=["dragoman_plugin_up"])
+async def health_watch_always_fails(node):
+    node.odd.play(health="raise")
+    yield
+    node.odd.play()
+
+
 @fault("PublishFailed", naming=["denied by policy"])
 async def api_server_refuses_the_slices(node):
     for verb in ("create", "update", "patch", "apply"):

@@ -178,3 +178,33 @@ async def test_reports_after_stop_are_dropped(make: Any) -> None:
     await asyncio.sleep(0)
     assert changes.empty()
     assert health.empty()
+
+
+async def test_a_health_watch_that_fails_twice_is_reported_until_an_attempt_lasts(make: Any) -> None:
+    clock = Clock()
+    node = make(dummy="watching", watch_clock=clock)
+    _, health = queues(node)
+    errors = iter([OSError("no sensor"), OSError("still no sensor"), None])
+
+    def watch_health(request: Any) -> None:
+        request.report([REPORT])
+        if error := next(errors):
+            raise error
+        request.stopped.wait(60)
+
+    node.script("dummy", "watch_devices", until_stopped)
+    node.script("dummy", "watch_health", watch_health)
+    await node.hooks.start()
+    await pause_of(clock)
+    assert node.hooks.health_watch_failures() == {}
+
+    clock.let_go()
+    await pause_of(clock)
+    clock.now += 30
+    assert "still no sensor" in node.hooks.health_watch_failures()["dummy"]
+
+    clock.let_go()
+    assert [(await health.get())[1] for _ in range(5)][-1] == (REPORT,)
+    assert "dummy" in node.hooks.health_watch_failures(), "the failed attempts had reported too"
+    clock.now += 6
+    assert node.hooks.health_watch_failures() == {}

@@ -21,7 +21,7 @@ from dragoman.plugins import PluginStatus
 from dragoman.reporting import diagnosis
 from dragoman.reporting.chain import Diagnosis, Pools, diagnose
 from dragoman.reporting.manager_progress import ManagerFacts
-from dragoman.reporting.rows import allocation_views, device_views, failures, plugin_views
+from dragoman.reporting.rows import allocation_views, device_views, failures, plugin_views, with_health_watch
 from dragoman.reporting.usage import pool_usage
 from dragoman.reporting.views import AllocationView, DeviceView, PoolUsage
 from dragoman_kit.entries import ATTRIBUTE
@@ -72,6 +72,11 @@ class Inspector:
 
     def plugins(self) -> list[PluginStatus]:
         """Return the rows of ``dragoman plugins``."""
+        failing = self.agent.hooks.health_watch_failures()
+        return [with_health_watch(status, failing.get(status.type, "")) for status in self.serving_plugins()]
+
+    def serving_plugins(self) -> list[PluginStatus]:
+        """Return how well each plugin serves claims. A manager does that without its health watch too."""
         return plugin_views(self.agent.hooks.statuses(), self.agent.devices.inventory.degraded())
 
     def unready(self) -> str:
@@ -113,7 +118,7 @@ class Inspector:
         """Return how far each manager and pool gets on the way to a published device."""
         live, inventory = self.agent.live, self.agent.devices.inventory
         facts = ManagerFacts(
-            plugins=self.plugins(),
+            plugins=self.serving_plugins(),
             sections=live.now.device_manager_configs,
             descriptors=self.agent.plugins.descriptors,
             decisions=self.agent.devices.advertised.publication().decisions,

@@ -163,6 +163,10 @@ class Hooks:
         """Call back on the event loop with a manager's type and its reports, or None if its watch failed."""
         self._life.on_health.append(callback)
 
+    def health_watch_failures(self) -> dict[str, str]:
+        """Return why ``watch_health`` keeps failing, by the type of each such manager."""
+        return self._life.health_watch_failures()
+
     def has_health(self, type_: str) -> bool:
         """Return whether the manager watches health at all."""
         return self._of(type_).plugin.has("watch_health")

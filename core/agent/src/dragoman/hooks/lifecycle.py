@@ -79,7 +79,7 @@ class Lifecycle:
         self._cluster = cluster
         self._loop: asyncio.AbstractEventLoop | None = None
         self._started: set[PluginCalls] = set()
-        self._watches: dict[PluginCalls, list[Watch]] = {}
+        self._watches: dict[PluginCalls, dict[str, Watch]] = {}
         self._retries: dict[PluginCalls, asyncio.Task[None]] = {}
         self._changing = asyncio.Lock()
         self._crashed: dict[str, str] = {}
@@ -122,6 +122,14 @@ class Lifecycle:
             status.became(PluginState.DEGRADED, problem[status]) if status in problem else status
             for status in self._plugins.statuses
         ]
+
+    def health_watch_failures(self) -> dict[str, str]:
+        """Return why ``watch_health`` keeps failing, by the type of each such manager."""
+        failures = {}
+        for calls, watches in self._watches.items():
+            if "watch_health" in watches and (reason := watches["watch_health"].lasting_failure()):
+                failures[calls.plugin.status.type] = reason
+        return failures
 
     async def apply_settings(self, sections: Sections) -> Applied:
         """Apply each plugin's new section. A failure affects only that plugin."""
@@ -179,7 +187,7 @@ class Lifecycle:
     async def _stop_one(self, calls: PluginCalls) -> None:
         if retry := self._retries.pop(calls, None):
             retry.cancel()
-        for watch in self._watches.pop(calls, ()):
+        for watch in self._watches.pop(calls, {}).values():
             watch.stop()
         was_started = calls in self._started
         self._started.discard(calls)
@@ -237,12 +245,12 @@ class Lifecycle:
         hooks: dict[str, Callable[[Event], object]] = {"watch_devices": devices, "watch_health": health}
         if self._controllers is not None and plugin.enabled:
             hooks["run_controller"] = self._controller(plugin, self._controllers)
-        self._watches[calls] = [
-            Watch(f"{plugin.status.name}-{hook}", function, self._failed(plugin, hook), self._watch_clock)
+        self._watches[calls] = {
+            hook: Watch(f"{plugin.status.name}-{hook}", function, self._failed(plugin, hook), self._watch_clock)
             for hook, function in hooks.items()
             if plugin.has(hook)
-        ]
-        for watch in self._watches[calls]:
+        }
+        for watch in self._watches[calls].values():
             watch.run_once() if self._inline else watch.start()
 
     def _controller(self, plugin: LoadedPlugin, build: RunRequest) -> Callable[[Event], None]:

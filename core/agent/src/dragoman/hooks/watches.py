@@ -2,15 +2,30 @@
 
 from __future__ import annotations
 
+import math
 import threading
 import time
 from collections.abc import Callable
+from dataclasses import dataclass, replace
 from typing import Protocol
 
 from dragoman.aio.backoff import Backoff
 from dragoman_kit.redaction import described
 
 RETURNED = "returned although it was not stopped"
+_RECOVERY_SECONDS = 5.0
+"""A watch has recovered once it has run this much longer than the last attempt that failed."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Failures:
+    """The failures of a watch in a row."""
+
+    count: int = 0
+    last_reason: str = ""
+    last_duration: float = 0.0
+    recovered_at: float = math.inf
+    """The time at which the running attempt counts as working."""
 
 
 class WatchClock(Protocol):
@@ -48,6 +63,7 @@ class Watch:
         self._function = function
         self._failed = failed
         self._clock = clock
+        self._failures = _Failures()
         self._stopped = threading.Event()
         self._thread = threading.Thread(target=self._keep_running, name=f"dragoman {name}", daemon=True)
 
@@ -65,15 +81,29 @@ class Watch:
         """Ask the hook to return, without waiting."""
         self._stopped.set()
 
+    def lasting_failure(self) -> str:
+        """Return why the hook fails again and again, or "". One failure does not count: a restart may fix it."""
+        failures = self._failures
+        is_failing = failures.count > 1 and self._clock.monotonic() < failures.recovered_at
+        return failures.last_reason if is_failing else ""
+
     def _keep_running(self) -> None:
         backoff = Backoff()
         while not self._stopped.is_set():
             began = self._clock.monotonic()
+            recovered_at = began + self._failures.last_duration + _RECOVERY_SECONDS
+            self._failures = replace(self._failures, recovered_at=recovered_at)
             reason = self._run()
             if self._stopped.is_set():
                 return
+
+            duration = self._clock.monotonic() - began
+            if duration > backoff.maximum:
+                self._failures = _Failures(count=1)
+            else:
+                self._failures = _Failures(self._failures.count + 1, reason, duration)
             self._failed(reason)
-            self._clock.wait(self._stopped, backoff.next(ran_for=self._clock.monotonic() - began))
+            self._clock.wait(self._stopped, backoff.next(ran_for=duration))
 
     def _run(self) -> str:
         try:

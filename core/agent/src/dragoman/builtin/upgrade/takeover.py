@@ -237,7 +237,7 @@ class Takeover:
     # --- both --------------------------------------------------------------------------------------------------------
 
     def _plugins(self) -> list[KnownPlugin]:
-        return msgspec.convert(msgspec.to_builtins(self._inspector.plugins()), list[KnownPlugin])
+        return msgspec.convert(msgspec.to_builtins(self._inspector.serving_plugins()), list[KnownPlugin])
 
     def _not_shared(self, old: Baseline, problems: Iterable[Problem]) -> list[Problem]:
         moved = moved_paths(self._live.now.paths, old)
