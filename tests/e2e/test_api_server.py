@@ -187,3 +187,21 @@ async def test_a_node_whose_watches_get_no_answer_reports_that(trial: Trial) -> 
     await trial.until(is_reported, "the report has the problem", 150)
     trial.api.faults.clear()
     await trial.until(lambda: not is_reported(), "the watches work again")
+
+
+@pytest.mark.soak
+@pytest.mark.extended
+async def test_an_idle_agent_backs_off_from_an_overloaded_server(make_trial: MakeTrial) -> None:
+    trial = await make_trial()
+    await trial.start()
+    trial.api.faults.fail(429, reason="TooManyRequests", count=10**6, retry_after=1)
+    trial.api.faults.cut_watches()
+    await asyncio.sleep(20)
+
+    seen = len(trial.api.requests)
+    await asyncio.sleep(60)
+    assert 0 < len(trial.api.requests) - seen <= 50
+
+    trial.api.faults.clear()
+    trial.start_pod("later")
+    await trial.running("later")

@@ -56,9 +56,10 @@ async def test_an_unavailable_server_is_tried_again_ever_more_slowly_with_the_la
         assert node.publisher.state.error == "connection refused"
         await node.discover(device("dummy7"))
         assert node.sink.attempts == 2
-        await node.clock.advance(5)
+        # The delays are 0.5 to 1, 1 to 2, and 2 to 4 s.
+        await node.clock.advance(2.4)
         assert node.sink.attempts == 3
-        await node.clock.advance(1)
+        await node.clock.advance(3.6)
         assert list(node.sink.devices()) == ["dummy7"]
         assert len(node.sink.pools) == 1
         assert node.publisher.state.error == ""
@@ -67,10 +68,10 @@ async def test_an_unavailable_server_is_tried_again_ever_more_slowly_with_the_la
 async def test_a_pool_is_published_again_when_what_followed_it_may_have_been_written_in_part() -> None:
     node = Node(device("dummy0"))
     async with node.running():
-        node.sink.errors = [Unavailable("connection reset")]
+        node.sink.errors = [Unavailable("connection reset") for _ in range(2)]
         await node.discover(device("dummy1"))
         await node.discover(device("dummy0"))
-        await node.clock.advance(1)
+        await node.clock.advance(3)
         assert [list(spec.devices) for pool in node.sink.pools for spec in pool.slices] == [
             [device("dummy0", attributes={"deviceManager": "dummy", "pool": ""})]
         ] * 2
@@ -88,7 +89,8 @@ async def test_the_backoff_ends_when_the_server_is_back() -> None:
     node = Node()
     node.sink.errors = [Unavailable("no route") for _ in range(7)]
     async with node.running():
-        await node.clock.advance(1 + 2 + 4 + 8 + 16 + 32)
+        while node.sink.attempts < 7:
+            await node.clock.advance(1)
         assert (node.sink.attempts, node.publisher.state.error) == (7, "no route")
         node.publisher.republish()
         await node.clock.settle()

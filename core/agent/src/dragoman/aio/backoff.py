@@ -1,6 +1,18 @@
-"""Exponential backoff."""
+"""Exponential backoff and jitter."""
 
 from __future__ import annotations
+
+import random
+
+
+def jittered(seconds: float) -> float:
+    """Return a random delay between half of ``seconds`` and all of it, so that nodes do not retry in step."""
+    return seconds * random.uniform(0.5, 1.0)  # noqa: S311 - jitter
+
+
+def at_least(seconds: float) -> float:
+    """Return a random delay of ``seconds`` or up to half as much more, for a wait that a server has asked for."""
+    return seconds * random.uniform(1.0, 1.5)  # noqa: S311 - jitter
 
 
 class Backoff:

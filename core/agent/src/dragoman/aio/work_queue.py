@@ -9,6 +9,7 @@ from typing import Any, Generic, TypeVar
 from loguru import logger
 
 from dragoman.aio.clock import Clock
+from dragoman.aio.retries import caller_retries
 from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.wakeup import Wakeup
 from dragoman_kit.controllers._schedule import Schedule
@@ -19,7 +20,7 @@ K = TypeVar("K", bound=Hashable)
 class WorkQueue(Generic[K]):
     """Calls ``attempt`` for each key until that returns True, on the same ``Schedule`` as the controllers' queue.
 
-    ``max_backoff`` limits a key's backoff, in seconds.
+    ``max_backoff`` limits a key's backoff, in seconds. The API client does not repeat the requests of an attempt.
     """
 
     def __init__(
@@ -74,7 +75,8 @@ class WorkQueue(Generic[K]):
 
     async def _work(self, key: K) -> None:
         try:
-            done = await self._attempt(key)
+            with caller_retries():
+                done = await self._attempt(key)
         except Exception as error:  # noqa: BLE001 - a bug must not take a worker away from the other keys
             logger.opt(exception=error).critical("queued work for {} failed and is dropped: {}", key, error)
             done = True

@@ -13,6 +13,7 @@ import msgspec
 from loguru import logger
 
 from dragoman.aio.clock import Clock
+from dragoman.aio.retries import client_retries
 from dragoman.aio.threads import DaemonThreads
 from dragoman.aio.wakeup import LogOnce
 from dragoman.kube.client.decoding import read
@@ -139,7 +140,10 @@ class NodeReader:
 
     async def _backends(self) -> Endpoints:
         try:
-            found = decode("the EndpointSlice kubernetes", await self._client.get(_API_ENDPOINTS), _EndpointSlice)
+            # The reflector goes on if this fails, and reads it again only when the watch ends.
+            with client_retries():
+                body = await self._client.get(_API_ENDPOINTS)
+            found = decode("the EndpointSlice kubernetes", body, _EndpointSlice)
         except ApiError as error:
             if error.status != 404:
                 raise

@@ -8,8 +8,9 @@ from collections.abc import Awaitable, Callable, Container, Iterable, Sequence
 
 from loguru import logger
 
-from dragoman.aio.backoff import Backoff
+from dragoman.aio.backoff import Backoff, jittered
 from dragoman.aio.clock import wait_for
+from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import LogOnce
 from dragoman.ledger_check.pods import ReadAddresses, UnrecordedAddresses
 from dragoman.ledger_check.rows import Rows, has_other_consumers
@@ -66,11 +67,12 @@ class LedgerCheck:
         await self._engine.rebuild.done()
         while True:
             try:
-                await self._compare()
+                with caller_retries():
+                    await self._compare()
                 break
             except DragomanError as error:
                 errors.update([f"no address is assigned until the ledger is compared with the node's pods: {error}"])
-                await context.clock.sleep(backoff.next())
+                await context.clock.sleep(jittered(backoff.next()))
         await self._addresses.scan(self._engine.sandboxes.running())
         context.hooks.addresses.unrecorded = self._addresses.current
         rows = [row for row in context.owning_rows() if "addressFrom" in row.parameters]
@@ -82,8 +84,8 @@ class LedgerCheck:
         """Read the claims that ``run`` could not, while a device lacks the class that a network policy needs."""
         context, backoff = self._context, Backoff(_FIRST_RETRY, _LAST_CLASS_RETRY)
         while self._has_unreadable and not all(row.device_class for row in context.owning_rows()):
-            await context.clock.sleep(backoff.next())
-            with contextlib.suppress(DragomanError):  # the first failure has been logged
+            await context.clock.sleep(jittered(backoff.next()))
+            with caller_retries(), contextlib.suppress(DragomanError):  # the first failure has been logged
                 read = await self._read_claims(_claims_with_class(context.owning_rows()))
                 for claim in read.claims:
                     await self._rows.add_device_classes(claim)

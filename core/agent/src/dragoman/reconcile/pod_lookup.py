@@ -13,7 +13,8 @@ from contextlib import suppress
 
 from loguru import logger
 
-from dragoman.aio.backoff import Backoff
+from dragoman.aio.backoff import Backoff, jittered
+from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import Wakeup
 from dragoman.model.allocations.placement import RunningSandbox
 from dragoman.model.allocations.records import AllocationRow
@@ -79,8 +80,9 @@ class PodLookup:
     async def _retry(self, running: RunningSandbox, first: asyncio.Task[bool]) -> None:
         done, backoff = await first, Backoff(0.5, 30.0)
         while not done:
-            await self._context.clock.sleep(backoff.next())
-            done = await self._attempt(running, "DEBUG")
+            await self._context.clock.sleep(jittered(backoff.next()))
+            with caller_retries():
+                done = await self._attempt(running, "DEBUG")
 
     async def _attempt(self, running: RunningSandbox, level: str) -> bool:
         context, sandbox = self._context, running.sandbox

@@ -12,9 +12,10 @@ from dataclasses import replace
 
 from loguru import logger
 
-from dragoman.aio.backoff import Backoff
+from dragoman.aio.backoff import Backoff, jittered
 from dragoman.aio.clock import finished
 from dragoman.aio.locks import Changes
+from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import LogOnce
 from dragoman.model.allocations.rebuild import Node, RebuiltDevice, rebuild_claim
 from dragoman.model.allocations.records import NOT_RECOVERED, AllocationRow, AttachmentRow
@@ -72,12 +73,13 @@ class LedgerRebuild:
             listed.cancel()
         while self.reason:
             try:
-                await self._rebuild()
+                with caller_retries():
+                    await self._rebuild()
             except DragomanError as error:
                 if self.reason != (reason := f"{REASON}: {error}"):
                     logger.error("{}", reason)
                 self.reason = reason
-                await clock.sleep(backoff.next())
+                await clock.sleep(jittered(backoff.next()))
 
     async def _rebuild(self) -> None:
         context = self._context

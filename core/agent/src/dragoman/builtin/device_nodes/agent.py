@@ -8,7 +8,8 @@ from typing import NamedTuple
 
 from loguru import logger
 
-from dragoman.aio.backoff import Backoff
+from dragoman.aio.backoff import Backoff, jittered
+from dragoman.aio.retries import caller_retries
 from dragoman.app.components import Components
 from dragoman.builtin.device_nodes._variables import RequestVariables, overwritten
 from dragoman.builtin_registry import hookimpl
@@ -110,11 +111,12 @@ class _PodWarnings:
         backoff = Backoff(1.0, 300.0)
         while True:
             try:
-                body = await self._agent.side_client.get(path, {"fieldSelector": field_selector(fields)})
+                with caller_retries():
+                    body = await self._agent.side_client.get(path, {"fieldSelector": field_selector(fields)})
                 pods = decode(path, body, dict).get("items") or ()
             except DragomanError as error:
                 logger.debug("cannot read the containers of {}, will retry: {}", sandbox, error)
-                await self._agent.clock.sleep(backoff.next())
+                await self._agent.clock.sleep(jittered(backoff.next()))
             else:
                 return next((each for each in pods if each["metadata"]["uid"] == sandbox.pod_uid), None)
 

@@ -26,6 +26,7 @@ from dragoman.config import Settings
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.retry import OverloadBackoff
 from dragoman.kube.events import EventWriter
 from dragoman.model.problems import Problem
 from dragoman.reporting.api_objects import AgentReport, Condition, DeviceCauses, ReportStatus
@@ -66,6 +67,7 @@ class NodeReportWriter:
         self._causes = _NO_CAUSES
         self._chain: NodeChain | None = None
         self._refusals = Backoff(_RETRY, _HEARTBEAT_IN_POD)
+        self._outages = OverloadBackoff(_RETRY)
         self._log = LogOnce(logger.info)
         self.problem: Problem | None = None
 
@@ -137,13 +139,14 @@ class NodeReportWriter:
             self._log.update([message])
             self._written = None
             self._retry_at = self._clock.monotonic() + (
-                self._refusals.next() if isinstance(error, ApiError) else _RETRY
+                self._refusals.next() if isinstance(error, ApiError) else self._outages.next(error)
             )
             return False
         self._written, self._written_at, self.problem = report.problems, self._clock.monotonic(), None
         self._repeat_at = math.inf
         self._log.update([])
         self._refusals.reset()
+        self._outages.reset()
         return True
 
 

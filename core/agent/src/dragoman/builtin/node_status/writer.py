@@ -16,6 +16,7 @@ from typing import Final
 import msgspec
 from loguru import logger
 
+from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.app.components import Components
 from dragoman.builtin import peers
@@ -27,6 +28,7 @@ from dragoman.builtin.node_status.report import NodeReportWriter
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.handover.state import State
 from dragoman.kube.client.rest import MERGE_PATCH
+from dragoman.kube.client.retry import OverloadBackoff
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
@@ -74,6 +76,7 @@ class NodeStatusWriter:
         self._causes = DeviceCauses()
         self._diagnosis: Diagnosis | None = None
         self._repairs = RepairBackoff()
+        self._outages = OverloadBackoff(_RETRY)
         self._warn = LogOnce(logger.warning)
 
     def refresh(self) -> None:
@@ -86,15 +89,19 @@ class NodeStatusWriter:
         while True:
             await self._clock.sleep(_DEBOUNCE)
             self._changed.clear()
-            match self._agent.handover.state:
-                case State.ACTIVE | State.DRAINING as state:
-                    await self._write_as_active(_SETTLE if state is State.ACTIVE else _SETTLE_HANDOVER)
-                case State.PASSIVE:
-                    self.report.forget()
-                    self._devices_due = 0.0
-                case _:
-                    await self._write_as_candidate()
+            with caller_retries():
+                await self._write()
             await self._changed.wait(self._clock, _POLL)
+
+    async def _write(self) -> None:
+        match self._agent.handover.state:
+            case State.ACTIVE | State.DRAINING as state:
+                await self._write_as_active(_SETTLE if state is State.ACTIVE else _SETTLE_HANDOVER)
+            case State.PASSIVE:
+                self.report.forget()
+                self._devices_due = 0.0
+            case _:
+                await self._write_as_candidate()
 
     async def _write_as_candidate(self) -> None:
         found = [each for each in self._inspector.agent_problems() if each.reason not in _OF_EVERY_START]
@@ -171,8 +178,10 @@ class NodeStatusWriter:
             await self._agent.side_client.request("PATCH", path, body=body, content_type=MERGE_PATCH)
         except DragomanError as error:
             self._warn.update([f"cannot write the status of the NodeConfig: {error}"])
-            self._config_due = self._clock.monotonic() + (_RETRY if isinstance(error, Unavailable) else _REFRESH)
+            delay = self._outages.next(error) if isinstance(error, Unavailable) else _REFRESH
+            self._config_due = self._clock.monotonic() + delay
             return
+        self._outages.reset()
         self._repairs.record(content, self._clock.monotonic())
         if applied.status == "False" and applied not in old:
             subject = Subject(kind=NODE_CONFIG, namespace="", name=metadata.name, uid=metadata.uid)

@@ -15,6 +15,7 @@ from typing import Final
 from loguru import logger
 
 from dragoman.aio.clock import Clock
+from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.handover.state import State
 from dragoman.kube.client.errors import ApiError
@@ -82,7 +83,8 @@ class Standby:
     async def check(self) -> float | None:
         """End the standby if that is due. Return the seconds until the next check, or None if none is needed."""
         try:
-            return await self._check()
+            with caller_retries():
+                return await self._check()
         except DragomanError as error:
             self._warn.update([f"cannot read the agent's pods and DaemonSet, so a rollout may stall here: {error}"])
             return None if _is_denied(error) else _POLL

@@ -19,8 +19,9 @@ from typing import Final, TypeAlias
 import msgspec
 from loguru import logger
 
-from dragoman.aio.backoff import Backoff
+from dragoman.aio.backoff import Backoff, at_least, jittered
 from dragoman.aio.clock import Clock
+from dragoman.aio.retries import caller_retries
 from dragoman.kube.client.decoding import read
 from dragoman.kube.client.errors import ApiError, ServerUnavailable, WatchSilent
 from dragoman.kube.client.rest import KubeClient
@@ -107,7 +108,8 @@ class Reflector:
         """Run until cancelled. Raises ``ApiError`` for a status in ``final``."""
         self._next = None
         try:
-            await self._list_and_watch()
+            with caller_retries():
+                await self._list_and_watch()
         finally:
             self._continuity.watch_failures.discard(self)
 
@@ -130,7 +132,7 @@ class Reflector:
                 self._next = None
             self._on_end()
             delay = min(self._backoff.next(), MAX_DELAY_UNREACHABLE if self._was_just_unreachable() else _MAX_DELAY)
-            await self._clock.sleep(max(shortest, delay * random.uniform(0.5, 1.0)))  # noqa: S311 - jitter
+            await self._clock.sleep(max(at_least(shortest), jittered(delay)))
 
     async def _list_if_needed(self) -> None:
         """Find where the next watch begins."""

@@ -18,7 +18,9 @@ from urllib.parse import unquote, urlencode
 import msgspec
 from urllib3.exceptions import HTTPError, ProtocolError
 
+from dragoman.aio.backoff import at_least
 from dragoman.aio.clock import SystemClock
+from dragoman.aio.retries import is_caller_retrying
 from dragoman.aio.threads import DaemonThreads
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.continuity import Continuity
@@ -112,7 +114,7 @@ class KubeClient:
             self._transport.close()
 
     async def get(self, path: str, query: Mapping[str, str] | None = None) -> bytes:
-        """Send a GET. It is repeated once if the server had closed the keep-alive connection."""
+        """Send a GET like ``request``. It is also repeated once if the server had closed the keep-alive connection."""
         return await self.request("GET", path, query=query)
 
     async def request(
@@ -127,7 +129,8 @@ class KubeClient:
     ) -> bytes:
         """Send one request and return the response body. ``body`` is bytes only if it is not JSON.
 
-        It is repeated after a 429 or 5xx with Retry-After, if that wait fits into the timeout.
+        It is repeated after a 429 or 5xx with Retry-After, if that wait fits into the timeout. Within
+        ``caller_retries`` it is sent only once.
         """
         if self._closed:
             raise ServerUnavailable(f"{method} {path}: the connection to the API server was closed")
@@ -141,23 +144,25 @@ class KubeClient:
             self.server_time = _parse_date(response.headers.get("Date", ""))
             return _read(what, response)
 
+        repeats = 0 if is_caller_retrying() else _REPEATS
         try:
             async with asyncio.timeout(self._timeout + _CONNECT_SECONDS):
-                answer = await self._repeat_as_asked(call)
+                answer = await self._repeat_as_asked(call, repeats)
         except TimeoutError as error:
             raise ServerUnavailable(f"{what}: no answer within {self._timeout:g} s") from error
         self.continuity.note_answer()
         return answer
 
-    async def _repeat_as_asked(self, call: Callable[[], bytes]) -> bytes:
+    async def _repeat_as_asked(self, call: Callable[[], bytes], repeats: int) -> bytes:
         deadline = time.monotonic() + self._timeout
-        for _ in range(_REPEATS):
+        for _ in range(repeats):
             try:
                 return await self._threads.run(call)
             except ServerUnavailable as error:
-                if error.retry_after is None or time.monotonic() + error.retry_after > deadline:
+                time_left = deadline - time.monotonic()
+                if error.retry_after is None or error.retry_after > time_left:
                     raise
-                await asyncio.sleep(error.retry_after)
+                await asyncio.sleep(min(at_least(error.retry_after), time_left))
                 if self._closed:
                     raise
         return await self._threads.run(call)

@@ -1,10 +1,11 @@
-"""Short retries for requests that somebody is waiting for."""
+"""Retries of requests: short ones while somebody waits, and slower ones while the server is overloaded."""
 
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Container
 from typing import TypeVar
 
+from dragoman.aio.backoff import Backoff, at_least, jittered
 from dragoman.aio.clock import Clock
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 
@@ -12,6 +13,25 @@ T = TypeVar("T")
 
 _DELAYS = (0.2, 0.5, 1.0)
 _TIMEOUT = 5.0
+_MAX_OVERLOAD_DELAY = 30.0
+
+
+class OverloadBackoff:
+    """Delays for a loop that retries every ``interval`` seconds, and less often while the server sends Retry-After."""
+
+    def __init__(self, interval: float) -> None:
+        self._interval = interval
+        self._backoff = Backoff(interval, _MAX_OVERLOAD_DELAY)
+
+    def next(self, error: Exception) -> float:
+        """Return the seconds to wait after an attempt that failed with this error."""
+        if isinstance(error, ServerUnavailable) and error.retry_after is not None:
+            return max(at_least(error.retry_after), jittered(self._backoff.next()))
+        return self._interval
+
+    def reset(self) -> None:
+        """Start again at ``interval``, after a success."""
+        self._backoff.reset()
 
 
 async def with_retries(clock: Clock, send: Callable[[], Awaitable[T]], retry_statuses: Container[int] = ()) -> T:
@@ -24,7 +44,7 @@ async def with_retries(clock: Clock, send: Callable[[], Awaitable[T]], retry_sta
         try:
             return await send()
         except ServerUnavailable as error:
-            # The client has already followed Retry-After for as long as it may.
+            # The client has already followed Retry-After for as long as it may, or left that to the caller.
             if error.retry_after is not None or clock.monotonic() + delay > deadline:
                 raise
         except ApiError as error:
