@@ -120,8 +120,8 @@ class Rig:
         return self.root / "plugins" / "nic.example.com" / "dra.sock"
 
     @asynccontextmanager
-    async def serving(self) -> AsyncIterator[KubeletPlugin]:
-        driver_plugin = self.driver_plugin()
+    async def serving(self, clock: Any = None) -> AsyncIterator[KubeletPlugin]:
+        driver_plugin = self.driver_plugin(clock)
         await driver_plugin.serve()
         try:
             yield driver_plugin

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from dragoman.kubelet._proto import registration_pb2 as messages
-from dragoman.kubelet.registration import RegistrationState, Retry
+from dragoman.kubelet.registration import HOLD_SECONDS, RegistrationState, Retry
 from tests.fakes.clock import VirtualClock
 
 QUICK = Retry(interval=0.001, timeout=0.05, attempts=3)
@@ -90,7 +90,9 @@ async def test_it_is_ready_only_once_the_kubelet_accepts(rig: Any) -> None:
         assert waiting.reason == "attempt 1 of 10: no answer from the kubelet yet"
         await get_info(rig)
         await notify(rig, registered=True)
-        assert driver_plugin.registration.value == RegistrationState(registered=True, attempts=1, asked=1, reason="")
+        assert driver_plugin.registration.value == RegistrationState(
+            registered=True, attempts=1, asked=1, accepted=1, reason=""
+        )
 
 
 async def test_a_kubelet_that_restarts_registers_the_same_socket_again(rig: Any) -> None:
@@ -269,3 +271,41 @@ async def test_two_agents_of_a_rolling_update_have_their_own_sockets(rig: Any, r
     await driver_plugins[0].stop()
     assert sockets_below(root) == sockets[1::2]
     await driver_plugins[1].stop()
+
+
+def leave_dead_socket(path: Path) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    with socket.socket(socket.AF_UNIX) as dead:
+        dead.bind(str(path))
+
+
+async def test_a_registration_at_a_new_path_counts_at_once(rig: Any) -> None:
+    clock = VirtualClock()
+    async with rig.serving(clock=clock) as driver_plugin:
+        waiting = asyncio.create_task(driver_plugin.wait_registered())
+        driver_plugin.register()
+        await announced(driver_plugin)
+        assert not waiting.done()
+
+        await notify(rig, registered=True)
+        await clock.settle()
+        assert waiting.done()
+
+
+@pytest.mark.parametrize("registrations", [1, 2])
+async def test_after_a_power_cut_the_last_registration_must_hold(rig: Any, registrations: int) -> None:
+    leave_dead_socket(rig.registration)
+    clock = VirtualClock()
+    async with rig.serving(clock=clock) as driver_plugin:
+        waiting = asyncio.create_task(driver_plugin.wait_registered())
+        driver_plugin.register()
+        await announced(driver_plugin)
+
+        for _ in range(registrations):
+            await notify(rig, registered=True)
+            await clock.settle()
+            await clock.advance(HOLD_SECONDS - 0.1)
+            assert not waiting.done()
+
+        await clock.advance(0.2)
+        assert waiting.done()

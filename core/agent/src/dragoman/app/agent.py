@@ -116,7 +116,7 @@ class Agent:
     async def _publish(self, engine: Engine) -> None:
         """Publish once the ledger is complete, or devices that are in pods would be withdrawn."""
         await engine.rebuild.done()
-        await self._parts.devices.publish()
+        await self._parts.devices.publish(self._parts.kubelet.wait_registered)
 
     def _find_plugins(self) -> Installed:
         self._parts.plugins.find_new()

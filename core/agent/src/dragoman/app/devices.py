@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 
+from loguru import logger
+
+from dragoman.aio.clock import wait_for
+from dragoman.aio.retries import caller_retries
 from dragoman.app import wiring
 from dragoman.app.current_ledger import CurrentLedger
 from dragoman.app.live_settings import LiveSettings
@@ -13,6 +17,7 @@ from dragoman.hooks import Hooks
 from dragoman.inventory.advertised import Advertised
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory
+from dragoman.kube.client.retry import OverloadBackoff
 from dragoman.kube.client.versions import Api
 from dragoman.kube.node import NodeReader
 from dragoman.ledger.last_inventory import LastInventory
@@ -22,6 +27,9 @@ from dragoman.model.devices.publication import Amend, Publishing
 from dragoman.model.errors import Unavailable
 from dragoman.model.slices.limits import Server
 from dragoman_hookspecs import Taint
+
+_REGISTRATION_OVERDUE = 10.0
+"""Seconds after which the node reports that its devices wait for the kubelet. After a boot they wait for about five."""
 
 
 class NodeDevices:
@@ -60,21 +68,47 @@ class NodeDevices:
         kube.versions.on_server_change(self._server_changed)
         self.facts.on_change(self.publisher.schedule)
 
-    async def publish(self) -> None:
-        """Keep the slices up to date until cancelled."""
+    async def publish(self, wait_registered: Callable[[], Awaitable[None]]) -> None:
+        """Keep the slices up to date until cancelled. A node without slices first waits for ``wait_registered``.
+
+        Otherwise a pod could be scheduled before the kubelet knows the driver, and a failed prepare is retried only
+        after 60 to 90 s. Slices that exist are offered anyway, so they are kept current from the start.
+        """
         await self._discover_server()
+        if not await self._has_slices():
+            await self._wait_for_kubelet(wait_registered)
         await self.publisher.run()
+
+    async def _wait_for_kubelet(self, wait_registered: Callable[[], Awaitable[None]]) -> None:
+        try:
+            await wait_for(self._clients.clock, _REGISTRATION_OVERDUE, wait_registered())
+        except TimeoutError:
+            logger.warning("no device is published until the kubelet has registered the driver")
+            self.publisher.note_wait_for_kubelet(is_waiting=True)
+            try:
+                await wait_registered()
+            finally:
+                self.publisher.note_wait_for_kubelet(is_waiting=False)
+
+    async def _has_slices(self) -> bool:
+        try:
+            return await self._clients.kube.slices.has_slices()
+        except Unavailable:
+            return False  # The publisher reports the error, and retries.
 
     async def _discover_server(self) -> None:
         """Wait for the API server's version, which decides the fields that slices may have."""
+        backoff = OverloadBackoff(1.0)
         while True:
             try:
-                api = await self._clients.kube.versions.renew()
+                with caller_retries():
+                    api = await self._clients.kube.versions.renew()
             except Unavailable as error:
                 self.publisher.fail(str(error))
-                await self._clients.clock.sleep(1.0)
+                await self._clients.clock.sleep(backoff.next(error))
             else:
                 self._server = Server(minor=api.server[1])
+                self.publisher.clear_error()
                 return
 
     def _server_changed(self, api: Api) -> None:

@@ -27,6 +27,12 @@ from dragoman.reporting.views import AllocationView, DeviceView, PoolUsage
 from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.json_access import text_at
 
+_NOT_REGISTERED = Problem(
+    reason="NotRegistered",
+    message="not registered with the kubelet",
+    advice="check that the kubelet runs and paths.kubeletRoot is its root folder",
+)
+
 
 def query(read: Callable[[], object]) -> Handler:
     """Return a control method without parameters."""
@@ -133,7 +139,10 @@ class Inspector:
             is_added = placement and placement.pools(decision.device, decision.manager)
             (added if is_added else own).append(decision)
         added_pools = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.pools()) or ()
-        found = diagnose(facts, Pools(live.now.pools, own), Pools(added_pools, added), self._warnings())
+        of_agent = list(self._warnings())
+        if self.agent.devices.publisher.state.waits_for_kubelet:
+            of_agent.append(_NOT_REGISTERED)
+        found = diagnose(facts, Pools(live.now.pools, own), Pools(added_pools, added), of_agent)
         return replace(found, notes=(*found.notes, *map(str, facts.losses)))
 
     def _losses(self) -> Iterator[Loss]:
@@ -162,8 +171,8 @@ class Inspector:
             found.append(("Recovering", self.agent.current.engine.recovery.reason, ""))
         registration, nri = self.agent.kubelet.registration.value, self.agent.nri.state
         if not registration.registered:
-            advice = "check that the kubelet runs and paths.kubeletRoot is its root folder"
-            found.append(("NotRegistered", f"not registered with the kubelet: {registration.reason}", advice))
+            message = f"{_NOT_REGISTERED.message}: {registration.reason}"
+            found.append((_NOT_REGISTERED.reason, message, _NOT_REGISTERED.advice))
         if not nri.connected:
             advice = "check that NRI is enabled and paths.nriSocket is its socket"
             found.append(("RuntimeDisconnected", f"not connected to the runtime: {nri.reason}", advice))

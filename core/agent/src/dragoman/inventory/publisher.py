@@ -8,7 +8,7 @@ from typing import Protocol
 
 from loguru import logger
 
-from dragoman.aio.backoff import Backoff
+from dragoman.aio.backoff import Backoff, jittered
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.model.devices.publication import Publication
@@ -38,6 +38,7 @@ class PublishState:
 
     ``published_at`` is when the server last accepted everything (seconds since the epoch), None before the first time.
     ``error`` is "" or why the newest pool is not (wholly) published. ``warnings`` are those that are true now.
+    ``waits_for_kubelet``: nothing is published yet, because the driver's registration is overdue.
     """
 
     published_at: float | None = None
@@ -45,6 +46,7 @@ class PublishState:
     slices: int = 0
     warnings: tuple[str, ...] = ()
     error: str = ""
+    waits_for_kubelet: bool = False
 
 
 class Publisher:
@@ -91,6 +93,14 @@ class Publisher:
             logger.error("publishing failed: {}", error)
         self.state = replace(self.state, error=error)
 
+    def clear_error(self) -> None:
+        """Note that the cause given to ``fail`` is gone."""
+        self.state = replace(self.state, error="")
+
+    def note_wait_for_kubelet(self, *, is_waiting: bool) -> None:
+        """Note whether an overdue registration keeps ``run`` from being called."""
+        self.state = replace(self.state, waits_for_kubelet=is_waiting)
+
     async def run(self) -> None:
         """Publish at first and after each change, until cancelled."""
         self._published = None  # between two runs another agent may have published
@@ -99,7 +109,7 @@ class Publisher:
             backoff = Backoff()
             self._retry_now.clear()
             while not await self._publish():
-                await self._retry_now.wait(self._clock, backoff.next())
+                await self._retry_now.wait(self._clock, jittered(backoff.next()))
             earliest = self._clock.monotonic() + min(self._cost / _CPU_SHARE, _MAX_DEBOUNCE_SECONDS)
             await self._changed.wait(self._clock)
             await self._clock.sleep(max(_DEBOUNCE_SECONDS, earliest - self._clock.monotonic()))

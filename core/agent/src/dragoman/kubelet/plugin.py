@@ -77,6 +77,10 @@ class KubeletPlugin:
         """Begin to announce the driver. The DRA socket must be served: the kubelet dials it at once."""
         self._start(self._registrar.run())
 
+    async def wait_registered(self) -> None:
+        """Wait until the kubelet can prepare claims of this driver."""
+        await self._registrar.wait_registered()
+
     async def pause(self) -> None:
         """Keep answering, but stop recreating sockets until the next ``serve`` and ``register``.
 

@@ -19,6 +19,8 @@ from dragoman.kubelet.sockets import SocketFailed
 PLUGIN_TYPE: Final = "DRAPlugin"
 CLOSE_SECONDS: Final = 1.0
 """Grace period for a response in flight when the socket is removed."""
+HOLD_SECONDS: Final = 2.5
+"""How long a registration must last if the kubelet may drop it. Dropping and repeating it take up to a second each."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,13 +40,15 @@ class Retry:
 class RegistrationState:
     """The state of registration.
 
-    ``attempts`` counts those of the present round, ``asked`` the kubelet's GetInfo calls, ``refused`` is set if the
-    kubelet rejected the last attempt; ``reason`` says why it is not registered.
+    ``attempts`` counts those of the present round, ``asked`` the kubelet's GetInfo calls, and ``accepted`` its
+    registrations. ``refused`` is set if the kubelet rejected the last attempt; ``reason`` says why it is not
+    registered.
     """
 
     registered: bool = False
     attempts: int = 0
     asked: int = 0
+    accepted: int = 0
     refused: bool = False
     reason: str = "not announced to the kubelet yet"
 
@@ -71,12 +75,30 @@ class Registrar:
         self._retry = retry
         self._clock = clock
         self._listener = Listener(path, [self._service()], own_folder=False)
+        self._has_replaced_socket = False
 
     async def run(self) -> None:
         """Register, and register again when needed, until cancelled."""
         while True:
             await self._round()
             await self._settled()
+
+    async def wait_registered(self) -> None:
+        """Wait until the kubelet has registered the driver, and will not drop it again.
+
+        A kubelet that is dialling the socket of the previous boot reaches the new one at the same path, and registers
+        it. It then notices that the file is new, drops the driver without telling it, and registers it again.
+        """
+        while True:
+            state = await self.state.wait(lambda state: state.registered)
+            if not self._has_replaced_socket or await self._holds(state):
+                return
+
+    async def _holds(self, registration: RegistrationState) -> bool:
+        def has_ended(state: RegistrationState) -> bool:
+            return not state.registered or state.accepted > registration.accepted
+
+        return not await self.state.reaches(has_ended, self._clock, HOLD_SECONDS)
 
     async def stop(self) -> None:
         """Remove the socket, so that the kubelet deregisters the driver."""
@@ -95,6 +117,7 @@ class Registrar:
     async def _announce(self, attempt: int) -> None:
         self._update(refused=False)
         if self._listener.lost():
+            self._has_replaced_socket |= self._listener.path.is_socket()
             try:
                 await self._listener.open()
             except SocketFailed as error:
@@ -169,7 +192,7 @@ class Registrar:
     async def _notify(self, request: registration_pb2.RegistrationStatus, _context: Any) -> Any:
         """Record the kubelet's verdict. Always succeeds: an error reply would make it deregister the driver."""
         if request.plugin_registered:
-            self._update(registered=True, refused=False, reason="")
+            self._update(registered=True, accepted=self.state.value.accepted + 1, refused=False, reason="")
             logger.info("registered with the kubelet as {}", self._info.driver)
         else:
             self._update(registered=False, refused=True, reason=f"the kubelet refused: {request.error}")

@@ -27,6 +27,7 @@ _STEPS_OF_ALL: Final = {
     "InvalidSettings": (Step.SETTINGS_VALID, "the settings do not apply: "),
     "InvalidSpec": (Step.SETTINGS_VALID, ""),
     "PublishFailed": (Step.PUBLISHED, ""),
+    "NotRegistered": (Step.PUBLISHED, "devices are not published, because the agent is "),
 }
 """The agent's own problems that stop every manager, with the words that make a message stand alone."""
 _OF_A_FRAGMENT: Final = Stop(

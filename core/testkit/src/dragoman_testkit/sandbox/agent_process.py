@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import os
 import shutil
 import signal
@@ -18,6 +19,8 @@ from dragoman_hookspecs import DragomanError, JsonObject
 
 _POLL_SECONDS = 0.05
 """Seconds between polls of the control socket."""
+_PUBLISH_SECONDS = 5.0
+"""How long ``start`` waits for the first publication, which never comes if the API server hangs."""
 
 
 class AgentFailed(DragomanError):
@@ -45,6 +48,11 @@ async def spawn(
         )
 
 
+def _is_about_to_publish(status: JsonObject) -> bool:
+    published = status["published"]
+    return published["publishedAt"] is None and not published["error"]
+
+
 class AgentProcess:
     """One agent at a time, with one settings file and one log, which all runs share.
 
@@ -65,9 +73,17 @@ class AgentProcess:
         return self._process.pid if self._process and self._process.returncode is None else None
 
     async def start(self, limit: float = 60.0) -> JsonObject:
-        """Start it and wait until it is ready; return its status. Raises ``AgentFailed``."""
+        """Start it and wait until it is ready and has tried to publish; return its status. Raises ``AgentFailed``."""
         await self.launch()
-        return await self.ready(limit)
+        status = await self.ready(limit)
+
+        # A node without slices publishes only after the registration that makes it ready.
+        with contextlib.suppress(TimeoutError, DragomanError):
+            async with asyncio.timeout(_PUBLISH_SECONDS):
+                while _is_about_to_publish(status):
+                    await asyncio.sleep(_POLL_SECONDS)
+                    status = await self.ask("status")
+        return status
 
     async def launch(self) -> None:
         """Start it, ready or not."""

@@ -8,8 +8,9 @@ from collections.abc import Callable, Sequence
 
 from loguru import logger
 
-from dragoman.aio.backoff import Backoff
+from dragoman.aio.backoff import Backoff, jittered
 from dragoman.aio.clock import Clock
+from dragoman.aio.retries import caller_retries
 from dragoman.aio.timer import Timer
 from dragoman.kube.client.decoding import read
 from dragoman.kube.client.reflector import Position, Reflector
@@ -93,6 +94,11 @@ class SlicePublisher:
                 raise Refused("; ".join(refusals))
             return warnings
 
+    async def has_slices(self) -> bool:
+        """Return whether the server has a slice of this node and driver. Raises ``Unavailable``."""
+        async with self._lock:
+            return await self._sync.has_slices()
+
     def on_change(self, callback: Callable[[], None]) -> None:
         """Call ``callback()`` whenever ``publish`` would report other warnings or rejections than last time."""
         self._listeners.append(callback)
@@ -118,9 +124,10 @@ class SlicePublisher:
 
     async def _reconcile(self, wanted: DesiredSlices) -> None:
         try:
-            await self._sync.reconcile(wanted)
+            with caller_retries():
+                await self._sync.reconcile(wanted)
         except Unavailable:
-            self._timer.schedule(self._backoff.next())
+            self._timer.schedule(jittered(self._backoff.next()))
             raise
         self._backoff.reset()
 

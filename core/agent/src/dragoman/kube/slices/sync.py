@@ -50,6 +50,17 @@ class SliceSync:
         except ApiError as error:
             raise _failed(error) from error
 
+    async def has_slices(self) -> bool:
+        """List the slices, and return whether there is any. Raises ``Unavailable``."""
+        try:
+            await self._versions.call(self._list)
+        except ApiError as error:
+            raise _failed(error) from error
+        if not self.cache.all():
+            self.invalidate()  # The first write may be much later.
+            return False
+        return True
+
     async def delete_all(self) -> None:
         """Delete every slice of this node and driver. Raises ``Unavailable``."""
         try:
