@@ -14,6 +14,11 @@ class Reference(Struct):
     kind: str = ""
     name: str = ""
     uid: str = ""
+    field_path: str = ""
+
+    def is_about(self, container: str) -> bool:
+        """Return whether it refers to this container of a pod, or to the whole pod."""
+        return not self.field_path or self.field_path.endswith(f"{{{container}}}")
 
 
 class _NodeAffinity(Struct):
@@ -44,10 +49,15 @@ class Detail(Struct):
     message: str = ""
 
 
+class _Termination(Detail):
+    started_at: str | None = None
+    finished_at: str | None = None
+
+
 class _State(Struct):
     waiting: Detail | None = None
     running: Detail | None = None
-    terminated: Detail | None = None
+    terminated: _Termination | None = None
 
 
 class DeviceHealth(Struct):
@@ -72,6 +82,7 @@ class ContainerStatus(Struct):
     name: str = ""
     state: _State = _State()
     last_state: _State = _State()
+    restart_count: int = 0
     allocated_resources_status: list[_ClaimHealth] = field(default_factory=list)
 
 

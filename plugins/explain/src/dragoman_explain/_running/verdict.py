@@ -15,6 +15,7 @@ from dragoman_explain._outdated import findings as outdated
 from dragoman_explain._outdated.survey import Survey
 from dragoman_explain._running import routing
 from dragoman_explain._running.agent_report import AgentReport, node_findings
+from dragoman_explain._running.crash_backoff import with_crash_backoff
 from dragoman_explain._running.links import HEALTHY, UNHEALTHY, UNKNOWN, links_of
 from dragoman_explain._running.replies_to_nodes import diverted_replies
 from dragoman_explain._running.termination import as_terminating
@@ -32,7 +33,8 @@ def extend(cluster: ClusterState, report: Report, objects: Nearby, driver: str, 
     if pod.status.phase == "Running":
         return _running(cluster, report, objects, driver, survey)
     if pod.status.phase == "Pending" and report.state is State.ALLOCATED:
-        return _held_back(report, _agent_report(cluster, report, objects, driver))
+        report = _held_back(report, _agent_report(cluster, report, objects, driver))
+        return with_crash_backoff(cluster, report, driver) if report.state is State.ALLOCATED else report
     return report
 
 
@@ -87,7 +89,8 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
     if any(link.manager for link in links):
         notes += objects.omissions(report.key.namespace)
     distinct = {cause.text: cause for cause in causes}
-    return _with_headline(replace(report, notes=notes, causes=list(distinct.values())), pod)
+    report = _with_headline(replace(report, notes=notes, causes=list(distinct.values())), pod)
+    return with_crash_backoff(cluster, report, driver) if any(link.manager for link in links) else report
 
 
 def _with_headline(report: Report, pod: PodDetails) -> Report:

@@ -26,6 +26,8 @@ _KUBELETS_PREFIX: Final = re.compile(
     r"^(Failed to prepare dynamic resources: )?(.*?NodePrepareResources (of|failed for) (claim|ResourceClaim) \S+ )?"
 )
 _UNRESOLVABLE: Final = "unresolvable CDI devices "
+_REFUSED_BY_AGENT: Final = re.compile(r"container \S+ of .+ waits for |its devices are (still being|attached)")
+_BACKOFF: Final = re.compile(r"back-off (?:(\d{1,6})m)?(\d{1,6})s")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,6 +93,20 @@ def other_waits(pod: PodDetails) -> Iterator[str]:
     for each in pod.containers:
         if each.state.waiting and not _failure(each):
             yield _sentence(f"container {each.name} is waiting", each.state.waiting.reason, each.state.waiting.message)
+
+
+def is_refusal(event: Event, driver: str) -> bool:
+    """Return whether the event says that a container was not created, because devices of the driver were not ready."""
+    if event.reason != "Failed":
+        return False
+    missing_devices = event.text.partition(_UNRESOLVABLE)[2]
+    return f"{driver}/" in missing_devices or _REFUSED_BY_AGENT.search(event.text) is not None
+
+
+def backoff_seconds(waiting: Detail) -> int:
+    """Return the length of a container's crash back-off, or 0 if the kubelet does not name it."""
+    found = _BACKOFF.search(waiting.message)
+    return 60 * int(found[1] or 0) + int(found[2]) if found else 0
 
 
 def _failure(container: ContainerStatus) -> Detail | None:
