@@ -85,3 +85,10 @@ def test_a_gateway_without_any_address_is_an_error_only_in_complete_parameters()
     parameters = Parameters(routes=route(gateway="192.0.2.1"))
     assert check_parameters(parameters) == []
     assert [fault.path for fault in check_parameters(parameters, complete=True)] == ["routes[0].gateway"]
+
+
+def test_sending_the_host_name_needs_dhcp_once_the_parameters_are_complete():
+    assert check_parameters(Parameters(dhcp_send_hostname=True)) == []
+    assert check_parameters(Parameters(dhcp_send_hostname=True, dhcp=True), complete=True) == []
+    (fault,) = check_parameters(Parameters(dhcp_send_hostname=True), complete=True)
+    assert str(fault) == "dhcpSendHostname: needs dhcp: true"

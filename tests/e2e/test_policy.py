@@ -148,6 +148,7 @@ async def test_dhcp_and_neighbour_discovery_work_on_an_isolated_link(site):
             all_nodes = ("ff02::1", 0, 0, socket.if_nametoindex("lan"))
         await site.start(db, parameters={"dhcp": True, "addresses": [f"{addresses(DB)[1]}/64"]})
         db.addresses[LAN] = addresses(DB)
+        server.received.clear()
         await site.expect(forbidden=flows(OUTSIDE, DB, 68, "UDP") + flows(DB, OUTSIDE, 80), now=True)
 
         def has_router():
@@ -161,7 +162,7 @@ async def test_dhcp_and_neighbour_discovery_work_on_an_isolated_link(site):
 
         server.change(routes=[("203.0.113.0/24", addresses(OUTSIDE)[0])])
         await eventually(lambda: "203.0.113.0" in str(site.trial.pod_links("db")["lan"].routes), "the lease is renewed")
-        assert [each.type for each in server.received].count("DISCOVER") == 1
+        assert {message.type for message in server.received} == {"REQUEST"}
 
 
 @pytest.mark.variation

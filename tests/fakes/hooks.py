@@ -226,7 +226,7 @@ class FakeHooks(Hooks):
 
         return await self._run("setup_device", type_, allocation.device.name, effect, allocation, plan)
 
-    async def attach_device(self, type_: str, record: Record, netns: Netns) -> Attached:
+    async def attach_device(self, type_: str, record: Record, netns: Netns, pod_name: str = "") -> Attached:
         """Attach under ``podIfName`` or the device's name."""
 
         def effect() -> Attached:

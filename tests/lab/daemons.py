@@ -99,11 +99,15 @@ def _daemon(name: str, command: tuple[str, ...], *, ready: str, state: str) -> I
 
 
 @contextlib.contextmanager
-def dnsmasq(folder, link, addresses, *options):
-    """Serve leases of two minutes, to be renewed every three seconds. Yield a function that reads the log."""
+def dnsmasq(folder, link, addresses, *options, domain=""):
+    """Serve leases of two minutes, to be renewed every three seconds. Yield a function that reads the log.
+
+    With ``domain``, it also resolves its clients' names there.
+    """
     log = folder / "dnsmasq.log"
-    command = ["dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0", "--leasefile-ro", "--dhcp-authoritative"]
+    command = ["dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--leasefile-ro", "--dhcp-authoritative"]
     command += [f"--interface={link}", f"--dhcp-range={addresses},2m", "--dhcp-option=option:T1,3", "--no-ping"]
+    command += [f"--domain={domain}", f"--local=/{domain}/", "--no-resolv"] if domain else ["--port=0"]
     with log.open("w") as output, subprocess.Popen([*command, *options], stderr=output) as server:
         try:
             wait_until(lambda: "IP range" in log.read_text())

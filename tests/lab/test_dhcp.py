@@ -9,6 +9,7 @@ import pytest
 
 from dragoman_hookspecs import DeviceError, Route
 from dragoman_testkit import netns
+from tests.e2e import objects
 from tests.lab import daemons
 from tests.lab.daemons import dnsmasq
 from tests.lab.hardware import sh
@@ -58,6 +59,28 @@ async def test_a_pod_waits_for_its_lease_which_the_next_agent_renews_and_release
         assert log().count("DHCPOFFER") == offers
         lab.delete_pod("app")
         await eventually(lambda: "DHCPRELEASE" in log(), "the lease is released")
+
+
+@pytest.mark.extended
+async def test_the_server_resolves_the_pods_name_and_learns_it_again_from_the_next_agent(lab, tmp_path):
+    await lab.sh("ip address add 192.0.2.1/24 dev virt1")
+    await lab.offer("virt0-mv0", deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": "virt0"}]}})
+    lab.apply(objects.device_class("named", objects.manager_is("macvlan"), {"dhcp": True, "dhcpSendHostname": True}))
+
+    async def resolves():
+        return "192.0.2.50" in await lab.sh("busybox nslookup -type=A printer.lan.test 192.0.2.1 || true", "printer")
+
+    with dnsmasq(tmp_path, "virt1", "192.0.2.50,192.0.2.50", domain="lan.test"):
+        lab.start_pod("printer", {"podIfName": "net1"}, objects.request("net", "named"))
+        await lab.running("printer")
+        await eventually(resolves, "the name leads to the pod")
+        await lab.agent.kill()
+
+    # This server starts without leases, so only a renewal can give it the name.
+    with dnsmasq(tmp_path, "virt1", "192.0.2.50,192.0.2.50", domain="lan.test") as log:
+        await lab.agent.start()
+        await eventually(resolves, "the name leads to the pod again")
+        assert "DHCPOFFER" not in log()
 
 
 def test_ipvlan_links_with_one_mac_get_their_own_leases_and_routes(net, tmp_path):

@@ -58,6 +58,10 @@ dhcpDefaultRoute:
   condition: p["dhcpDefaultRoute"] == null || type(p["dhcpDefaultRoute"]) == string && ["preferred", "fallback"].exists(c,
     c.lowerAscii() == p["dhcpDefaultRoute"].lowerAscii())
   expected: preferred or fallback
+dhcpSendHostname:
+  condition: (type(p["dhcpSendHostname"]) == bool || (type(p["dhcpSendHostname"]) == string || type(p["dhcpSendHostname"])
+    == int) && string(p["dhcpSendHostname"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
 downDelay:
   condition: (type(p["downDelay"]) == int || (type(p["downDelay"]) == string || type(p["downDelay"]) == double)
     && string(p["downDelay"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))

@@ -464,6 +464,12 @@ spec:
       message: >-
         parameter dhcpDefaultRoute must be preferred or fallback
     - expression: >-
+        variables.parameters.all(p, !("dhcpSendHostname" in p) || (type(p["dhcpSendHostname"]) == bool ||
+        (type(p["dhcpSendHostname"]) == string || type(p["dhcpSendHostname"]) == int) &&
+        string(p["dhcpSendHostname"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter dhcpSendHostname must be true or false
+    - expression: >-
         variables.parameters.all(p, !("downDelay" in p) || (type(p["downDelay"]) == int || (type(p["downDelay"]) ==
         string || type(p["downDelay"]) == double) && string(p["downDelay"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
       message: >-
@@ -999,15 +1005,15 @@ spec:
     - name: known
       expression: >-
         ["addressFrom", "addresses", "allMembersActive", "allMulticast", "allowed", "bondMode", "clusterNetworks",
-        "confineRoutes", "detachEbpf", "detectConflicts", "dhcp", "dhcpDefaultRoute", "downDelay", "driver",
-        "ethtool", "failOverMac", "forwarding", "gatewayAddresses", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize",
-        "gsoMaxSize", "guid", "hairpin", "inherit", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "ipamClaim",
-        "keepClusterRoutes", "lacpRate", "leaveDown", "linkPlugins", "linkState", "locked", "mac", "maxTxRate",
-        "members", "miimon", "minTxRate", "mtu", "namespaces", "needVhostNet", "neighbours", "parentRdma",
-        "podIfName", "podSysctls", "portIsolation", "preserveDefaultVlan", "promiscuous", "promiscuousBridge",
-        "rateLimit", "removeDefaultRoute", "reportAs", "requestedAddresses", "resourceName", "routes", "rules",
-        "sourceRouting", "spoofCheck", "tlbDynamicLb", "trust", "txQueueLength", "upDelay", "vlan", "vlanProtocol",
-        "vlanQos", "vlanTrunk", "vrf", "xmitHashPolicy"]
+        "confineRoutes", "detachEbpf", "detectConflicts", "dhcp", "dhcpDefaultRoute", "dhcpSendHostname", "downDelay",
+        "driver", "ethtool", "failOverMac", "forwarding", "gatewayAddresses", "groIPv4MaxSize", "groMaxSize",
+        "gsoIPv4MaxSize", "gsoMaxSize", "guid", "hairpin", "inherit", "interfaceSysctlIPv4", "interfaceSysctlIPv6",
+        "ipamClaim", "keepClusterRoutes", "lacpRate", "leaveDown", "linkPlugins", "linkState", "locked", "mac",
+        "maxTxRate", "members", "miimon", "minTxRate", "mtu", "namespaces", "needVhostNet", "neighbours",
+        "parentRdma", "podIfName", "podSysctls", "portIsolation", "preserveDefaultVlan", "promiscuous",
+        "promiscuousBridge", "rateLimit", "removeDefaultRoute", "reportAs", "requestedAddresses", "resourceName",
+        "routes", "rules", "sourceRouting", "spoofCheck", "tlbDynamicLb", "trust", "txQueueLength", "upDelay", "vlan",
+        "vlanProtocol", "vlanQos", "vlanTrunk", "vrf", "xmitHashPolicy"]
     - name: unknown
       expression: >-
         variables.parameters.map(p, (p.map(k, k) +

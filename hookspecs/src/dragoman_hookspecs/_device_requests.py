@@ -76,13 +76,16 @@ class SetupDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttachDevice:
-    """The record, with the snapshot of the link's host side, and the pod's network namespace.
+    """A device and the pod that gets it. To wait for one of ``record.siblings``, raise ``AttachPending``.
 
-    To wait for one of ``record.siblings``, raise ``AttachPending``.
+    ``record``: the device, with the snapshot of the link's host side.
+    ``netns``: the pod's network namespace.
+    ``pod_name``: the pod's name. Since 0.1.6.
     """
 
     record: Record
     netns: Netns
+    pod_name: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -144,6 +144,8 @@ class Parameters:
     forwarding: bool | None = None
     dhcp: bool = False
     dhcp_default_route: Literal["preferred", "fallback"] | None = None
+    # A tenant chooses its pods' names, and so could take any name in the network's DNS.
+    dhcp_send_hostname: bool = field(default=False, metadata={"class_only": (True,)})
     detect_conflicts: bool = False
     # The programs may enforce the node's network policy, and detaching them cannot be undone.
     detach_ebpf: bool = field(default=False, metadata={"class_only": (True,)})

@@ -171,6 +171,8 @@ def _requests(parameters: Parameters, *, complete: bool) -> _Findings:
         yield "confineRoutes", "needs sourceRouting: true"
     if parameters.dhcp_default_route and complete and not parameters.dhcp:
         yield "dhcpDefaultRoute", "needs dhcp: true"
+    if parameters.dhcp_send_hostname and complete and not parameters.dhcp:
+        yield "dhcpSendHostname", "needs dhcp: true"
     if len(requested := parameters.requested_addresses) > len(_versions(requested)):
         yield "requestedAddresses", "takes at most one address of each IP family"
     if requested and complete and not parameters.address_from:

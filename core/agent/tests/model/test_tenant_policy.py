@@ -105,6 +105,7 @@ def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
         ({"podSysctls": SOMAXCONN}, {"podSysctls": {"net.ipv4.ip_forward": 1}}, "podSysctls", "only if the device"),
         (RATES, {"rateLimit": {"egress": "1001M"}}, "rateLimit.egress", "allows at most 1000000000"),
         (RATES, {"rateLimit": None}, "rateLimit.egress", "is required"),
+        ({"dhcp": True}, {"dhcpSendHostname": True}, "dhcpSendHostname", "only if the device class"),
         ({}, {"detachEbpf": "yes"}, "detachEbpf", "only if the device class"),
         ({"allowed": {"rate": {"max": 1000}}}, {"rate": "2Gbit"}, "rate", "at most 1000"),
         (ROUTES, {"routes": [{"destination": "10.1.0.1"}]}, "routes[0].destination", "within"),

@@ -183,8 +183,9 @@ class TestBridges(ManagerContract):
         with Netlink() as netlink:
             netlink.set_link(index := socket.if_nametoindex("switch"), up=True)
             netlink.add_address(address_entry("192.0.2.1/24") | {"index": index})
-        with serving("switch", Offer()):
-            record = bench.attach(self.prepare(bench, dhcp=True), pod.netns)
+        with serving("switch", Offer()) as server:
+            record = bench.attach(self.prepare(bench, dhcp=True, dhcp_send_hostname=True), pod.netns)
+            assert server.received[0].host_name == "app"
             (address,) = record.attached.ips
             assert address.startswith("192.0.2.")
             outdated = replace(record, attached=replace(record.attached, ips=()))

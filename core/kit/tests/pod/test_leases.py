@@ -1,6 +1,7 @@
 """A link in a pod follows its DHCP lease. The lab runs the client against dnsmasq."""
 
 import contextlib
+import itertools
 import json
 import logging
 import socket
@@ -9,7 +10,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import AttachPending, Device, Link, Parameters, Record, Route
+from dragoman_hookspecs import AttachPending, Device, DeviceError, Link, Parameters, Record, Route
 from dragoman_kit.netlink import Netlink, add_route, address_entry, route_entry
 from dragoman_kit.pod import Leases, _links, move_back, snapshot
 from dragoman_testkit import netns
@@ -48,6 +49,7 @@ class Client:
 
     def __init__(self, folder, pod):
         self.folder, self.pod = folder, pod
+        self.pod_name = "app"
         self.leases = Leases(folder, logging.getLogger("leases"), wait=0)
 
     def begin(self, **parameters):
@@ -55,7 +57,9 @@ class Client:
         self.saved = snapshot(NIC)
 
     def move_in(self):
-        attached = _links.move_in(self.saved, self.parameters, self.pod.netns, leases=self.leases)
+        attached = _links.move_in(
+            self.saved, self.parameters, self.pod.netns, leases=self.leases, pod_name=self.pod_name
+        )
         allocation = allocate(Device(name="eth1", identity=NIC.identity), self.parameters)
         self.record = Record(allocation=allocation, snapshot=self.saved, attached=attached, netns=self.pod.netns)
         return attached
@@ -110,6 +114,12 @@ def renewed(server):
     until(lambda: len(server.transactions) >= count + 2)
 
 
+def expire(client):
+    """Let the next agent find a lease that has ended."""
+    client.restart()
+    client.edit_file(lambda stored: stored | {"lease": stored["lease"] | {"expires_at": time.monotonic()}})
+
+
 def test_a_renewal_replaces_the_servers_routes_and_keeps_the_claims(server, client):
     client.attach(routes=(Route(destination="10.9.0.0/16", gateway="192.0.2.9"),))
     assert client.routes() == [*OLD, ("10.9.0.0/16", "192.0.2.9")]
@@ -152,9 +162,8 @@ def test_a_new_address_replaces_the_old_one_and_its_routes(server, client, host,
 
 def test_an_expired_lease_is_withdrawn_until_a_server_answers(server, client):
     client.attach(routes=(Route(destination="10.9.0.0/16", gateway="192.0.2.9"),))
-    client.restart()
+    expire(client)
     server.offer = None
-    client.edit_file(lambda stored: stored | {"lease": stored["lease"] | {"expires_at": time.monotonic()}})
     client.leases.resume()
     until(lambda: not client.addresses())
     assert (client.reported(), client.routes()) == ((), [])
@@ -231,3 +240,85 @@ def test_the_hosts_lease_is_taken_over_renewed_and_not_released(server, client, 
     assert host.addresses(host.link("eth1").index)[0]["cacheinfo"]["ifa_valid"] < 300
     client.attach()  # The server has read everything before this exchange.
     assert "RELEASE" not in {message.type for message in server.received}
+
+
+def check_backoff(discovers):
+    """Load only delays a message, so the nth is no earlier than the shortest delays before it allow."""
+    earliest = itertools.accumulate([0.75, 1.5, 3, 7], initial=0)
+    assert all(message.secs >= int(seconds) for message, seconds in zip(discovers, earliest, strict=True))
+    assert discovers[-1].secs < 60
+
+
+@pytest.mark.variation
+@pytest.mark.parametrize("had_lease", [False, True])
+def test_without_a_lease_the_delays_and_secs_grow_across_attempts(server, client, had_lease):
+    if had_lease:
+        client.attach()
+        expire(client)
+        server.offer = None
+        client.leases.resume()
+    else:
+        server.offer = None
+        client.begin()
+        assert not client.is_attached()
+
+    def discovers():
+        return [message for message in server.received if message == Received("DISCOVER", asked_for)]
+
+    # An attempt lasts 10 s, so the fifth message is from a later one.
+    asked_for = "192.0.2.50" if had_lease else None
+    until(lambda: len(discovers()) >= 5)
+    check_backoff(discovers()[:5])
+
+    silent_until = len(server.received)
+    server.change()
+    until(client.addresses)
+    request = next(message for message in server.received[silent_until:] if message.type == "REQUEST")
+    assert request.secs in {message.secs for message in discovers()[4:]}
+
+
+def test_a_renewal_counts_its_seconds_from_the_renewal_time_also_in_the_next_agent(server, client):
+    server.change(seconds=600)
+    client.attach()
+    client.restart()
+    server.offer = None
+    client.edit_file(lambda stored: stored | {"lease": stored["lease"] | {"renew_at": time.monotonic() - 100}})
+    client.leases.resume()
+    until(lambda: server.received[-1].secs >= 100)
+    assert server.received[-1] == Received("REQUEST", "192.0.2.50")
+    assert server.received[-1].secs < 200
+
+
+def test_the_pods_name_is_in_every_request_also_of_the_next_agent_but_not_in_the_release(server, client):
+    client.attach(dhcp_send_hostname=True)
+    client.restart()
+    client.leases.resume()
+    renewed(server)
+    client.detach()
+    until(lambda: server.received[-1].type == "RELEASE")
+    sent = {(message.type, message.host_name) for message in server.received}
+    assert sent == {("DISCOVER", "app"), ("REQUEST", "app"), ("RELEASE", None)}
+
+
+def test_the_pods_name_is_not_sent_unasked(server, client):
+    client.attach()
+    assert {message.host_name for message in server.received} == {None}
+
+
+@pytest.mark.parametrize(
+    ("pod_name", "sent"),
+    [("a" * 63, "a" * 63), ("a" * 253, "a" * 63), ("a" * 62 + "-b", "a" * 62), ("a" * 62 + ".b", "a" * 62)],
+    ids=["fits", "longest", "cut at a dash", "cut at a dot"],
+)
+def test_a_long_name_is_cut_to_a_valid_host_name(server, client, pod_name, sent):
+    client.pod_name = pod_name
+    client.attach(dhcp_send_hostname=True)
+    assert {message.host_name for message in server.received} == {sent}
+
+
+def test_a_manager_that_passes_no_name_does_not_ignore_the_parameter(client, host):
+    client.pod_name = ""
+    client.begin(dhcp_send_hostname=True)
+    with pytest.raises(DeviceError, match="does not support dhcpSendHostname"):
+        client.move_in()
+    assert host.link("eth1")

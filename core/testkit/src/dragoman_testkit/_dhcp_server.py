@@ -34,6 +34,8 @@ class Received:
     type: str
     ip: str | None
     mac: str = field(default="", compare=False)
+    secs: int = field(default=0, compare=False)
+    host_name: str | None = field(default=None, compare=False)
 
 
 @dataclass(slots=True)
@@ -54,7 +56,9 @@ class DhcpServer:
         asked = dict(_options(request[240:]))
         type_, named = asked[53][0], asked.get(50, request[12:16])
         ip = socket.inet_ntoa(named) if any(named) else None
-        self.received.append(Received(_TYPES[type_], ip, request[28:34].hex(":")))
+        mac, secs = request[28:34].hex(":"), int.from_bytes(request[8:10])
+        host_name = asked[12].decode() if 12 in asked else None
+        self.received.append(Received(_TYPES[type_], ip, mac, secs, host_name))
         self.transactions.add(request[4:8])
         # Read last, so that a message that is listed after a change gets the changed offer.
         offer = self.offer

@@ -134,7 +134,7 @@ class Bench:
         """
         record = replace(self.remember(record), siblings=self.sibling_records(record.allocation, netns))
         try:
-            attached = self._finish_attach(AttachDevice(record=record, netns=netns))
+            attached = self._finish_attach(AttachDevice(record=record, netns=netns, pod_name="app"))
         except AttachPending:
             self.detach(replace(record, netns=netns), netns)
             raise

@@ -140,6 +140,13 @@ def test_choosing_an_infiniband_partition_needs_permission(keys):
     assert refusal(config, rule=rule | {"privileged": ["guid"]}) == refusal(config, "default") == ""
 
 
+def test_sending_the_pods_name_needs_permission_even_where_dhcp_needs_none():
+    config = MACVLAN | {"ipam": {"type": "dhcp", "provide": [{"option": "host-name", "fromArg": "K8S_POD_NAME"}]}}
+    rule = RULE | {"subnets": ["0.0.0.0/0"]}
+    assert "may not use dhcpSendHostname;" in refusal(config, rule=rule)
+    assert refusal(config, rule=rule | {"privileged": ["dhcpSendHostname"]}) == refusal(config, "default") == ""
+
+
 @pytest.mark.parametrize("ipam", [{"type": "static"}, {"type": "whereabouts", "range": "10.1.0.0/24"}])
 def test_the_class_keeps_the_addresses_of_pods_within_the_subnets(ipam):
     settings = decode(MultusSettings, {"namespaces": ["*"], "rules": {"team": RULE}})
@@ -226,7 +233,7 @@ def test_the_advised_rule_keeps_what_the_built_in_rule_allows():
     rule = advised(refusal(gateway, "default"), "default")
     for config in (gateway, MACVLAN, SRIOV | {"vlan": 7}, {"type": "host-device", "device": "eth2"}):
         assert refusal(config, "default", rule, rule_for="default") == ""
-    assert (rule["usableBy"], rule["privileged"]) == (["*"], ["bond", "guid", "gatewayAddresses"])
+    assert (rule["usableBy"], rule["privileged"]) == (["*"], ["bond", "dhcpSendHostname", "guid", "gatewayAddresses"])
 
 
 def test_the_advised_rule_keeps_the_limits_of_the_rule_for_all_namespaces():

@@ -14,6 +14,7 @@ from plugins.multus.tests.definitions import DRIVER, MAC, MACVLAN, class_config,
 BRIDGE, SRIOV = {"type": "bridge", "bridge": "br1"}, {"type": "sriov"}
 DEFAULT, SUBNET = "0.0.0.0/0", "192.0.2.0/24"
 FIREWALL = {"type": "firewall", "backend": "iptables"}
+POD_NAME = {"option": "host-name", "fromArg": "K8S_POD_NAME"}
 SHARED = {"shared": True, "count": 1000}
 ON_DEFAULT_ROUTE = {"selectors": [{"defaultRoute": True}]}
 
@@ -54,6 +55,18 @@ def test_the_fragment_offers_the_device_that_the_class_selects(plugin, expected)
     translated = network(plugin)
     assert entry(translated) == {"name": (name := entry(translated)["name"]), **expected}
     assert f'.?entry.orValue("") == "{name}"' in expression(translated)
+
+
+@pytest.mark.parametrize("provided", [POD_NAME, POD_NAME | {"option": "12"}, POD_NAME | {"value": "unused"}])
+def test_a_definition_that_provides_the_pods_name_gets_the_parameter(provided):
+    translated = network(ipam("dhcp", provide=[provided]))
+    assert class_config(translated)["dhcpSendHostname"] is True
+    assert translated.warnings == []
+
+
+@pytest.mark.parametrize("keys", [{}, {"provide": []}])
+def test_other_dhcp_classes_do_not_name_a_parameter_that_earlier_agents_refuse(keys):
+    assert "dhcpSendHostname" not in json.dumps(objects(network(ipam("dhcp", **keys)), DRIVER))
 
 
 def test_only_definitions_that_need_the_same_device_share_an_entry():
@@ -284,7 +297,11 @@ def test_a_bridge_that_the_marker_names_is_never_created():
         ([ipam("static", routes=[{"dst": DEFAULT}] * 1025)], ["ipam.routes"]),
         ([{"type": "vlan"}], ["master", "vlanId"]),
         ([SRIOV | {"vlanQoS": 3}], ["", "vlanQoS"]),
-        ([ipam("dhcp", provide=[{"option": "host-name"}])], ["ipam.provide"]),
+        ([ipam("dhcp", provide=[{"option": "host-name"}])], ["ipam.provide[0]"]),
+        ([ipam("dhcp", provide=[{"option": "host-name", "value": "printer"}])], ["ipam.provide[0]"]),
+        ([ipam("dhcp", provide=[POD_NAME | {"fromArg": "K8S_POD_NAMESPACE"}])], ["ipam.provide[0]"]),
+        ([ipam("dhcp", provide=[POD_NAME, POD_NAME | {"option": "dhcp-client-identifier"}])], ["ipam.provide[1]"]),
+        ([ipam("dhcp", provide=POD_NAME)], ["ipam.provide"]),
         ([ipam("host-local", subnet=SUBNET, rangeStart="10.0.0.1")], ["ipam.rangeStart"]),
         ([ipam("host-local", subnet=SUBNET, ranges=[[{"subnet": "10.0.0.0/8"}]])], ["ipam.ranges"]),
         ([ipam("whereabouts", range=SUBNET, exclude=["192.0.2.0/25", "192.0.2.128/25"])], ["ipam.exclude"]),

@@ -214,10 +214,10 @@ class Hooks:
             raise PluginError(f"setup_device of {calls.plugin.status}{about(allocation)} {why}")
         return prepared
 
-    async def attach_device(self, type_: str, record: Record, netns: Netns) -> Attached:
+    async def attach_device(self, type_: str, record: Record, netns: Netns, pod_name: str = "") -> Attached:
         """Attach."""
         calls = self._with(type_, "attach_device")
-        request = AttachDevice(record=record, netns=netns)
+        request = AttachDevice(record=record, netns=netns, pod_name=pod_name)
         attached: Attached = await calls.call("attach_device", request, about=about(record.allocation))
         return attached
 

@@ -65,7 +65,7 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
     record, netns, sandbox = context.record(row, attachment), attachment.netns, attachment.sandbox
     context.links.held_namespaces.hold(row.key, netns)
     attached = attachment.attached or await context.hooks.attach_device(
-        row.manager, context.with_siblings(row, record), netns
+        row.manager, context.with_siblings(row, record), netns, attachment.pod_name
     )
     try:
         attached = await context.hooks.addresses.attach(record, netns, attached)

@@ -169,7 +169,7 @@ class InPodManager(Generic[S]):
                 attached = _links.describe(pod.netlink, pod.require(link))
             else:
                 gateways = record.addresses.gateways if record.addresses else ()
-                attached = pod.configure(link, parameters, self.context.host, self.__leases, gateways)
+                attached = pod.configure(link, parameters, self.context.host, self.__leases, gateways, request.pod_name)
             self.__configured[link.identity] = target
             if reason := self.waits_for(ready := pod.require(link)):
                 raise AttachPending(reason)

@@ -148,7 +148,15 @@ class NetdevManager(Generic[S]):
         snapshot = as_snapshot(record.snapshot or take_snapshot(prepared.target, host))
         snapshot = companions.before_move_in(record, snapshot, request.netns)
         parameters, gateways = record.allocation.parameters, record.addresses.gateways if record.addresses else ()
-        attached = move_in(snapshot, parameters, request.netns, host=host, leases=self.__leases, gateways=gateways)
+        attached = move_in(
+            snapshot,
+            parameters,
+            request.netns,
+            host=host,
+            leases=self.__leases,
+            gateways=gateways,
+            pod_name=request.pod_name,
+        )
         return replace(attached, state=prepared.state | companions.move_in(record, request.netns))
 
     @hookimpl

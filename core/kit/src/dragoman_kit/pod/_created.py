@@ -39,7 +39,13 @@ class OpenPod:
         return found
 
     def configure(
-        self, link: Link, parameters: Parameters, host: HostPaths, leases: Leases, gateways: Sequence[str]
+        self,
+        link: Link,
+        parameters: Parameters,
+        host: HostPaths,
+        leases: Leases,
+        gateways: Sequence[str],
+        pod_name: str,
     ) -> Attached:
         """Apply the parameters. After ``AttachPending``, the next call continues with the DHCP lease."""
         found = self.require(link)
@@ -53,6 +59,7 @@ class OpenPod:
             host.proc,
             None,
             gateways,
+            pod_name,
         )
         waiting = leases.pending(link.identity, self.target)
         return _links.describe(

@@ -56,11 +56,13 @@ def move_in(
     host: HostPaths | None = None,
     leases: Leases | None = None,
     gateways: Sequence[str] = (),
+    pod_name: str = "",
 ) -> Attached:
     """Move a link into a namespace under its final name and apply the parameters.
 
     ``former`` is the result of ``snapshot``. The parameter ``dhcp`` needs ``leases``. Only that parameter and
-    ``detect_conflicts`` wait for the network. ``gateways`` are those of ``AssignedAddresses``.
+    ``detect_conflicts`` wait for the network. ``gateways`` are those of ``AssignedAddresses``. The parameter
+    ``dhcp_send_hostname`` needs ``pod_name``, which is that of ``AttachDevice``.
 
     Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` with the step that failed. After a failure the link is
     restored on the host; if that fails too, the error has a note.
@@ -81,7 +83,7 @@ def move_in(
 
         def in_pod(probe_on: int | None) -> PodLink:
             link = _in_pod(inside, name)
-            return PodLink(inside, link, snapshot, parameters, target, handle, host.proc, probe_on, gateways)
+            return PodLink(inside, link, snapshot, parameters, target, handle, host.proc, probe_on, gateways, pod_name)
 
         if parameters.dhcp and leases and (waiting := leases.pending(snapshot["identity"], target)):
             with _undone_on_error(snapshot, parameters, target, host, leases):

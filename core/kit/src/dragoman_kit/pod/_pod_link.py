@@ -26,6 +26,7 @@ from dragoman_kit.pod._routing.written import add_rule, join_vrf
 
 _NUD_PERMANENT = 0x80
 _IFF_PROMISC, _IFF_ALLMULTI = 0x100, 0x200
+_MAX_HOST_NAME = 63
 
 
 @dataclass(slots=True)
@@ -45,6 +46,7 @@ class PodLink:
     proc: Path
     probe_on: int | None
     gateways: Sequence[str] = ()
+    pod_name: str = ""
 
     @property
     def _snapshot(self) -> LinkSnapshot:
@@ -229,9 +231,18 @@ class PodLink:
             probe_on=self.probe_on,
             host_ip=_lifetimes.leased_ip(self._snapshot),
             default_route=None if self.parameters.vrf else self.parameters.dhcp_default_route,
+            host_name=self._host_name(),
         )
         with step(f"get an address for link {self.link.name}"):
             leases.acquire(leased)
+
+    def _host_name(self) -> str:
+        """Return the name for the DHCP server. A long one is cut to fit a DNS label, as the kubelet cuts a hostname."""
+        if not self.parameters.dhcp_send_hostname:
+            return ""
+        if not self.pod_name:
+            raise DeviceError(f"the manager of link {self.link.name} does not support dhcpSendHostname")
+        return self.pod_name[:_MAX_HOST_NAME].rstrip("-.")
 
     def _add_routing(self, routes: Sequence[Entry]) -> None:
         for entry in routes:

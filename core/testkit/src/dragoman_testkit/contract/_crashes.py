@@ -68,7 +68,8 @@ class CrashTests(ContractBase):
             with self.new_pod() as pod:
                 inside, siblings = link_names(pod), bench.sibling_records(record.allocation, pod.netns)
                 half = replace(bench.remember(record), netns=pod.netns, siblings=siblings)
-                crashed = crash_after(changes, bench.call, "attach_device", AttachDevice(record=half, netns=pod.netns))
+                request = AttachDevice(record=half, netns=pod.netns, pod_name="app")
+                crashed = crash_after(changes, bench.call, "attach_device", request)
                 later = self.start_manager(tmp_path)
                 assert later.recover(half, complete=True)[0].outcome is Recovery.INTACT, "it may be inside the pod"
                 record = later.detach(half, pod.netns)

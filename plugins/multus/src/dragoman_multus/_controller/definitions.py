@@ -89,7 +89,7 @@ def _objects(network: Network, occupied: Footprint, settings: MultusSettings, dr
 
 
 def for_older_agents(definition: Definition, settings: MultusSettings, driver: str) -> Definition:
-    """Return a definition whose class and claims have no parameter that agents of 0.1.3 would refuse."""
+    """Return a definition whose class and claims have no routing parameter that agents of 0.1.3 would refuse."""
     if (network := definition.network) is None or network.routing is not Routing.MULTUS:
         return definition
     if network.confines_routes or network.has_leased_default:

@@ -16,6 +16,7 @@ Privilege = Literal[
     "*",
     "bond",
     "dhcp",
+    "dhcpSendHostname",
     "driver",
     "gatewayAddresses",
     "guid",
@@ -110,7 +111,7 @@ def _shared(*privileged: Privilege) -> NamespaceRule:
     return NamespaceRule(**lists, vlans=("0-4094",), privileged=privileged, source_check=None)
 
 
-_DEFAULT_RULES: Final = {"default": _shared("bond", "guid"), "kube-system": _shared(ALL)}
+_DEFAULT_RULES: Final = {"default": _shared("bond", "dhcpSendHostname", "guid"), "kube-system": _shared(ALL)}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -23,6 +23,7 @@ def parameters(network: Network) -> JsonObject:
     found: JsonObject = {
         "addresses": list(dict.fromkeys(str(each.address) for each in ipam.addresses)),
         "dhcp": ipam.plugin == "dhcp",
+        "dhcpSendHostname": ipam.sends_pod_name,
         "routes": [encode(route) for route in _routes(network) if not _follows_range(network, route)],
         "sourceRouting": network.has_own_table,
         "confineRoutes": network.confines_routes,

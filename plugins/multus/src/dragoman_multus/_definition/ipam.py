@@ -9,7 +9,7 @@ from itertools import combinations
 
 from dragoman_multus._definition import nv_ipam
 from dragoman_multus._definition.network import Address, Ipam, Range, Route
-from dragoman_multus._json.go_json import Cidr, Fields, Ip, Subnet, parse_cidr, parse_ip, shown
+from dragoman_multus._json.go_json import Cidr, Fields, Ip, Subnet, Unsupported, parse_cidr, parse_ip, shown
 
 _U32 = 2**32 - 1
 _SCOPES = {0: "global", 253: "link", 254: "host"}
@@ -17,6 +17,10 @@ _ONE_PER_FAMILY = "would give a link several addresses of one IP family; an Addr
 _ALWAYS_UNIQUE = (
     "overlapping ranges still get different addresses unless their network_name differs; while whereabouts also "
     "assigns with this setting, its first pod of a range or node slice can get an address that is in use"
+)
+_ONLY_POD_NAME = (
+    'the agent\'s DHCP client can send only {"option": "host-name", "fromArg": "K8S_POD_NAME"}; remove this entry if '
+    "the server does not need it"
 )
 _WHEREABOUTS_OWN = """
     datastore kubernetes log_file log_level leader_lease_duration leader_renew_deadline leader_retry_period
@@ -263,7 +267,6 @@ def _has_addresses(span: Range) -> bool:
 
 def _dhcp(section: Fields, _network: str) -> Ipam:
     section.drop("not needed: the agent is the DHCP client", "daemonSocketPath")
-    section.refuse("the agent's DHCP client sends no extra options", "provide")
     section.refuse("the agent's DHCP client chooses the metric of its routes", "priority")
     skips_defaults = names_router = False
     for entry in section.sections("request"):
@@ -272,7 +275,22 @@ def _dhcp(section: Fields, _network: str) -> Ipam:
             names_router = True
         else:
             entry.drop("not requested: only the address and routes are used", "option")
-    return Ipam(plugin="dhcp", asks_for_router=names_router or not skips_defaults)
+    asks_for_router = names_router or not skips_defaults
+    return Ipam(plugin="dhcp", asks_for_router=asks_for_router, sends_pod_name=_provides_pod_name(section))
+
+
+def _provides_pod_name(section: Fields) -> bool:
+    """Return whether ``provide`` sends the pod's name as ``host-name``. Every other entry is refused."""
+    provides_name = False
+    for entry in section.sections("provide"):
+        option, argument = entry.text("option"), entry.text("fromArg")
+        if option in ("host-name", "12") and argument == "K8S_POD_NAME":
+            entry.drop("ignored, as by the dhcp plugin, because fromArg takes precedence", "value")
+            provides_name = True
+        else:
+            entry.skip("value")
+            entry.error("", _ONLY_POD_NAME, Unsupported)
+    return provides_name
 
 
 READERS: Mapping[str, Callable[[Fields, str], Ipam]] = {

@@ -122,7 +122,8 @@ class Ipam:
 
     ``space`` names the set of networks among which an address is unique: ``network_name`` for whereabouts, and the
     configuration's name for host-local. ``pools`` and ``pool_type`` are those of nv-ipam.
-    ``asks_for_router``: the dhcp plugin would request that option.
+    ``asks_for_router``: the dhcp plugin would request that option. ``sends_pod_name``: it would send the pod's name
+    as ``host-name``.
     """
 
     plugin: Literal["", "static", "host-local", "whereabouts", "dhcp", "nv-ipam"] = ""
@@ -133,6 +134,7 @@ class Ipam:
     pools: tuple[str, ...] = ()
     pool_type: str = ""
     asks_for_router: bool = False
+    sends_pod_name: bool = False
 
     @property
     def takes_requests(self) -> bool:

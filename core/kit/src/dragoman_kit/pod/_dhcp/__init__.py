@@ -10,4 +10,5 @@ Each module imports only those below it::
     renewal       the thread of one link: when to ask, and what a lease changes in the pod
     lease_file    the stored form of a lease
     client        the exchanges with a server
+    timing        the delays between messages
 """

@@ -11,10 +11,11 @@ import socket
 import struct
 import threading
 import time
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
+from dragoman_kit.pod._dhcp import timing
 from dragoman_kit.pod._packets import BROADCAST, IPV4, PacketSocket, PortSocket, checksum, receive
 
 _DISCOVER, _OFFER, _REQUEST, _DECLINE, _ACK, _NAK, _RELEASE = range(1, 8)
@@ -28,7 +29,7 @@ _PAD, _MASK, _ROUTER, _LEASE_TIME, _OVERLOAD, _TYPE, _SERVER_ID, _MESSAGE = 0, 1
 _RENEWAL_TIME, _REBINDING_TIME, _CLASSLESS_ROUTES, _END = 58, 59, 121, 255
 _REQUESTED = [_MASK, _CLASSLESS_ROUTES, _ROUTER, _LEASE_TIME, _RENEWAL_TIME, _REBINDING_TIME]
 _MIN_REPLY_BYTES, _MAX_REPLY_BYTES = 576, 1500
-_RETRANSMIT_SECONDS, _STOP_SECONDS = 1.0, 0.2
+_MIN_ACK_SECONDS, _STOP_SECONDS = 3.0, 0.2
 _MIN_LEASE_SECONDS = 4
 
 
@@ -57,6 +58,22 @@ class Lease:
         return self.address.partition("/")[0]
 
 
+def _new_xid() -> int:
+    return secrets.randbits(32)
+
+
+@dataclass(slots=True)
+class Acquisition:
+    """A client's effort to get a lease, which may take many calls of ``Client.acquire``."""
+
+    began: float = field(default_factory=time.monotonic)
+    backoff: timing.Backoff = field(default_factory=timing.Backoff)
+    xid: int = field(default_factory=_new_xid)
+    """Stays until an offer is taken, so that one call can take the offer that the previous call asked for."""
+    secs: int = 0
+    """That of the latest DHCPDISCOVER. The DHCPREQUEST must repeat it (RFC 2131, section 3.1)."""
+
+
 def open_socket(name: str, guest_mac: str | None = None) -> PacketSocket:
     """Open a socket for DHCP on a link of the calling thread's namespace, or for the guest that has taken the link."""
     replies = {0: 0x45, 9: _UDP, 22: 0, 23: _CLIENT_PORT}
@@ -69,7 +86,7 @@ def open_socket(name: str, guest_mac: str | None = None) -> PacketSocket:
 class Client:
     """``client_id`` empty: the MAC identifies the client. ``broadcast``: ask servers to broadcast their offers.
 
-    Servers leave out the options that do not fit into ``mtu`` bytes.
+    Servers leave out the options that do not fit into ``mtu`` bytes. ``host_name`` is sent unless it is empty.
     Methods raise ``OSError``; ``TimeoutError`` if there is no usable answer in time or ``stopped`` is set.
     """
 
@@ -78,60 +95,98 @@ class Client:
     broadcast: bool
     stopped: threading.Event
     mtu: int = _MIN_REPLY_BYTES
+    host_name: str = ""
 
     @property
     def is_for_guest(self) -> bool:
         """Whether it asks on behalf of a virtual machine."""
         return isinstance(self.socket, PortSocket)
 
-    def acquire(self, seconds: float, preferred: str | None = None) -> Lease:
-        """Get a new lease, for the ``preferred`` address if the server agrees. Also raises ``LeaseRefused``."""
-        deadline, xid = time.monotonic() + seconds, secrets.randbits(32)
-        discover = self._packet(xid, _DISCOVER, requested_ip=preferred, **self._wishes())
-        offer = self._exchange(xid, discover, BROADCAST, _OFFER, deadline)
-        request = self._packet(xid, _REQUEST, requested_ip=offer.ip, server_id=offer.server, **self._wishes())
-        return self._exchange(xid, request, BROADCAST, _ACK, deadline + _RETRANSMIT_SECONDS, offer.server)
+    def acquire(self, seconds: float, preferred: str | None = None, *, acquisition: Acquisition | None = None) -> Lease:
+        """Get a new lease, for the ``preferred`` address if the server agrees. Also raises ``LeaseRefused``.
+
+        Waits ``seconds`` for an offer. Calls with the same ``acquisition`` continue its delays and its ``secs``.
+        """
+        acquisition = acquisition or Acquisition()
+        deadline, xid, backoff = time.monotonic() + seconds, acquisition.xid, acquisition.backoff
+
+        def discover() -> None:
+            acquisition.secs = timing.secs(acquisition.began, time.monotonic())
+            packet = self._packet(xid, _DISCOVER, secs=acquisition.secs, requested_ip=preferred, **self._wishes())
+            self.socket.send(packet, BROADCAST)
+
+        offer = self._exchange(xid, discover, backoff, _OFFER, deadline)
+        acquisition.xid = _new_xid()
+
+        def request() -> None:
+            chosen: dict[str, Any] = {"requested_ip": offer.ip, "server_id": offer.server}
+            self.socket.send(self._packet(xid, _REQUEST, secs=acquisition.secs, **chosen, **self._wishes()), BROADCAST)
+
+        # The request goes out at once. The delay keeps growing, for a server that offers and then fails or refuses.
+        backoff.due_at = now = time.monotonic()
+        return self._exchange(xid, request, backoff, _ACK, max(deadline, now + _MIN_ACK_SECONDS), offer.server)
 
     def renew(self, lease: Lease, seconds: float) -> Lease:
         """Extend a lease with its server, or with any after the rebinding time. Also raises ``LeaseRefused``."""
-        now, xid = time.monotonic(), secrets.randbits(32)
+        now, xid = time.monotonic(), _new_xid()
         to, mac = (lease.server, bytes.fromhex(lease.server_mac)) if now < lease.rebind_at else (_EVERYONE, BROADCAST)
-        request = self._packet(xid, _REQUEST, lease.ip, to, **self._wishes())
-        return self._exchange(xid, request, mac, _ACK, now + seconds)
+
+        def request() -> None:
+            # Counted from the renewal time, it continues across attempts and across agents.
+            secs = timing.secs(lease.renew_at, time.monotonic())
+            self.socket.send(self._packet(xid, _REQUEST, lease.ip, to, secs=secs, **self._wishes()), mac)
+
+        return self._exchange(xid, request, timing.EverySecond(), _ACK, now + seconds)
 
     def release(self, lease: Lease) -> None:
         """Return the address to the server."""
-        packet = self._packet(secrets.randbits(32), _RELEASE, lease.ip, lease.server, server_id=lease.server)
+        packet = self._packet(_new_xid(), _RELEASE, lease.ip, lease.server, server_id=lease.server)
         self.socket.send(packet, bytes.fromhex(lease.server_mac))
 
     def decline(self, lease: Lease) -> None:
         """Report that another host uses the address."""
-        packet = self._packet(secrets.randbits(32), _DECLINE, requested_ip=lease.ip, server_id=lease.server)
+        packet = self._packet(_new_xid(), _DECLINE, requested_ip=lease.ip, server_id=lease.server)
         self.socket.send(packet, BROADCAST)
 
     def _wishes(self) -> dict[str, Any]:
-        return {"parameter_list": _REQUESTED, "max_msg_size": min(max(self.mtu, _MIN_REPLY_BYTES), _MAX_REPLY_BYTES)}
+        """Return the options of each DHCPDISCOVER and DHCPREQUEST."""
+        return {
+            "parameter_list": _REQUESTED,
+            "max_msg_size": min(max(self.mtu, _MIN_REPLY_BYTES), _MAX_REPLY_BYTES),
+            "host_name": self.host_name,
+        }
 
     def _exchange(
-        self, xid: int, packet: bytes, mac: bytes, expected: int, deadline: float, server: str | None = None
+        self,
+        xid: int,
+        send: Callable[[], None],
+        schedule: timing.Backoff | timing.EverySecond,
+        expected: int,
+        deadline: float,
+        server: str | None = None,
     ) -> Lease:
-        send_at = began = time.monotonic()
+        """Call ``send`` whenever a message is due, until a reply of the ``expected`` type arrives."""
+        began = time.monotonic()
         while (now := time.monotonic()) < deadline and not self.stopped.is_set():
-            if now >= send_at:
-                self.socket.send(packet, mac)
-                send_at = now + _RETRANSMIT_SECONDS
-            for _, payload, sender in receive([self.socket], min(deadline - now, _STOP_SECONDS)):
+            if now >= schedule.due_at:
+                send()
+                schedule.record_send(now)
+
+            timeout = min(deadline - now, schedule.due_at - now, _STOP_SECONDS)
+            for _, payload, sender in receive([self.socket], timeout):
                 message = payload[_HEADER_BYTES : int.from_bytes(payload[2:4])]
                 if message[4:8] == xid.to_bytes(4) and (lease := parse_reply(message, expected, sender, began, server)):
                     return lease
         raise TimeoutError("no DHCP server answered; check the server and the VLAN")
 
-    def _packet(self, xid: int, type_: int, source: str = _NO_ADDRESS, to: str = _EVERYONE, **options: Any) -> bytes:
+    def _packet(
+        self, xid: int, type_: int, source: str = _NO_ADDRESS, to: str = _EVERYONE, *, secs: int = 0, **options: Any
+    ) -> bytes:
         mac = self.socket.mac.hex(":")
         client_id = {"type": 0, "key": self.client_id.encode()} if self.client_id else {"type": 1, "key": mac}
         options = {"message_type": type_, "client_id": client_id} | {k: v for k, v in options.items() if v}
         flags = _BROADCAST_FLAG if self.broadcast and source == _NO_ADDRESS else 0
-        message = {"xid": xid, "flags": flags, "ciaddr": source, "chaddr": mac, "options": options}
+        message = {"xid": xid, "secs": secs, "flags": flags, "ciaddr": source, "chaddr": mac, "options": options}
         body = _encode(message).ljust(_MIN_BYTES, b"\0")
         start = struct.pack("!BBHIBB", 0x45, 0, _HEADER_BYTES + len(body), 0, 64, _UDP)
         addresses = socket.inet_aton(source) + socket.inet_aton(to)
@@ -164,19 +219,19 @@ def _options(data: bytes) -> dict[int, bytes]:
     options: dict[int, bytes] = {}
     _read_field(data[_OPTIONS:], options)
     overload = int.from_bytes(options.get(_OVERLOAD, b"")[:1])
-    for bit, field in ((1, _FILE), (2, _SNAME)):
+    for bit, part in ((1, _FILE), (2, _SNAME)):
         if overload & bit:
-            _read_field(data[field], options)
+            _read_field(data[part], options)
     return options
 
 
-def _read_field(field: bytes, options: dict[int, bytes]) -> None:
-    while (field := field.lstrip(bytes([_PAD]))) and (code := field[0]) != _END:
-        end = 2 + field[1]
-        if end > len(field):
+def _read_field(data: bytes, options: dict[int, bytes]) -> None:
+    while (data := data.lstrip(bytes([_PAD]))) and (code := data[0]) != _END:
+        end = 2 + data[1]
+        if end > len(data):
             raise ValueError(f"option {code} is truncated")
-        options[code] = options.get(code, b"") + field[2:end]
-        field = field[end:]
+        options[code] = options.get(code, b"") + data[2:end]
+        data = data[end:]
 
 
 def _address(value: bytes) -> str:

@@ -13,7 +13,7 @@ from dragoman_kit import files
 from dragoman_kit.netlink import Entry
 from dragoman_kit.pod._dhcp.client import Lease
 
-_LATER_KEYS = ("host_ip", "default_route")
+_LATER_KEYS = ("host_ip", "default_route", "host_name")
 """Fields of the link that are stored at the top, because earlier versions accept new keys only there."""
 
 
@@ -22,7 +22,8 @@ class LeasedLink:
     """A link in a pod that uses DHCP. ``routes`` are its own IPv4 routes, which the kernel drops with the address.
 
     ``host_ip`` is the address that the host had leased for the link. It is asked for first, and never released,
-    because the host gets it back. ``default_route`` is the parameter ``dhcpDefaultRoute``.
+    because the host gets it back. ``default_route`` is the parameter ``dhcpDefaultRoute``. ``host_name`` is
+    sent to the server unless it is empty.
     """
 
     identity: str
@@ -35,6 +36,7 @@ class LeasedLink:
     probe_on: int | None
     host_ip: str | None = None
     default_route: str | None = None
+    host_name: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

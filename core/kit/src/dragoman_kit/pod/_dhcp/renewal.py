@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import logging
+import math
 import socket
 import threading
 import time
@@ -17,7 +18,7 @@ from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure
 from dragoman_kit.pod import _neighbours
 from dragoman_kit.pod._attached import guest_mac
 from dragoman_kit.pod._dhcp import lease_file
-from dragoman_kit.pod._dhcp.client import Client, Lease, LeaseRefused, open_socket
+from dragoman_kit.pod._dhcp.client import Acquisition, Client, Lease, LeaseRefused, open_socket
 from dragoman_kit.pod._dhcp.lease_file import LeasedLink, StoredLease
 from dragoman_kit.pod._routing import changes, leased_default, numbers, routes
 
@@ -26,6 +27,7 @@ ACQUIRE_SECONDS = 10.0
 
 _RENEW_SECONDS = 3.0
 _MIN_DELAY, _MAX_DELAY = 1.0, 60.0
+_WARNING_INTERVAL = 60.0
 _DECLINE_DELAY = 10.0  # RFC 2131, section 3.1
 _ON_LINK = 0x4
 _NO_ANSWER = (
@@ -60,6 +62,9 @@ class Renewal(threading.Thread):
         self._applied = applied
         self._logger = logger
         self._began = time.monotonic()
+        self._acquisition: Acquisition | None = None
+        """Set while the link has no valid lease and asks for one."""
+        self._warned_at = -math.inf
         if lease is not None:
             self.bound.set()
 
@@ -106,16 +111,26 @@ class Renewal(threading.Thread):
         """Report a failed attempt, and return the seconds until the next."""
         if not isinstance(error, TimeoutError):  # Silence after a conflict or a refusal usually has that cause.
             self.problem = f"the DHCP client keeps trying: {getattr(error, 'strerror', None) or error}"
-        if self.lease is None:
-            delay = (time.monotonic() - self._began) / 30
-        else:
-            left = self.lease.expires_at - time.monotonic()
-            state = f"expires in {left:.0f} s" if left > 0 else "has ended"
-            if not self.stopped.is_set():
-                self._logger.warning("the DHCP lease of %s %s: %s", self.lease.ip, state, error)
-            delay = abs(left) / 4
+
+        now = time.monotonic()
+        if self._acquisition and isinstance(error, TimeoutError):
+            if now - self._warned_at >= _WARNING_INTERVAL:
+                self._warned_at = now
+                self._warn(error)
+            return 0  # The acquisition's backoff spaces the messages, and an offer may still arrive.
+
+        self._warn(error)
+        delay = abs(self.lease.expires_at - now) / 4 if self.lease else (now - self._began) / 30
         least = _DECLINE_DELAY if isinstance(error, _neighbours.AddressConflict) else _MIN_DELAY
         return min(max(delay, least), _MAX_DELAY)
+
+    def _warn(self, error: Exception) -> None:
+        """Log why a lease is not renewed. Before the first lease, the pod's event has the cause."""
+        if self.lease is None or self.stopped.is_set():
+            return
+        left = self.lease.expires_at - time.monotonic()
+        state = f"expires in {left:.0f} s" if left > 0 else "has ended"
+        self._logger.warning("the DHCP lease of %s %s: %s", self.lease.ip, state, error)
 
     def _refresh(self) -> None:
         """Renew the lease, get a new one if it has ended, or finish applying it."""
@@ -125,9 +140,7 @@ class Renewal(threading.Thread):
                 self._renew_for_guest(client, old)
                 return
             if old is None or old.expires_at <= time.monotonic():
-                if old is not None:
-                    self._end(inside, old)
-                new = client.acquire(ACQUIRE_SECONDS, old.ip if old else self.link.host_ip)
+                new = self._acquire(inside, client, old)
             elif self._applied is False:
                 new = old
             else:
@@ -136,7 +149,16 @@ class Renewal(threading.Thread):
                 self._extend(inside, old, new)
             else:
                 self._bind(inside, link, client, new)
+        self._acquisition = None
         self.bound.set()
+
+    def _acquire(self, inside: Netlink, client: Client, ended: Lease | None) -> Lease:
+        if self._acquisition is None:
+            if ended is not None:
+                self._end(inside, ended)
+            self._acquisition = Acquisition()
+        preferred = ended.ip if ended else self.link.host_ip
+        return client.acquire(ACQUIRE_SECONDS, preferred, acquisition=self._acquisition)
 
     def _renew(self, inside: Netlink, client: Client, lease: Lease) -> Lease:
         try:
@@ -147,6 +169,7 @@ class Renewal(threading.Thread):
 
     def _renew_for_guest(self, client: Client, lease: Lease) -> None:
         """Ask for the same address, also after the lease has ended: KubeVirt has given it to the guest for good."""
+        self._acquisition = None
         try:
             new = client.renew(lease, _RENEW_SECONDS)
         except LeaseRefused:
@@ -211,7 +234,8 @@ class Renewal(threading.Thread):
             with packets:
                 # An ipvlan link receives unicast only for addresses that it already has.
                 broadcast = link.kind == "ipvlan"
-                yield inside, link, Client(packets, self.link.client_id, broadcast, self.stopped, link.mtu)
+                client = Client(packets, self.link.client_id, broadcast, self.stopped, link.mtu, self.link.host_name)
+                yield inside, link, client
 
     def _store(self, lease: Lease, *, applied: bool) -> None:
         self.lease, self._applied = lease, applied
