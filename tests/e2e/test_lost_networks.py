@@ -56,6 +56,27 @@ async def test_a_cluster_config_that_replaces_the_lists_or_is_rejected(make_tria
         await controller.wait()
 
 
+async def test_a_cluster_config_that_has_the_pool_and_is_not_applied(make_trial, tmp_path):
+    trial = await start(make_trial, {"deviceManagerConfigs": {}})
+    config = cluster_config("storage", network())
+    config["spec"]["nodeSelector"] = {"matchLabels": {"rack": "none"}}
+    trial.apply(config)
+    await until_withdrawn(trial)
+    answer = await trial.run("explain", "resourceclaim/pool")
+    assert "ClusterConfig storage is not applied: no controller" in answer.out.splitlines()[0], answer.out
+
+    command = ["--config", trial.node.settings_file, "controller", "--listen=off"]
+    controller = await forks.spawn(command, tmp_path / "log", tmp_path / "log", {})
+    try:
+        await eventually(lambda: "matches no node" in str(trial.api.list("clusterconfigs")), "the controller's verdict")
+        for claim in ("pool", "devicemanager"):
+            answer = await trial.run("explain", f"resourceclaim/{claim}")
+            assert "storage is not applied: nodeSelector matches no node" in answer.out.splitlines()[0], answer.out
+    finally:
+        controller.kill()
+        await controller.wait()
+
+
 @pytest.mark.parametrize("shared", [False, True])
 async def test_a_mistyped_parent_while_a_pod_still_uses_the_old_one(make_trial, shared):
     trial = await start(make_trial, network(shared=shared))

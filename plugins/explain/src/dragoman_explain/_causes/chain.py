@@ -17,7 +17,7 @@ import msgspec
 
 from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.reasons import RequestReasons
-from dragoman_explain._causes.cluster_configs import RejectedConfig
+from dragoman_explain._causes.cluster_configs import RejectedConfig, UnappliedConfig
 from dragoman_explain._causes.node_facts import ENTRY, MANAGER, POOL, ClusterFacts, NodeFacts
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.report import NodeReport, Report, State
@@ -109,7 +109,8 @@ def _searches(cluster: ClusterState, report: Report, node: NodeReport, facts: Cl
             selectors = selectors_of(cluster, report.claims, request)
             selection = Selection((selector.expression for selector in selectors), facts.driver)
             if selection.names_driver:
-                yield _Search(request, selection, facts.node(node.node), facts, facts.rejected_configs(node.node))
+                rejected, unapplied = facts.rejected_configs(node.node), facts.unapplied_configs(node.node)
+                yield _Search(request, selection, facts.node(node.node), facts, rejected, unapplied)
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,9 +122,10 @@ class _Search:
     node: NodeFacts
     cluster: ClusterFacts
     rejected: Sequence[RejectedConfig] | None
+    unapplied: Sequence[UnappliedConfig]
 
     def failure(self) -> _Failure | None:
-        if config := self._rejected_config():
+        if config := self._rejected_config() or self._unapplied_config():
             return _Failure(self._need(), config.problem)
         problem = self._reported() if self.node.chain else self._without_chain()
         if problem is None or problem.reason in _OF_BYSTANDERS:
@@ -176,6 +178,25 @@ class _Search:
         if not missing and self.node.chain and self.node.published.keys().isdisjoint(managers):
             missing = {manager.settings_key for manager in self.node.chain.managers if manager.type in managers}
         return next((config for config in self.rejected if not missing.isdisjoint(config.words)), None)
+
+    def _unapplied_config(self) -> UnappliedConfig | None:
+        """Return one with the pool or the manager's section that the node's settings lack.
+
+        A node that has them may have applied this config, and then finds no device for a reason of its own.
+        """
+        chain = self.node.chain
+        if self._selects_some or not self.unapplied or chain is None:
+            return None
+
+        wanted = set(self.selection.required(POOL))
+        if wanted and chain.pools is not None and wanted.isdisjoint(pool.name for pool in chain.pools):
+            return next((config for config in self.unapplied if not wanted.isdisjoint(config.pools)), None)
+
+        named = self.selection.required(MANAGER)
+        unconfigured = {
+            manager.settings_key for manager in chain.managers if manager.type in named and not manager.used
+        }
+        return next((config for config in self.unapplied if not unconfigured.isdisjoint(config.sections)), None)
 
     def _withdraws(self, problem: Problem) -> bool:
         """Return whether the selected devices go once they are free."""

@@ -1,4 +1,4 @@
-"""The ClusterConfigs that the controller keeps from their nodes. No node can report those."""
+"""The ClusterConfigs that have not reached their nodes. No node can report those."""
 
 from __future__ import annotations
 
@@ -29,14 +29,58 @@ class RejectedConfig:
     words: Collection[str]
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnappliedConfig:
+    """A ClusterConfig that, for any reason, is not in force on all nodes that it is meant for."""
+
+    problem: Problem
+    selector: LabelSelector
+    pools: Collection[str]
+    sections: Collection[str]
+    """The settings keys of the device managers that it configures."""
+
+
+def unapplied(configs: Iterable[JsonObject]) -> Iterator[UnappliedConfig]:
+    """Yield all but those that every selected node has applied. It counts as unapplied to select no node."""
+    for body in configs:
+        if problem := _why_unapplied(body):
+            settings = object_at(body, "spec", "spec")
+            yield UnappliedConfig(
+                problem=problem,
+                selector=_selector(body),
+                pools={text_at(pool, "name") for pool in objects_at(settings, "pools")},
+                sections=set(object_at(settings, "deviceManagerConfigs")),
+            )
+
+
+def _why_unapplied(body: JsonObject) -> Problem | None:
+    conditions = {text_at(condition, "type"): condition for condition in objects_at(body, "status", "conditions")}
+    applied = conditions.get("Applied", {})
+    generation = object_at(body, "metadata").get("generation")
+    if not applied or (generation and applied.get("observedGeneration", generation) != generation):
+        cause = "no controller has processed this version of it"
+        return _problem(body, cause, "check with dragoman status --cluster that the controller runs")
+
+    # A config that is applied has a message only if it selects no node.
+    if not (cause := text_at(applied, "message")):
+        return None
+    if applied.get("status") == "True":
+        return _problem(body, cause, "correct its nodeSelector, or label the nodes")
+    return _problem(body, cause, _ADVICE.get(text_at(applied, "reason"), "see dragoman status --cluster"))
+
+
+def _problem(body: JsonObject, cause: str, advice: str) -> Problem:
+    message = f"ClusterConfig {text_at(body, 'metadata', 'name')} is not applied: {cause}"
+    return Problem(reason="SettingsRejected", message=message, advice=advice)
+
+
 def rejected(configs: Iterable[JsonObject]) -> Iterator[RejectedConfig]:
     """Yield those that are invalid, or conflict with an older one."""
     for body in configs:
         for condition in objects_at(body, "status", "conditions"):
             if advice := _ADVICE.get(text_at(condition, "reason")):
-                message = f"ClusterConfig {body['metadata']['name']} is not applied: {text_at(condition, 'message')}"
                 yield RejectedConfig(
-                    problem=Problem(reason="SettingsRejected", message=message, advice=advice),
+                    problem=_problem(body, text_at(condition, "message"), advice),
                     selector=_selector(body),
                     words=set(_words(object_at(body, "spec", "spec"))),
                 )

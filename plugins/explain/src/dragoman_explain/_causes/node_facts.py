@@ -4,12 +4,18 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
 
 from dragoman_allocator.objects import Device
-from dragoman_explain._causes.cluster_configs import CLUSTER_CONFIGS, RejectedConfig, rejected
+from dragoman_explain._causes.cluster_configs import (
+    CLUSTER_CONFIGS,
+    RejectedConfig,
+    UnappliedConfig,
+    rejected,
+    unapplied,
+)
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.node_reports import clock_caveat, has_expired
 from dragoman_explain._waiting.selectors import attribute_values
@@ -17,6 +23,7 @@ from dragoman_hookspecs import DeviceManager, DragomanError, JsonObject, ObjectR
 from dragoman_kit import entries
 from dragoman_kit.causes import NodeCauses, NodeChain
 from dragoman_kit.commands.kinds import NODE_REPORTS
+from dragoman_kit.labels import LabelSelector
 
 MANAGER: Final = "deviceManager"
 POOL: Final = "pool"
@@ -64,15 +71,33 @@ class ClusterFacts:
         labels = self._cluster.node(node).metadata.labels or {}
         return [config for config in self._rejected if config.selector.matches(labels)]
 
+    def unapplied_configs(self, node: str) -> list[UnappliedConfig]:
+        """Return those that may be meant for a node."""
+        labels = self._cluster.node(node).metadata.labels or {}
+        return [config for config in self._unapplied if config.selector.matches(labels)]
+
+    @cached_property
+    def _unapplied(self) -> list[UnappliedConfig]:
+        configs = []
+        for config in unapplied(self._configs or ()):
+            selects_some = any(config.selector.matches(node.metadata.labels or {}) for node in self._cluster.nodes)
+            # One that selects no node may be meant for any.
+            configs.append(config if selects_some else replace(config, selector=LabelSelector()))
+        return configs
+
     @cached_property
     def _rejected(self) -> list[RejectedConfig] | None:
+        return None if self._configs is None else list(rejected(self._configs))
+
+    @cached_property
+    def _configs(self) -> Sequence[JsonObject] | None:
         try:
             configs = self._objects.list(CLUSTER_CONFIGS)
         except DragomanError:
             return None
         if configs is None and not self._cluster.store.from_files:
             return None
-        return list(rejected(configs or ()))
+        return configs or ()
 
     @cached_property
     def attributes(self) -> Mapping[str, Collection[str] | None]:
