@@ -13,10 +13,13 @@ from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
+import yaml
 
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 from dragoman.kube.client.rest import KubeClient
+
+from .execplugin import kubeconfig
 
 EXEC = "client.authentication.k8s.io/v1"
 
@@ -34,9 +37,23 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(f"{authorization}".encode())
 
 
+class OidcIssuer(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.answer({"token_endpoint": f"{self.server.url}/token"})
+
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.answer({"access_token": "unused", "id_token": "new.e30.c", "refresh_token": "new"})
+
+    def answer(self, body):
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(json.dumps(body).encode())
+
+
 @contextlib.contextmanager
-def serving(tls=None):
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+def serving(tls=None, handler=Handler):
+    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
         server.seen, server.revoked = [], set()
         server.date = ""
         server.url = f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}"
@@ -152,6 +169,63 @@ def test_an_exec_plugin_may_prompt_on_a_terminal_while_the_output_is_piped(echo,
     assert (output, json.loads((tmp_path / "runs").read_text())["spec"]["interactive"]) == (b"connected\n", True)
 
 
+@pytest.mark.variation
+def test_an_exec_plugin_that_fails_on_a_terminal_is_named_after_its_own_message(tmp_path):
+    config = kubeconfig(tmp_path, "echo the session has expired >&2; exit 1")
+    command = [sys.executable, "-m", "dragoman", "uninstall", "cluster", f"--kubeconfig={config}"]
+    controller, terminal = os.openpty()
+    shown = b""
+    with subprocess.Popen(command, stdin=terminal, stdout=terminal, stderr=terminal) as process:
+        os.close(terminal)
+        # Reading fails once the command has closed the terminal.
+        with contextlib.suppress(OSError):
+            while chunk := os.read(controller, 4096):
+                shown += chunk
+    os.close(controller)
+
+    first, second = shown.decode().splitlines()[-2:]
+    assert (process.returncode, first) == (1, "the session has expired")
+    assert "exec plugin sh failed" in second
+
+
+@pytest.mark.parametrize(
+    "spell",
+    [
+        lambda config: yaml.safe_dump(config).encode() + b"---\n",
+        lambda config: yaml.safe_dump_all([config, {"current-context": "other"}], explicit_start=True).encode(),
+        lambda config: json.dumps(config, indent="\t").encode(),
+        lambda config: json.dumps(config, indent="\t").encode("utf-8-sig"),
+        lambda config: yaml.safe_dump(config).encode("utf-16"),
+    ],
+    ids=["ends in a separator", "two documents", "tabs", "tabs and a byte order mark", "UTF-16"],
+)
+async def test_a_kubeconfig_may_have_any_spelling_that_kubectl_accepts(spell, echo, tmp_path):
+    file = write_config(tmp_path, echo, {"token": "t"})
+    file.write_bytes(spell(yaml.safe_load(file.read_text())))
+    async with KubeClient(Access(kubeconfig=file)) as client:
+        assert await client.get("/") == b"Bearer t"
+
+
+async def test_an_expired_oidc_token_is_renewed_and_saved_without_a_client_secret(echo, tmp_path, monkeypatch):
+    monkeypatch.setenv("OAUTHLIB_INSECURE_TRANSPORT", "1")
+    expired = "a." + base64.urlsafe_b64encode(b'{"exp": 1}').decode().rstrip("=") + ".c"
+    with serving(handler=OidcIssuer) as issuer:
+        login = {"idp-issuer-url": issuer.url, "client-id": "cli", "id-token": expired, "refresh-token": "old"}
+        file = write_config(tmp_path, echo, {"auth-provider": {"name": "oidc", "config": login}})
+        async with KubeClient(Access(kubeconfig=file)) as client:
+            assert await client.get("/") == b"Bearer new.e30.c"
+
+    saved = yaml.safe_load(file.read_text())["users"][0]["user"]["auth-provider"]["config"]
+    assert (saved["id-token"], saved["refresh-token"]) == ("new.e30.c", "new")
+
+
+async def test_skipping_verification_prints_no_python_warning(tls, tmp_path, recwarn):
+    with serving(tls) as server:
+        async with connect(tmp_path, server, {"token": "t"}, {"insecure-skip-tls-verify": True}) as client:
+            assert await client.get("/") == b"Bearer t"
+    assert [warning for warning in recwarn if "HTTPS" in str(warning.message)] == []
+
+
 async def test_impersonation_becomes_headers(echo, tmp_path):
     user = {"as": "žofie", "as-uid": "7", "as-groups": ["a", "b"], "as-user-extra": {"example.com/team": ["net"]}}
     async with connect(tmp_path, echo, user) as client:
@@ -163,8 +237,10 @@ async def test_impersonation_becomes_headers(echo, tmp_path):
 
 
 async def test_the_first_file_with_content_chooses_the_context(echo, tmp_path, monkeypatch):
+    (tmp_path / "comments").write_text("# No cluster yet.\n")
     files = [
         tmp_path / "absent",
+        tmp_path / "comments",
         os.devnull,
         *(write_config(tmp_path, echo, {"token": name}, name=name) for name in "ab"),
     ]

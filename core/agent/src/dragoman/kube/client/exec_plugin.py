@@ -55,6 +55,10 @@ def run(entry: JsonObject, cluster: JsonObject) -> tuple[JsonObject, float]:
     except OSError as error:
         why = f"cannot be run: {error.strerror}. {plugin.install_hint or ''}"
         raise AccessError(f"exec plugin {plugin.command} {why}") from None
+    except AttributeError:
+        # The official client raises this for a plugin that fails on a terminal, since it has not captured its stderr.
+        why = "failed; see its own message above, and log in again if your login has expired"
+        raise AccessError(f"exec plugin {plugin.command} {why}") from None
     except (ConfigException, TypeError, ValueError) as error:
         raise AccessError(f"exec plugin {plugin.command} {_failure(plugin, str(error))}") from None
     user = {"token": status.token} if status.token else {}

@@ -1,20 +1,20 @@
-"""Selects a context from kubeconfig files, which the official client reads and merges.
+"""Reads kubeconfig files, and selects a context from them.
 
-That client's errors quote whole user entries, so their text is never passed on.
+The official client's reader refuses files that kubectl accepts, and takes the current context from the last file.
+A parser's errors can quote credentials, so their text is never passed on.
 """
 
 from __future__ import annotations
 
-import os
+import contextlib
+import json
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import TypeVar
 
 import msgspec
 import yaml
-from kubernetes.config import ConfigException
-from kubernetes.config.kube_config import KubeConfigMerger
 
 from dragoman.kube.client.errors import AccessError
 from dragoman_hookspecs import JsonObject
@@ -43,29 +43,27 @@ class _Cluster(msgspec.Struct, rename="kebab"):
     insecure_skip_tls_verify: bool = False
 
 
-def load(files: Sequence[Path], name: str | None) -> Context:
+@dataclass(frozen=True, slots=True, repr=False)
+class _File:
+    """A kubeconfig file. The official client renews an auth-provider's token in place, in ``content``."""
+
+    path: Path
+    content: JsonObject
+
+    def save(self) -> None:
+        """Write the content back."""
+        self.path.write_text(yaml.safe_dump(self.content))
+
+
+def load(paths: Sequence[Path], name: str | None) -> Context:
     """Return the named or the current context. The first file to define something wins. Raises ``AccessError``."""
     try:
-        # The official client refuses empty files, and takes the current context from the last file.
-        merger: Any = KubeConfigMerger(os.pathsep.join(map(str, filter(_has_content, files))))
-        name = name or next(filter(None, (each.get("current-context") for each in merger.config_files.values())), "")
-        if not name:
-            raise AccessError("the kubeconfig has no current-context")
-        if not (context := _entry(merger, "context", name)):
-            raise AccessError(f"the kubeconfig has no context {name!r}")
-        if not (cluster := _entry(merger, "cluster", context["cluster"])):
-            raise AccessError(f"the kubeconfig has no cluster {context['cluster']!r}")
-        convert(cluster, _Cluster, f"cluster {context['cluster']!r}")
-        user = _entry(merger, "user", context.get("user", ""))
-        return Context(cluster, user, merger.save_changes, str(context.get("namespace", "default")))
+        return _select([_read(path) for path in paths], name)
     except OSError as error:
         raise AccessError(f"{error.filename} cannot be read: {error.strerror}") from None
-    except yaml.MarkedYAMLError as error:
-        mark = error.problem_mark
-        why = f"{mark.name} is not valid YAML at line {mark.line + 1}" if mark else "it is not valid YAML"
-    except (ConfigException, yaml.YAMLError, AttributeError, KeyError, RecursionError, TypeError, ValueError):
+    except (yaml.YAMLError, AttributeError, KeyError, RecursionError, TypeError, ValueError):
         why = "it must be a YAML mapping whose contexts, clusters and users are lists of named entries"
-    raise AccessError(f"the kubeconfig cannot be read: {why}")
+        raise AccessError(f"the kubeconfig cannot be read: {why}") from None
 
 
 def convert(entry: JsonObject, kind: type[T], what: str) -> T:
@@ -76,17 +74,53 @@ def convert(entry: JsonObject, kind: type[T], what: str) -> T:
         raise AccessError(f"the kubeconfig cannot be read: {what}: {error}") from None
 
 
-def _has_content(file: Path) -> bool:
-    return file.is_fifo() or bool(file.read_bytes().strip())  # A pipe, as from <(command), can be read only once.
+def _read(path: Path) -> _File:
+    """Parse a file as kubectl does: it may be empty, and only its first YAML document counts."""
+    data = path.read_bytes()
+    # JSON may be indented with tabs, which YAML forbids.
+    with contextlib.suppress(ValueError):
+        return _File(path, json.loads(data) or {})
+    try:
+        return _File(path, next(yaml.safe_load_all(data), None) or {})
+    except yaml.MarkedYAMLError as error:
+        line = f" at line {error.problem_mark.line + 1}" if error.problem_mark else ""
+        raise AccessError(f"the kubeconfig cannot be read: {path} is not valid YAML{line}") from None
 
 
-def _entry(merger: Any, section: str, name: str) -> JsonObject:
-    node = merger.config and merger.config[f"{section}s"].get_with_name(name, safe=True)
-    if not node:
-        return {}
-    entry = {key: value for key, value in (node.value.get(section) or {}).items() if value}
-    folder = Path(node.path).absolute().parent
+def _select(files: Sequence[_File], name: str | None) -> Context:
+    name = name or next(filter(None, (file.content.get("current-context") for file in files)), "")
+    if not name:
+        raise AccessError("the kubeconfig has no current-context")
+    context, _ = _find(files, "context", name)
+    if not context:
+        raise AccessError(f"the kubeconfig has no context {name!r}")
+
+    cluster, _ = _find(files, "cluster", context["cluster"])
+    if not cluster:
+        raise AccessError(f"the kubeconfig has no cluster {context['cluster']!r}")
+    convert(cluster, _Cluster, f"cluster {context['cluster']!r}")
+
+    user, user_file = _find(files, "user", context.get("user", ""))
+    match user:
+        case {"auth-provider": {"name": "oidc", "config": dict(config)}}:
+            # A public client has no secret, but the official client needs the key to renew a token.
+            config.setdefault("client-secret", "")
+    return Context(cluster, user, user_file.save if user_file else None, str(context.get("namespace", "default")))
+
+
+def _find(files: Sequence[_File], section: str, name: str) -> tuple[JsonObject, _File | None]:
+    """Return the first context, cluster or user of this name, and its file. The entry is empty if there is none."""
+    for file in files:
+        for named in file.content.get(f"{section}s") or ():
+            if named["name"] == name:
+                entry = {key: value for key, value in (named.get(section) or {}).items() if value}
+                return _with_absolute_paths(entry, file.path.absolute().parent), file
+    return {}, None
+
+
+def _with_absolute_paths(entry: JsonObject, folder: Path) -> JsonObject:
+    absolute: JsonObject = {key: str(folder / entry[key]) for key in PATH_KEYS if key in entry}
     match entry:
         case {"exec": {"command": str(command)} as plugin} if "/" in command:
-            entry["exec"] = {**plugin, "command": str(folder / command)}
-    return entry | {key: str(folder / entry[key]) for key in PATH_KEYS if key in entry}
+            absolute["exec"] = {**plugin, "command": str(folder / command)}
+    return entry | absolute

@@ -60,7 +60,10 @@ class Transport:
         self._lock = threading.Lock()
         self._credentials = credentials
         self._client = self._open(credentials.configuration)
-        warnings.filterwarnings("once", category=InsecureRequestWarning)
+        if not credentials.configuration.verify_ssl:
+            # The kubeconfig asks for this with insecure-skip-tls-verify, and urllib3 would warn at each request.
+            warnings.filterwarnings("ignore", category=InsecureRequestWarning)
+            logger.info("the certificate of {} is not verified, because of insecure-skip-tls-verify", self._server)
 
     def close(self) -> None:
         """Give up the idle connections. A later request opens a new one."""
