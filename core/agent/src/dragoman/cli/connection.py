@@ -33,16 +33,33 @@ def open_cluster(
     from dragoman.kube.blocking_client import connected  # noqa: PLC0415 - commands on a node need no API client
 
     timeout = request_timeout or DEFAULT_WAIT.timeout
-    named = kubeconfig is not None or context is not None
-    access = Access(kubeconfig=kubeconfig, context=context) if named else _default_access(ctx)
+    access = named_access(kubeconfig, context) or _default_access(ctx)
     wait_policy = WaitPolicy(timeout=timeout, notify=waiting(timeout))
     return connected(replace(access, wait_policy=wait_policy), manager="dragoman")
 
 
+def named_access(kubeconfig: Path | None, context: str | None) -> Access | None:
+    """Return the API server that ``--kubeconfig`` and ``--context`` name, or None if neither names one."""
+    if kubeconfig is None and context is None:
+        return None
+    return _preferring_kubeconfig(Access(kubeconfig=kubeconfig, context=context))
+
+
+def configured_access(settings: Settings) -> Access:
+    """Return the API server that the settings name, or else the environment."""
+    return _preferring_kubeconfig(Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig))
+
+
+def _preferring_kubeconfig(access: Access) -> Access:
+    """Let a context or ``$KUBECONFIG`` win over a pod's service account. A CI runner often serves other clusters."""
+    if access.context or os.environ.get("KUBECONFIG"):
+        return replace(access, service_account=None)
+    return access
+
+
 def _default_access(ctx: click.Context) -> Access:
     options = ctx.find_object(Options) or Options()
-    settings = cluster_settings(options).kubernetes
-    access = Access(server=settings.server, kubeconfig=settings.kubeconfig)
+    access = configured_access(cluster_settings(options))
     if options.config is not None:
         socket = options.config.with_name(sandboxes.API_SOCKET)
         return replace(access, socket=socket) if socket.is_socket() else access

@@ -4,19 +4,20 @@ from __future__ import annotations
 
 import asyncio
 import signal
+from pathlib import Path
 
 import click
 
 from dragoman.aio.clock import SystemClock
 from dragoman.builtin.node_config import last_applied
-from dragoman.cli.connection import cluster_settings
+from dragoman.cli.connection import cluster_settings, configured_access, named_access
 from dragoman.cli.options import Options
 from dragoman.cli.uninstall.cluster import Uninstaller
 from dragoman.cli.uninstall.node import remove_files
-from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
 from dragoman_hookspecs.values import DURATION
+from dragoman_kit.commands import options as common_options
 from dragoman_kit.commands.reader import ClusterReader
 
 
@@ -48,11 +49,22 @@ def node(options: Options, timeout: float) -> None:
 @click.option("--daemonset", default="dragoman-agent", show_default=True, help="Name of the DaemonSet.")
 @click.option("--timeout", type=_Duration(), default=180.0, show_default=True, help="Time to wait for the nodes.")
 @click.option("--undo", is_flag=True, help="Start the agents again that this command has stopped.")
+@common_options.kubeconfig
+@common_options.context
 @click.pass_obj
-def cluster(options: Options, namespace: str, daemonset: str, timeout: float, undo: bool) -> None:
+def cluster(
+    options: Options,
+    *,
+    namespace: str,
+    daemonset: str,
+    timeout: float,
+    undo: bool,
+    kubeconfig: Path | None,
+    context: str | None,
+) -> None:
     """Stop all agents, clean their nodes and delete the slices. `helm uninstall` runs this first."""
     settings = cluster_settings(options)
-    access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
+    access = named_access(kubeconfig, context) or configured_access(settings)
 
     async def run() -> None:
         async with KubeClient(access, timeout=60) as client:

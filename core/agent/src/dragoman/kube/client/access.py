@@ -14,12 +14,13 @@ class Access:
     folder, ``$KUBECONFIG``, ``~/.kube/config``.
 
     ``context`` names a context of the kubeconfig. ``wait_policy`` limits how long its exec plugin may run.
-    ``socket`` is a Unix socket to connect to instead of the host of ``server``.
+    ``socket`` is a Unix socket to connect to instead of the host of ``server``. With ``service_account`` set to None,
+    a pod is treated like any other machine.
     """
 
     server: str | None = None
     socket: Path | None = None
     kubeconfig: Path | None = None
     context: str | None = None
-    service_account: Path = Path("/var/run/secrets/kubernetes.io/serviceaccount")
+    service_account: Path | None = Path("/var/run/secrets/kubernetes.io/serviceaccount")
     wait_policy: WaitPolicy = DEFAULT_WAIT

@@ -49,13 +49,14 @@ async def _load(access: Access, context: Context) -> credentials.Credentials:
 def _context(access: Access) -> Context:
     if access.server:
         return Context({"server": access.server}, socket=access.socket)
-    host = os.environ.get("KUBERNETES_SERVICE_HOST")
-    if access.kubeconfig or not host:
+
+    host, folder = os.environ.get("KUBERNETES_SERVICE_HOST"), access.service_account
+    if access.kubeconfig or not host or folder is None:
         names = str(access.kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config").split(os.pathsep)
         files = [Path(os.path.expanduser(name)) for name in names if name]  # noqa: PTH111 - pathlib needs a home
         return kubeconfig.load(list(filter(os.path.exists, files)) or files, access.context)
+
     port = os.environ.get("KUBERNETES_SERVICE_PORT") or "443"
     server = f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
-    folder = access.service_account
     cluster = {"server": server, "certificate-authority": str(folder / "ca.crt")}
     return Context(cluster, {"tokenFile": str(folder / "token")})
