@@ -78,7 +78,9 @@ def test_a_node_config_applies_live_and_survives_a_bad_edit_and_a_restart_withou
         (dummies(2, "bad") | {"paths": {"cdiDir": "/tmp"}}, "spec.paths"),
     ):
         api.apply(manifest("NodeConfig", files.NODE, spec))
-        assert path in configs.wait_for(api, "NodeConfig", files.NODE, "InvalidSpec")["Applied"]["message"]
+        conditions = configs.wait_for(api, "NodeConfig", files.NODE, "InvalidSpec")
+        assert path in conditions["Applied"]["message"]
+        assert conditions["Stalled"]["status"] == "True"
     until(lambda: "spec.paths" in events(api, "NodeConfig"), "an event names the field")
     assert pools(api) == {"lab": 1, "fast": 9}
 
@@ -120,7 +122,7 @@ def test_a_cluster_config_through_drift_conflict_a_typo_and_deletion(case, api, 
     assert (len(gathered["clusterconfigs.json"]), gathered["errors.json"]) == (2, {})
 
     api.delete("ClusterConfig", "first")
-    assert CONFLICT not in configs.wait_for(api, "ClusterConfig", "second", "Applied")
+    assert configs.wait_for(api, "ClusterConfig", "second", "Applied").keys() == {"Applied", "Healthy"}
     assert api.get("NodeConfig", files.NODE)["metadata"]["uid"] == uid
     api.delete("ClusterConfig", "second")
     until(lambda: api.get("NodeConfig", files.NODE) is None, "the generated NodeConfig is deleted")

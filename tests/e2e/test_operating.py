@@ -156,6 +156,7 @@ async def test_a_new_driver_name_in_the_node_config_waits_while_claims_are_prepa
     await trial.until(lambda: "status" in trial.api.get("nodeconfigs", "sandbox"), "the status is written")
     status = trial.api.get("nodeconfigs", "sandbox")["status"]
     assert (status["conditions"][0]["reason"], status["devices"]["published"]) == ("RestartRequired", 6)
+    assert [condition["type"] for condition in status["conditions"]] == ["Applied", "Healthy"]
     shown = await trial.run("config", "show")
     assert "deviceManagerConfigs.dummy.count is 6 (from NodeConfig sandbox); on disk it is 4" in shown.err
 
@@ -166,6 +167,8 @@ async def test_a_change_that_one_plugin_refuses_is_taken_back_from_the_others(tr
     trial.apply(node_config({"deviceManagerConfigs": {"dummy": {"count": 1}, "odd": {"count": 1001}}}))
     await trial.until(lambda: trial.events("sandbox", "InvalidSpec"), "an event reports it")
     assert trial.events("sandbox", "InvalidSpec")[0].startswith("spec.deviceManagerConfigs.odd: ")
+    applied, _, stalled = trial.api.get("nodeconfigs", "sandbox")["status"]["conditions"]
+    assert (stalled["type"], stalled["status"], stalled["message"]) == ("Stalled", "True", applied["message"])
     assert await trial.agent.ask("settings") == before
     await trial.until(lambda: "dummy3" in trial.published(), "all dummy devices are published")
     trial.api.delete("nodeconfigs", "sandbox")

@@ -33,9 +33,11 @@ class Cluster(ClusterState):
         metadata = {"name": name, "generation": 1, "creationTimestamp": f"{year}-01-01T00:00:00Z"}
         self.put("configs", name, {"metadata": metadata, "spec": {"nodeSelector": selector, "spec": spec}})
 
-    def node_config(self, name, source=None, *, spec=SPEC, observed=2, **failing):
+    def node_config(self, name, source=None, *, spec=SPEC, observed=2, reason="InvalidSpec", **failing):
         metadata = {"generation": 2, "annotations": {SOURCE: source} if source else {}}
-        conditions = [{"type": type_, "status": "False", "message": text} for type_, text in failing.items()]
+        conditions = [
+            {"type": type_, "status": "False", "reason": reason, "message": text} for type_, text in failing.items()
+        ]
         status = {"observedGeneration": observed, "conditions": conditions}
         self.put("node_configs", name, NodeConfig.of({"metadata": metadata, "spec": spec, "status": status}))
 
@@ -135,7 +137,7 @@ def test_a_typo_does_not_hand_the_nodes_to_a_younger_config(cluster):
     cluster.node_config("a", "1st")
     cluster.config("2nd")
     assert cluster.writes() == {}
-    assert cluster.conditions("1st") == {"Applied": ("Invalid", "spec.spec.typo: is unknown")}
+    assert cluster.conditions("1st") == dict.fromkeys(["Applied", "Stalled"], ("Invalid", "spec.spec.typo: is unknown"))
 
 
 def test_the_status_quotes_only_agents_that_have_seen_the_current_spec(cluster):
@@ -146,8 +148,42 @@ def test_the_status_quotes_only_agents_that_have_seen_the_current_spec(cluster):
     assert cluster.conditions("x") == {
         "Applied": ("Rejected", "b: too many VFs"),
         "Healthy": ("NodeProblems", "c: no eth1"),
+        "Stalled": ("Rejected", "b: too many VFs"),
     }
     assert (cluster.status("x")["nodes"], cluster.status("x")["appliedNodes"]) == (3, 1)
+
+
+def test_a_conflicting_config_is_stalled_until_the_conflict_ends(cluster):
+    cluster.config("1st", RACK_1)
+    cluster.config("2nd")
+    conditions = [(condition["type"], condition["status"]) for condition in cluster.status("2nd")["conditions"]]
+    assert conditions == [("Applied", "False"), (CONFLICT, "True"), ("Stalled", "True")]
+    cluster.put("configs", "1st", None)
+    assert "Stalled" not in cluster.conditions("2nd")
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        lambda cluster: None,
+        lambda cluster: cluster.node("a", rack="9"),
+        lambda cluster: cluster.node_config("a", "x", Applied="an earlier spec was wrong", observed=1),
+        lambda cluster: cluster.node_config("a", "x", Healthy="no eth1"),
+        lambda cluster: cluster.node_config("a", "x", Applied="restart the agent", reason="RestartRequired"),
+    ],
+    ids=["no answer", "no node", "node down since a rejection", "node problem", "restart required"],
+)
+def test_a_valid_config_has_no_condition_that_blocks_a_sync(cluster, change):
+    cluster.config("x", RACK_1)
+    change(cluster)
+    assert cluster.conditions("x").keys() <= {"Applied", "Healthy"}
+
+
+def test_stalled_quotes_the_node_that_refuses_and_not_one_that_needs_a_restart(cluster):
+    cluster.config("x")
+    cluster.node_config("a", "x", Applied="restart the agent", reason="RestartRequired")
+    cluster.node_config("b", "x", Applied="too many VFs")
+    assert cluster.conditions("x")["Stalled"] == ("Rejected", "b: too many VFs")
 
 
 def test_an_unchanged_status_is_equal_later(cluster):

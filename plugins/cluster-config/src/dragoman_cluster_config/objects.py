@@ -11,6 +11,7 @@ from typing import Final
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
+from dragoman_kit.json_access import text_at
 from dragoman_kit.labels import LabelSelector
 
 API_VERSION: Final = "dragoman.dev/v1alpha1"
@@ -67,7 +68,8 @@ class NodeConfig:
     """A NodeConfig. ``source`` is None for a hand-written one.
 
     ``observed``: the node's agent has seen this spec. If so, ``rejection`` is why it did not apply it and ``problem``
-    what else is wrong on the node; "" for nothing.
+    what else is wrong on the node; "" for nothing. ``needs_restart``: the spec is valid, and the rejection is only
+    that a part of it waits for a restart of the agent.
     """
 
     metadata: JsonObject
@@ -76,6 +78,7 @@ class NodeConfig:
     observed: bool
     rejection: str
     problem: str
+    needs_restart: bool
 
     @classmethod
     def of(cls, raw: JsonObject) -> NodeConfig:
@@ -83,15 +86,16 @@ class NodeConfig:
         metadata = without_managed_fields(raw)["metadata"]
         status = raw.get("status") or {}
         failing = {
-            each["type"]: each.get("message", "") for each in status.get("conditions", ()) if each["status"] == "False"
+            condition["type"]: condition for condition in status.get("conditions", ()) if condition["status"] == "False"
         }
         return cls(
             metadata=metadata,
             spec=_shared(json.dumps(raw.get("spec"))),
             source=(metadata.get("annotations") or {}).get(SOURCE),
             observed=status.get("observedGeneration") == metadata["generation"],
-            rejection=failing.get("Applied", ""),
-            problem=failing.get("Healthy", ""),
+            rejection=text_at(failing, "Applied", "message"),
+            problem=text_at(failing, "Healthy", "message"),
+            needs_restart=text_at(failing, "Applied", "reason") == "RestartRequired",
         )
 
     def mirrors(self, config: ClusterConfig) -> bool:

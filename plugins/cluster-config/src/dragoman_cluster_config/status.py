@@ -31,11 +31,21 @@ def status_of(
     rejections |= {node: each.rejection for node, each in answers.items() if each.rejection}
     problems = {node: each.problem for node, each in answers.items() if each.problem}
     state, message = _state(config, plan, rejections, waiting=nodes.difference(answers))
+
     conditions = [("Applied", state == "Applied", state, message)]
     if answers:
         conditions.append(("Healthy", not problems, "NodeProblems" if problems else "Healthy", _summary(problems)))
     if state == "Conflicting":
         conditions.append((CONFLICT, True, "configurationConflict", message))
+
+    # Stalled fails the wait of Helm and Flux, so a valid config that only waits for a restart must not have it.
+    restarting = {node for node, answer in answers.items() if answer.needs_restart}
+    refusals = {node: rejection for node, rejection in rejections.items() if node not in restarting}
+    if state in {"Invalid", "Conflicting"}:
+        conditions.append(("Stalled", True, state, message))
+    elif refusals:
+        conditions.append(("Stalled", True, state, _summary(refusals)))
+
     generation, old = config.raw["metadata"]["generation"], config.raw.get("status") or {}
     since = {(each["type"], each["status"]): each["lastTransitionTime"] for each in old.get("conditions", ())}
     return {

@@ -77,7 +77,8 @@ def pool_status(
     """Return the status. A dual-stack pool shows the counts of the family that runs out first."""
     if isinstance(pool, RefusedPool):
         counts = Counts()
-        conditions = [("Ready", False, pool.reason, pool.message)]
+        # With Ready=False alone, Helm and Flux would wait until their timeout. Stalled tells them that it has failed.
+        conditions = [("Ready", False, pool.reason, pool.message), ("Stalled", True, pool.reason, pool.message)]
     else:
         counts = min(pool, key=lambda each: each.free)
         low = ("Low", False, "Available", "")

@@ -78,7 +78,7 @@ def rejected(configs: Iterable[JsonObject]) -> Iterator[RejectedConfig]:
     """Yield those that are invalid, or conflict with an older one."""
     for body in configs:
         for condition in objects_at(body, "status", "conditions"):
-            if advice := _ADVICE.get(text_at(condition, "reason")):
+            if condition.get("type") == "Applied" and (advice := _ADVICE.get(text_at(condition, "reason"))):
                 yield RejectedConfig(
                     problem=_problem(body, text_at(condition, "message"), advice),
                     selector=_selector(body),

@@ -32,7 +32,7 @@ from dragoman.kube.client.retry import OverloadBackoff
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
-from dragoman.reporting.api_objects import Config, ConfigStatus, DeviceCauses, DeviceCounts
+from dragoman.reporting.api_objects import Condition, Config, ConfigStatus, DeviceCauses, DeviceCounts, condition
 from dragoman.reporting.chain import Diagnosis
 from dragoman.reporting.problems import Persistence, ProblemEvents, health, new_condition, node_subject, summary
 from dragoman.reporting.usage import pool_usage
@@ -160,10 +160,12 @@ class NodeStatusWriter:
         shown = tuple(each.without_facts() for each in summary(problems, _MAX_PROBLEMS))
         old, now = current.status.conditions, format_time(self._clock.now())
         applied = new_condition("Applied", *self._not_applied(), old=old, now=now, generation=metadata.generation)
+        healthy = health(shown, old=old, now=now, generation=metadata.generation)
+        stalled = [_stalled(applied, old, now)] if live.node_config_error else []
         status = msgspec.structs.replace(
             self._counted,
             observed_generation=metadata.generation,
-            conditions=(applied, health(shown, old=old, now=now, generation=metadata.generation)),
+            conditions=(applied, healthy, *stalled),
             problems=shown,
         )
         if status == current.status:
@@ -194,6 +196,12 @@ class NodeStatusWriter:
         spec = (live.node_config or {}).get("spec", ())
         waiting = ", ".join(f"spec.{key}" for key in live.need_restart if key in spec)
         return "RestartRequired", waiting and f"restart the agent to apply {waiting}; the rest is in force"
+
+
+def _stalled(applied: Condition, old: Sequence[Condition], now: str) -> Condition:
+    """Return the condition by which Helm and Flux recognise a refused spec. ``applied`` has the cause."""
+    since = condition(old, "Stalled").last_transition_time or now
+    return msgspec.structs.replace(applied, type="Stalled", status="True", last_transition_time=since)
 
 
 def _link_names() -> list[str] | None:
