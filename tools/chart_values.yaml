@@ -172,4 +172,4 @@ properties:
       alerts: &labelled {properties: {enabled: *flag, labels: *labels}}
       dashboard: *labelled
   uninstall:
-    properties: {enabled: *flag, timeout: {type: integer, minimum: 1}}
+    properties: {enabled: *flag, renderWithoutCluster: *flag, timeout: {type: integer, minimum: 1}}

@@ -190,5 +190,8 @@ monitoring:
 # `helm uninstall` refuses while claims are in use, and otherwise cleans the nodes.
 uninstall:
   enabled: true
+  # Render these hooks also where Helm sees no cluster. Only for Argo CD 3.4 or later (docs/install.md). A tool that
+  # applies hooks like other objects, such as kubectl, would uninstall Dragoman at once.
+  renderWithoutCluster: false
   # Seconds to wait for the nodes. Keep it below helm's --timeout.
   timeout: 180

@@ -50,6 +50,11 @@ subjects:
 {{- toYaml (mergeOverwrite $metadata (dict "labels" (last . | default dict))) }}
 {{- end }}
 
+{{/* Not empty if Helm can read a cluster. `helm template`, Kustomize and Argo CD render without one. */}}
+{{- define "dragoman.hasCluster" -}}
+{{- if lookup "rbac.authorization.k8s.io/v1" "ClusterRole" "" "system:discovery" }}true{{ end }}
+{{- end }}
+
 {{/* Argo CD neither deletes the object with its application nor prunes it. Helm ignores this. */}}
 {{- define "dragoman.keptByArgo" -}}
 argocd.argoproj.io/sync-options: Delete=false,Prune=false

@@ -10,6 +10,7 @@ no upgrade or rollback touches it. Without a cluster it is a plain object, becau
 {{- $crd := include (last .) $ | fromYaml }}
 {{- $annotations := include "dragoman.keptByArgo" $ | fromYaml }}
 {{- $_ := merge $annotations (dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/compare-options" "IgnoreExtraneous") }}
+{{- $_ := set $annotations "kustomize.toolkit.fluxcd.io/prune" "disabled" }}
 {{- $_ := set $crd.metadata "annotations" $annotations }}
 {{- $served := $.Capabilities.APIVersions.Has (printf "%s/%s/%s" $crd.spec.group (first $crd.spec.versions).name $crd.spec.names.kind) }}
 {{- /* A user who installs no CRD may lack the right to read them, and a denied lookup fails the release. */}}
@@ -20,8 +21,7 @@ no upgrade or rollback touches it. Without a cluster it is a plain object, becau
 {{- if $stored }}
 {{- include "dragoman.inheritedCrd" (list $ $crd $stored) }}
 {{- else if and $wanted (not $served) }}
-{{- $hasCluster := lookup "rbac.authorization.k8s.io/v1" "ClusterRole" "" "system:discovery" }}
-{{- if $hasCluster }}
+{{- if include "dragoman.hasCluster" $ }}
 {{- $_ := set $annotations "helm.sh/hook" "pre-install,pre-upgrade" }}
 {{- end }}
 {{ toYaml $crd }}

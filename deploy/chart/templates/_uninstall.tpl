@@ -1,3 +1,12 @@
+{{/*
+Not empty if the uninstall hooks are rendered. Only an annotation marks a hook, so whoever applies the output of
+`helm template` would run their Jobs at once.
+*/}}
+{{- define "dragoman.hasUninstallHooks" -}}
+{{- $uninstall := .Values.uninstall }}
+{{- if and $uninstall.enabled (or $uninstall.renderWithoutCluster (include "dragoman.hasCluster" .)) }}true{{ end }}
+{{- end }}
+
 {{/* Takes (list EVENT WEIGHT). */}}
 {{- define "dragoman.hook" -}}
 annotations:

@@ -6,6 +6,7 @@
 {{- $annotations := include "dragoman.keptByArgo" . | fromYaml }}
 {{- if $.Values.crds.keep }}
 {{- $_ := set $annotations "helm.sh/resource-policy" "keep" }}
+{{- $_ := set $annotations "kustomize.toolkit.fluxcd.io/prune" "disabled" }}
 {{- end }}
 {{- $_ := merge $crd.metadata (dict "annotations" $annotations) }}
 ---

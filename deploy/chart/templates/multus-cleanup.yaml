@@ -1,5 +1,5 @@
 {{- /* Runs after the deletion, because until then the controller would recreate its objects. */}}
-{{- if and .Values.uninstall.enabled (include "dragoman.multusEnabled" .) -}}
+{{- if and (include "dragoman.hasUninstallHooks" .) (include "dragoman.multusEnabled" .) -}}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,6 +1,6 @@
 {{- $name := include "dragoman.name" . }}
 {{- $component := list . "uninstall" }}
-{{- if .Values.uninstall.enabled -}}
+{{- if include "dragoman.hasUninstallHooks" . -}}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -44,5 +44,6 @@ def test_the_documented_command_removes_a_rule_and_then_the_policies_and_rights(
             node.api.delete("CustomResourceDefinition", multus.CRD)
             until(lambda: not node.api.get("CustomResourceDefinition", multus.CRD), "the CRD is gone")
     fresh = helm.objects(helm.template(values, "--namespace=default", "--no-hooks", release="off"))
+    del upgraded["Lease/dragoman-controller"]  # It is rendered only with a cluster.
     assert upgraded == fresh
     assert left == {name.partition("/")[2] for name in fresh if name.startswith("ValidatingAdmissionPolicy/")}

@@ -20,6 +20,7 @@ from tests.cluster.harness.tools import Failed, environment, run
 SCHEMA = json.loads((helm.CHART / "values.schema.json").read_text())
 DEFAULTS = yaml.safe_load((helm.CHART / "values.yaml").read_text())
 MONITORED = {f"monitoring.{name}.enabled": True for name in ("serviceMonitor", "alerts", "dashboard")}
+WITH_HOOKS = {"uninstall.renderWithoutCluster": True}
 NUMBERS = ["apiServer.port", "agent.port", "agent.maxSurge", "agent.minReadySeconds", "controller.replicas"]
 NUMBERS += ["uninstall.timeout"]
 NUMBERS += [
@@ -91,7 +92,7 @@ def leaves(schema, path=""):
     ],
 )
 def test_the_controller_has_a_system_priority_only_where_the_agent_has(values, expected):
-    objects = render(values | {"multus.namespaces": ["a"]})
+    objects = render(values | WITH_HOOKS | {"multus.namespaces": ["a"]})
     assert pod_of(objects, "Deployment/dragoman-controller").get("priorityClassName") == expected
     assert "priorityClassName" not in pod_of(objects, "Job/dragoman-multus-clean"), "it runs without GKE's quota"
 
@@ -116,7 +117,7 @@ def test_every_text_and_number_reaches_the_output():
     values = {key: json.loads(json.dumps(value).replace("@", words[key])) for key, value in TEXTS.items()}
     words |= {key: str(value[0] if isinstance(value, list) else value) for key, value in LITERALS.items()}
 
-    text = helm.template(MONITORED | values | LITERALS)
+    text = helm.template(MONITORED | WITH_HOOKS | values | LITERALS)
 
     assert [key for key, word in words.items() if word not in text] == []
     assert {path for path, each in leaves(SCHEMA) if each.get("type") != "boolean" and "enum" not in each} == set(words)
@@ -126,7 +127,7 @@ def test_every_text_and_number_reaches_the_output():
 def test_every_switch_changes_the_output_or_is_refused():
     entry = {"enabled": True, "writableSysfs": False, "privileged": False, "image": "x", "imagePullPolicy": "Never"}
     base = MONITORED | {"plugins.sriov.writableSysfs": False, "plugins.x": entry}
-    base |= {"multus.namespaces": ["a"]}
+    base |= WITH_HOOKS | {"multus.namespaces": ["a"]}
     current = base | {f"plugins.x.{key}": value for key, value in entry.items()}
     changes = []
     for path, schema in leaves(SCHEMA):
@@ -260,6 +261,7 @@ def test_security_contexts_adapt_the_defaults():
     agent = {"appArmorProfile": {"type": "Unconfined"}, "readOnlyRootFilesystem": False}
     found = render(
         {
+            **WITH_HOOKS,
             "agent.securityContext": agent | {"capabilities": {"add": ["IPC_LOCK"]}},
             "controller": {"securityContext": {"runAsUser": 1000680000}, "podSecurityContext": {"runAsGroup": 7}},
         }
@@ -275,12 +277,24 @@ def test_security_contexts_adapt_the_defaults():
 
 
 def test_openshift_chooses_the_uid_and_only_the_agent_is_privileged():
-    found = render({"host.preset": "openshift"})
+    found = render(WITH_HOOKS | {"host.preset": "openshift"})
     for name in ("Deployment/dragoman-controller", "Job/dragoman-uninstall"):
         assert not re.search("runAsUser|runAsGroup", json.dumps(found[name]))
     assert found["Role/dragoman-agent"]["rules"][0]["resourceNames"] == ["privileged"]
     assert [each["name"] for each in found["RoleBinding/dragoman-agent"]["subjects"]] == ["dragoman-agent"]
     assert "/var/run/crio" in json.dumps(found["DaemonSet/dragoman-agent"])
+
+
+def test_without_a_cluster_no_hook_is_rendered_unless_a_value_asks_for_them():
+    values = MONITORED | {"multus.namespaces": ["a"], "crds.ipamClaims": True}
+    plain, hooked = render(values), render(values | WITH_HOOKS)
+
+    hooks = {name for name, body in hooked.items() if "helm.sh/hook" in body["metadata"].get("annotations", {})}
+    assert {"Job/dragoman-uninstall", "Job/dragoman-multus-clean"} <= hooks
+    assert plain == {name: body for name, body in hooked.items() if name not in hooks}
+    assert {body["kind"] for body in plain.values()}.isdisjoint({"Job", "Pod", "Lease"})
+    unlabelled = {body["kind"] for body in plain.values() if "labels" not in body["metadata"]}
+    assert unlabelled == {"CustomResourceDefinition"}, "the documented removal selects all others by a label"
 
 
 def test_argo_cd_keeps_the_crds_and_the_policy_that_protects_pools():
@@ -346,6 +360,7 @@ def test_an_upgrade_that_reuses_the_values_of_the_release_gets_the_new_defaults(
     values |= {f"{pod}.resources.requests": {"cpu": "20m", "memory": "128Mi"} for pod in ("agent", "controller")}
     values |= {"controller.priorityClassName": ""}
     fresh = helm.template(values, "--namespace=default", "--no-hooks", release="old")
+    del upgraded["Lease/dragoman-controller"]  # It is rendered only with a cluster.
     assert upgraded == helm.objects(fresh)
 
 

@@ -2,12 +2,14 @@
 
 import json
 import sys
+from functools import partial
 
 import pytest
 
 from tests.cluster.daemonset.release import is_ready, slices
 from tests.cluster.harness import objects
 from tests.cluster.harness.driver.agent import DRIVER
+from tests.cluster.harness.nodes.cluster import run_helm
 from tests.cluster.harness.programs import agent_image, helm
 from tests.cluster.harness.scenarios import witness
 from tests.cluster.harness.tools import Failed
@@ -87,6 +89,21 @@ def test_a_node_keeps_its_ledger_while_its_agent_runs_or_a_claim_is_prepared(cas
     with pytest.raises(Failed, match="claims are still prepared"):
         case.node.run(*command)
     assert case.node.spaces.path("/var/lib/dragoman/ledger.db").exists()
+
+
+@pytest.mark.extended
+def test_helm_3_also_refuses_to_uninstall_while_a_claim_is_prepared(case):
+    helm_3 = partial(run_helm, case.node, version=helm.VERSION_3)
+    case.create(witness.nic(), witness.pod(case, "holder"))
+    case.running("holder")
+    # The revision that is uninstalled has the hooks as Helm 3 renders them.
+    helm_3("upgrade", helm.NAME, helm.CHART, "--reuse-values")
+
+    with pytest.raises(Failed, match=f"claims hold devices of {DRIVER}: {case.namespace}/holder"):
+        helm_3("uninstall", helm.NAME)
+
+    assert "net1" in case.exec("holder", "ip", "link")
+    helm_3("rollback", helm.NAME, str(json.loads(helm_3("status", helm.NAME, "-ojson"))["version"]))
 
 
 def test_uninstall_refuses_while_a_claim_is_prepared_and_then_leaves_nothing(case):

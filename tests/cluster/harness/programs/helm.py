@@ -91,7 +91,7 @@ def manifests() -> dict[Path, str]:
         DEPLOY / "manifests" / file: _NAMESPACE + template({}, *(f"--show-only=templates/{n}.yaml" for n in names))
         for file, names in _MANIFESTS.items()
     }
-    return {path: without_checksums(_AGENT_PATHS.sub("", text)) for path, text in texts.items()}
+    return {path: without_checksums(_AGENT_PATHS.sub("", text)).rstrip() + "\n" for path, text in texts.items()}
 
 
 def write_manifests() -> None:
