@@ -224,6 +224,12 @@ async def test_a_hanging_request_is_released_when_faults_are_cleared(
     assert (await hanging)[0] == 503
 
 
+async def test_spared_requests_escape_a_later_fault(http: aiohttp.ClientSession, server: ApiServer) -> None:
+    server.faults.spare(verb="list", count=2)
+    server.faults.fail(429, count=10)
+    assert [(await call(http, "GET", SLICES))[0] for _ in range(3)] == [200, 200, 429]
+
+
 async def test_a_lost_answer_has_had_its_effect(http: aiohttp.ClientSession, server: ApiServer) -> None:
     server.faults.lose_answer(verb="create")
     with pytest.raises(aiohttp.ClientError):

@@ -80,6 +80,10 @@ class Faults:
         """Do what the next matching requests ask, then cut the connection before the answer."""
         self._rules.append(_Rule(verb, path, count, lambda: None, "lose"))
 
+    def spare(self, *, verb: str | None = None, path: str = "", count: int = 1) -> None:
+        """Answer the next matching requests as usual, in spite of the faults that are armed later. Since 0.1.6."""
+        self._rules.append(_Rule(verb, path, count, lambda: None, "spare"))
+
     def cut_watches(self) -> None:
         """End every running watch cleanly, as servers do after some minutes."""
         self.cuts += 1
@@ -119,4 +123,4 @@ class Faults:
             raise StatusError(503, "ServiceUnavailable", "the server hung")
         if error := rule.act():
             raise error
-        return True
+        return rule.kind == "lose"
