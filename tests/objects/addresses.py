@@ -11,11 +11,12 @@ def address_pool(name, *ranges, **spec):
     return head | {"spec": {"ranges": entries, **spec}}
 
 
-def node_object(name, ready="", *, out_of_service=False):
-    """``ready`` is the status of that condition."""
+def node_object(name, ready="", *, out_of_service=False, heartbeat=""):
+    """``ready`` is the status of that condition, and ``heartbeat`` the time of the kubelet's last report."""
     node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}}
     if ready:
-        node["status"] = {"conditions": [{"type": "Ready", "status": ready}]}
+        condition = {"type": "Ready", "status": ready} | ({"lastHeartbeatTime": heartbeat} if heartbeat else {})
+        node["status"] = {"conditions": [condition]}
     if out_of_service:
         node["spec"] = {"taints": [{"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"}]}
     return node

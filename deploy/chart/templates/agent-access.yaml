@@ -42,10 +42,10 @@ rules:
     resources: [endpointslices]
     resourceNames: [kubernetes]
     verbs: [get]
-  # Find the claims of the node's pods.
+  # Find the claims of the node's pods, and what owns a pod.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [list, watch]
+    verbs: [get, list, watch]
   # Read minReadySeconds, to end the old agent's standby in an upgrade.
   - apiGroups: [apps]
     resources: [daemonsets]

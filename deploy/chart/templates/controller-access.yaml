@@ -74,7 +74,7 @@ rules:
     verbs: [create]
   - apiGroups: [""]
     resources: [pods]
-    verbs: [list]
+    verbs: [get, list]
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get]

@@ -1,18 +1,19 @@
 """A guest keeps the addresses of any pool through its migrations."""
 
 import json
+import threading
 
 import pytest
 
 from dragoman_addresses import cni_provider
 from dragoman_addresses.pool._reservations import RESERVATIONS
 from dragoman_addresses.settings import CniNetwork, CniSettings
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import CheckStandby, DeviceError, IpamClaim, RecoverAddresses
 from dragoman_testkit.contract.addresses import RunningProvider
 from tests.objects.addresses import address_pool
 
-from .guests import INSTANCE, end, launch, set_metadata, warnings
+from .guests import INSTANCE, end, holders, launch, set_metadata, warnings
 from .ipam_claims import NAME, create_claim, owner, set_phase
 from .world import CLAIMS, PODS, Filtered, until
 
@@ -102,11 +103,31 @@ def served_by_an_earlier_agent(world):
 
 
 @pytest.mark.parametrize("start_source", [served_by_multus, served_by_an_earlier_agent])
-@pytest.mark.parametrize(("interface", "warned"), [("pod1", ["target"]), ("hot-plugged", [])])
-def test_a_target_is_warned_if_the_source_has_the_link_without_a_reservation(world, start_source, interface, warned):
+@pytest.mark.parametrize(("interface", "is_warned"), [("pod1", True), ("hot-plugged", False)])
+def test_a_target_is_warned_if_the_source_has_the_link_without_a_reservation(world, start_source, interface, is_warned):
     start_source(world)
-    assert not launch(world, world.agent("b"), "target", "b", is_target=True, pod_if_name=interface).assigned.shared
-    assert list(warnings(world)) == warned
+    agent = world.agent("b")
+    assert not launch(world, agent, "target", "b", is_target=True, pod_if_name=interface).assigned.shared
+    assert ("target" in warnings_once_checked(world, agent)) == is_warned
+
+
+def warnings_once_checked(world, agent):
+    """Checks run one after another, so the earlier ones are done when a further target has its warning."""
+    another = owner("VirtualMachineInstance", name="last")
+    launch(world, agent, "last", "b", is_target=True, owner=another, pool="plain")
+    until(lambda: "last" in warnings(world), "the last check is done")
+    return warnings(world)
+
+
+def test_a_target_starts_while_lists_of_pods_are_refused_and_is_warned_afterwards(world):
+    served_by_multus(world)
+    cluster = Filtered(world.api)
+    cluster.refuse(429, ["list"], PODS)
+    assert launch(world, world.agent("b", cluster=cluster), "target", "b", is_target=True).assigned.addresses == ONLY
+    until(lambda: cluster.count("list", PODS), "the check has failed")
+
+    cluster.refuse(429, [], PODS)
+    until(lambda: "target" in warnings(world), "the check is repeated")
 
 
 @pytest.mark.parametrize("status", [404, 422])
@@ -114,7 +135,7 @@ def test_without_this_releases_crd_a_guest_starts_with_a_warning(world, status):
     cluster = Filtered(world.api)
     cluster.refuse(status, ["create"], RESERVATIONS)
     assert launch(world, world.agent("a", cluster=cluster), "source", "a").assigned.addresses == ONLY
-    assert "apply this release's CRDs" in warnings(world)["source"]
+    assert "apply this release's CRDs" in until(lambda: warnings(world), "the warning is written")["source"]
 
 
 def test_a_target_that_is_denied_the_reservation_gets_no_other_address(world):
@@ -136,13 +157,76 @@ def test_a_machine_that_moves_to_another_persistent_network_is_told_how(world, n
         launch(world, agent, "after", "a", pool="plain", ipam_claim=IpamClaim(name=NAME))
 
 
-def test_with_a_cni_plugin_a_guest_starts_with_a_warning(world, tmp_path):
+def test_with_a_cni_plugin_a_guest_starts_before_its_pod_is_read_and_is_warned_afterwards(world, tmp_path):
     binary = tmp_path / "ipam"
     binary.write_text("""#!/bin/sh\necho '{"ips": [{"address": "192.0.2.9/24"}]}'\n""")
     binary.chmod(0o755)
     settings = CniSettings(networks=(CniNetwork(name="lan", binary=binary),))
     agent = RunningProvider(cni_provider, world.context("a"), settings, "lan")
-    agent.call("recover_addresses", RecoverAddresses(leases=(), cluster=world.api))
-    launch(world, agent, "container", "a", owner=None)
+    world.providers.append(agent)
+    cluster, may_answer, timed_out = Filtered(world.api), threading.Event(), threading.Event()
+    cluster.before = lambda _verb, _path: may_answer.wait(60) or timed_out.set()
+    agent.call("recover_addresses", RecoverAddresses(leases=(), cluster=cluster))
+
+    for request in world.schedule("container", "a", owner=None, pool="lan", count=4):
+        agent.assign(request)
     assert launch(world, agent, "guest", "a").assigned.addresses == ("192.0.2.9/24",)
-    assert list(warnings(world)) == ["guest"]
+    assert not timed_out.is_set()
+
+    may_answer.set()
+    assert list(until(lambda: warnings(world), "the warning is written")) == ["guest"]
+    assert cluster.count("get", f"{PODS}/container") == 1
+
+
+def test_without_a_controller_the_last_pod_of_an_instance_returns_its_addresses(world):
+    a, b = map(world.agent, "ab")
+    source = launch(world, a, "source", "a")
+    target = launch(world, b, "target", "b", is_target=True)
+    end(world, a, source, "source", ["b"])
+    assert len(world.cidrs()) == 2
+
+    end(world, b, target, "target", [])
+    assert world.cidrs() == set()
+    restarted = owner("VirtualMachineInstance", uid="restarted")
+    assert launch(world, a, "restarted", "a", owner=restarted).assigned.addresses == ONLY
+
+
+def test_the_last_pod_of_an_ipam_claim_leaves_its_addresses(world):
+    create_claim(world, owner("VirtualMachine"))
+    agent = world.agent("a")
+    end(world, agent, launch(world, agent, "guest", "a", ipam_claim=IpamClaim(name=NAME)), "guest", [])
+    (reservation,) = world.api.list(RESERVATIONS)
+    assert (len(reservation["spec"]["addresses"]), len(world.cidrs())) == (2, 2)
+
+
+def test_the_next_agent_finishes_returning_the_addresses(world):
+    cluster = Filtered(world.api)
+    agent = world.agent("a", cluster=cluster)
+    lease = launch(world, agent, "guest", "a")
+    cluster.refuse(500, ["delete"], BLOCKS)
+    set_phase(world, "guest", "Succeeded")
+    agent.release(lease)
+    until(lambda: cluster.count("delete", BLOCKS), "the first attempt has failed")
+    agent.call("stop")
+
+    world.agent("a")
+    until(lambda: holders(world) == [], "the reservation is released")
+    assert world.cidrs() == set()
+
+
+def test_a_target_that_arrives_while_the_source_returns_the_addresses_keeps_them(world):
+    cluster = Filtered(world.api)
+    a, b = world.agent("a", cluster=cluster), world.agent("b")
+    source = launch(world, a, "source", "a")
+    targets = []
+
+    def arrive(verb, path):
+        if verb == "update" and RESERVATIONS in path and not targets:
+            targets.append(launch(world, b, "target", "b", is_target=True))
+
+    cluster.before = arrive
+    a.release(source)
+    until(lambda: holders(world) == ["b"], "the source has left")
+    (reservation,) = world.api.list(RESERVATIONS)
+    assert targets[0].assigned.addresses == ONLY
+    assert (len(reservation["spec"]["addresses"]), len(world.cidrs())) == (2, 2)

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses.pool._identity import identify
+from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._reservations import Owner
 from dragoman_hookspecs import AddressLease, DeviceError
 
@@ -12,7 +13,7 @@ from .world import CLAIMS, DRIVER, OWNER, PODS
 
 
 def identified(world, request):
-    identity = identify(world.api, request, DRIVER)
+    identity = identify(world.api, StartingPods(world.api), request, DRIVER)
     return identity and identity.blank
 
 

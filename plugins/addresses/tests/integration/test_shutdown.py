@@ -7,7 +7,7 @@ import pytest
 from dragoman_addresses.pool.blocks import SHUT_DOWN_LABEL
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import DeviceError
-from tests.objects.addresses import NODES, OUT_OF_SERVICE, address_pool
+from tests.objects.addresses import NODES, OUT_OF_SERVICE, address_pool, node_object
 
 from .world import PODS, Filtered, until
 
@@ -51,3 +51,19 @@ def test_a_node_whose_taint_is_removed_in_time_keeps_the_address(world):
     until(lambda: not is_labelled(world), "the label is gone")
     with pytest.raises(DeviceError, match=f"machine is off, and only then run: kubectl taint node a {OUT_OF_SERVICE}"):
         world.agent("b", wait=0.01).assign(*world.schedule("new", "b", pool="one", requested=("203.0.113.5",)))
+
+
+@pytest.mark.variation
+def test_a_node_whose_taint_is_lifted_before_its_pods_are_gone_loses_its_block_and_its_stable_address(world):
+    lost = world.agent("a")
+    lost.assign(*world.schedule("db-0", "a"))
+    lost.call("stop")
+    status = node_object("a", "Unknown")["status"]
+    world.api.update(f"{NODES}/a/status", world.api.get(f"{NODES}/a") | {"status": status})
+    world.edit(f"{NODES}/a", taints=[])
+    assert world.holders() == ["a"]
+
+    for pod in ("old", "db-0"):
+        world.api.delete(f"{PODS}/{pod}")
+    until(lambda: world.holders() == [None], "the stable address is free")
+    until(lambda: "203.0.113.5/32" not in world.cidrs(), "the block is free")

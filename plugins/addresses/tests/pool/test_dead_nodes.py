@@ -11,7 +11,7 @@ from dragoman_addresses import ipset
 from dragoman_addresses.controller._dead_nodes import DeadNodes
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.controller.claims import CLAIMS
-from dragoman_addresses.spec import BLOCKS, read_pool
+from dragoman_addresses.spec import BLOCKS, POOLS, read_pool
 from dragoman_hookspecs import ApiRefused, DragomanError
 from dragoman_kit.json_access import text_at
 from dragoman_testkit.bench import context
@@ -187,6 +187,111 @@ def test_a_pod_that_the_node_would_start_again_keeps_its_address(api, controller
     assert sorted(controller.after(GRACE)) == ["192.0.2.2/31", "192.0.2.4/31"][:kept]
     api.delete(f"{PODS}/db")
     assert controller.after(0) == set()
+
+
+EARLIER, LATER = "2030-01-01T10:00:00Z", "2030-01-01T10:07:00Z"
+FENCED = ("Unknown", EARLIER, True)
+LIFTED = ("Unknown", EARLIER, False)
+
+
+def change_node(api, *states):
+    """Take node one through states of ready, heartbeat and taint. It keeps its UID."""
+    for ready, heartbeat, tainted in states:
+        body = node_object("one", ready, out_of_service=tainted, heartbeat=heartbeat)
+        api.update(f"{NODES}/one", body | {"metadata": api.get(f"{NODES}/one")["metadata"]})
+
+
+HISTORIES = {
+    "lifted": ([FENCED, LIFTED], True),
+    "fenced before it was missed": ([("True", EARLIER, True), FENCED, LIFTED], True),
+    "fenced while not ready, silent since": ([("False", EARLIER, True), ("False", EARLIER, False), LIFTED], True),
+    "fenced twice": (
+        [FENCED, LIFTED, ("True", LATER, False), ("Unknown", LATER, True), ("Unknown", LATER, False)],
+        True,
+    ),
+    "never fenced": ([LIFTED], False),
+    "tainted only while ready": ([("True", EARLIER, True), ("True", EARLIER, False), LIFTED], False),
+    "its kubelet may be alive": ([("False", EARLIER, True), ("False", EARLIER, False)], False),
+    "booting": ([FENCED, LIFTED, ("False", LATER, False)], False),
+    "back, then cut off": ([FENCED, LIFTED, ("True", LATER, False), ("Unknown", LATER, False)], False),
+    "back unseen, then cut off": ([FENCED, ("Unknown", LATER, False)], False),
+    "back with the taint, then cut off": (
+        [FENCED, ("True", LATER, True), ("Unknown", LATER, True), ("Unknown", LATER, False)],
+        False,
+    ),
+    "booted with the taint, then cut off": ([FENCED, ("False", LATER, True), ("Unknown", LATER, False)], False),
+    "back with a clock that stands still": ([FENCED, LIFTED, ("True", EARLIER, False), LIFTED], False),
+}
+
+
+@pytest.mark.parametrize(("history", "is_freed"), HISTORIES.values(), ids=HISTORIES)
+def test_after_the_taint_is_lifted_a_node_counts_as_shut_down_until_it_reports(api, controller, history, is_freed):
+    node_with_blocks(api, "one", "192.0.2.2/31")
+    change_node(api, *history)
+    assert controller.after(GRACE) == (set() if is_freed else {"192.0.2.2/31"})
+
+
+@pytest.mark.parametrize("event", ["it has reported", "it was recreated", "the controller restarts"])
+def test_a_lifted_taint_frees_nothing_unless_a_fresh_read_shows_the_remembered_node(api, controller, event):
+    node_with_blocks(api, "one", "192.0.2.2/31")
+    change_node(api, FENCED, LIFTED)
+    controller.watches.nodes.stop()
+    if event == "it has reported":
+        change_node(api, ("Unknown", LATER, False))
+    elif event == "it was recreated":
+        api.put(NODES, node_object("one", "Unknown", heartbeat=EARLIER))
+    else:
+        controller.restart()
+
+    assert controller.after(GRACE) == {"192.0.2.2/31"}
+
+
+def test_a_pod_keeps_its_address_after_the_taint_is_lifted_too(api, controller):
+    node_with_blocks(api, "one", "192.0.2.2/31")
+    spec = {"nodeName": "one", "resourceClaims": [{"name": "net", "resourceClaimName": "db-net"}]}
+    api.put(PODS, {"metadata": {"name": "db", "namespace": "shop"}, "spec": spec})
+    api.put(SHOP_CLAIMS, claim("db-net", "one", ipset.number("192.0.2.3")))
+    change_node(api, FENCED, LIFTED)
+
+    assert controller.after(GRACE) == {"192.0.2.2/31"}
+    api.delete(f"{PODS}/db")
+    assert controller.after(0) == set()
+
+
+OWN, NEXT_RANGE, OTHER_NETWORK, NO_POOL = "192.0.2.2/31", "192.0.2.8/31", "192.0.2.2/31@blue", "203.0.113.2/31"
+
+
+def node_with_a_pod_that_never_started(api):
+    """The pod's claim names the pool lan."""
+    api.put(POOLS, address_pool("lan", {"cidr": "192.0.2.0/28", "end": "192.0.2.7"}))
+    api.put(POOLS, address_pool("next", {"cidr": "192.0.2.0/28", "start": "192.0.2.8"}))
+    api.put(POOLS, address_pool("blue", "192.0.2.0/28", network="blue"))
+    node_with_blocks(api, "one", OWN, NEXT_RANGE, OTHER_NETWORK, NO_POOL)
+    spec = {"nodeName": "one", "resourceClaims": [{"name": "net", "resourceClaimName": "probe"}]}
+    api.put(PODS, {"metadata": {"name": "probe", "namespace": "shop"}, "spec": spec})
+    api.put(SHOP_CLAIMS, claim("probe", "one", 0, "not written"))
+    shut_down(api, "one")
+
+
+@pytest.mark.parametrize("is_cached", [True, False])
+def test_a_pod_that_never_started_keeps_the_blocks_of_its_pool_and_of_no_pool(api, controller, is_cached):
+    node_with_a_pod_that_never_started(api)
+    if is_cached:
+        api.put(CLAIMS[0], api.get(f"{SHOP_CLAIMS}/probe"))
+    assert controller.after(0) == {OWN, NO_POOL}
+
+
+def test_a_pod_that_never_started_keeps_a_block_that_its_pool_shares_with_another(api, controller):
+    node_with_a_pod_that_never_started(api)
+    controller.watches.pools.stop()
+    api.put(POOLS, address_pool("lan", {"cidr": "192.0.2.0/28", "end": "192.0.2.8"}, allowOverlap=True))
+    assert controller.after(0) == {OWN, NEXT_RANGE, NO_POOL}
+
+
+def test_a_pod_that_never_started_keeps_all_blocks_if_its_pool_is_gone(api, controller):
+    node_with_a_pod_that_never_started(api)
+    api.delete(f"{POOLS}/lan")
+    assert controller.after(GRACE) == {OWN, NEXT_RANGE, OTHER_NETWORK, NO_POOL}
 
 
 @pytest.mark.parametrize("requested", [None, {4: ipset.number("192.0.2.5")}])

@@ -15,6 +15,8 @@ from dragoman_addresses.cni.background import BackgroundAdd
 from dragoman_addresses.cni.journal import Journal
 from dragoman_addresses.cni.protocol import NO_NETNS, Invocation
 from dragoman_addresses.pool._guests import GuestLink
+from dragoman_addresses.pool._pods import StartingPods
+from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_addresses.settings import CniNetwork, CniSettings
 from dragoman_hookspecs import (
     AddressLease,
@@ -26,7 +28,6 @@ from dragoman_hookspecs import (
     Context,
     DetachAddresses,
     DeviceError,
-    DragomanError,
     RecoverAddresses,
     ReleaseAddresses,
     hookimpl,
@@ -44,7 +45,7 @@ class CniProvider:
 
     def __init__(self, context: Context, settings: CniSettings) -> None:
         self._context = context
-        self._cluster: Cluster | None = None
+        self._guest_warnings: _GuestWarnings | None = None
         self._logger = context.logger
         self._networks = {network.name: network for network in settings.networks}
         self._journal = Journal(context.state_dir / "cni")
@@ -55,11 +56,15 @@ class CniProvider:
         """Cancel the ADDs that still wait. The journal has them, so the next provider runs DEL."""
         for lease in list(self._adding):
             self._cancel(lease)
+        if self._guest_warnings:
+            self._guest_warnings.close()
+            self._guest_warnings = None
 
     @hookimpl
     def recover_addresses(self, request: RecoverAddresses) -> None:
         """Release what no lease names, and restore the journal if the state folder was lost."""
-        self._cluster = request.cluster
+        if request.cluster is not None and self._guest_warnings is None:
+            self._guest_warnings = _GuestWarnings(self._context, request.cluster)
         recorded = self._journal.ids()
         for orphan in recorded - {lease.id for lease in request.leases}:
             self._try_delete(orphan)
@@ -78,7 +83,8 @@ class CniProvider:
             raise DeviceError(f"CNI network {network.name} does not allow namespace {namespace}; add it to namespaces")
         if (reference := request.allocation.parameters.ipam_claim) and reference.name:
             raise DeviceError(f"CNI network {network.name} cannot keep addresses for an IPAMClaim; use an AddressPool")
-        self._warn_guest(request)
+        if self._guest_warnings:
+            self._guest_warnings.check_later(request)
         # Some plugins key an address by pod and interface, so two devices of a pod must never pass the same name.
         interface = request.allocation.parameters.pod_if_name or f"dra{lease.id[:12]}"
         state = {"interface": interface, "args": _args(request)}
@@ -154,16 +160,6 @@ class CniProvider:
         except DeviceError as error:
             self._logger.warning("%s; it is retried when the agent next starts", error)
 
-    def _warn_guest(self, request: AssignAddresses) -> None:
-        try:
-            guest = GuestLink.find(self._context, self._cluster, request) if self._cluster else None
-        except DragomanError as error:
-            self._logger.warning("cannot check whether pod %s runs a virtual machine: %s", request.pod_name, error)
-            return
-        if guest:
-            cause = "a CNI IPAM plugin assigns it, and releases it with this pod"
-            guest.warn(cause, "use an AddressPool, or a whereabouts range in a Multus definition")
-
     def _network(self, lease: AddressLease) -> CniNetwork:
         if (name := Source.of(lease.source).network) not in self._networks:
             raise DeviceError(
@@ -183,6 +179,27 @@ class CniProvider:
             args=args,
             timeout=network.timeout_seconds,
         )
+
+
+class _GuestWarnings:
+    """Warns the pods of virtual machines, in the background, that their addresses do not outlast a migration."""
+
+    def __init__(self, context: Context, cluster: Cluster) -> None:
+        self._context = context
+        self._cluster = cluster
+        self._pods = StartingPods(cluster)
+        self._checks = WarningChecks(context.logger)
+
+    def check_later(self, request: AssignAddresses) -> None:
+        self._checks.add(request, lambda: self._check(request))
+
+    def close(self) -> None:
+        self._checks.close()
+
+    def _check(self, request: AssignAddresses) -> None:
+        if guest := GuestLink.find(self._context, self._cluster, self._pods, request):
+            cause = "a CNI IPAM plugin assigns it, and releases it with this pod"
+            guest.warn(cause, "use an AddressPool, or a whereabouts range in a Multus definition")
 
 
 def _check_pools(request: AssignAddresses, network: CniNetwork) -> None:

@@ -4,17 +4,18 @@ A node whose Node object is gone may still run its pods, and Kubernetes deletes 
 minute. So its grace period begins only then. The period is measured in memory: a controller that is down frees nothing,
 and one that restarts waits longer.
 
-The caches only say where to look. The node's pods, their claims and the Node are read again before a block is deleted.
+The caches only say where to look. The node's pods, their claims and pools, and the Node are read again before a block
+is deleted.
 """
 
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from http import HTTPStatus
 
 from dragoman_addresses import ipset
-from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, read_node, release_delay
+from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, Shutdowns, read_node
 from dragoman_addresses.controller._watches import (
     BATCH_SECONDS,
     BlockRecord,
@@ -23,9 +24,11 @@ from dragoman_addresses.controller._watches import (
     Watches,
     block_record,
 )
-from dragoman_addresses.pool._reservations import find_claim, has_ended
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool._pods import has_ended
+from dragoman_addresses.pool._reservations import find_claim
 from dragoman_addresses.pool.blocks import SHUT_DOWN_LABEL
-from dragoman_addresses.spec import BLOCKS
+from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, api_path
 from dragoman_kit.claims import claim_names
 from dragoman_kit.controllers import Index, WorkQueue
@@ -47,14 +50,14 @@ class DeadNodes:
         self._cluster = cluster
         self._logger = context.logger
         self._watches = watches
-        self._grace = grace
+        self._shutdowns = Shutdowns(watches, grace)
         self._clock = clock
         self._unused_since: dict[str, float] = {}
         """By block UID."""
         self._expiry = WorkQueue[str](lambda _: self.free_expired(), context.logger)
         self._outdated = WorkQueue(self._update_metadata, context.logger, workers=2)
         self.queues = (self._expiry, self._outdated)
-        self._sources = (watches.nodes, watches.claims)
+        self._sources = (watches.nodes, watches.claims, watches.pools)
         self._blocks = Index[str, BlockRecord](lambda _, block: [block.node] if block.node else ())
         self._claims = Index[str, ClaimRecord](
             lambda _, claim: claim.unreported | {usage.node for usage in claim.usages}
@@ -92,7 +95,13 @@ class DeadNodes:
                 self._outdated.add(block.name)
 
     def _cached_delay(self, node: str) -> float:
-        return release_delay(self._watches.nodes.get(node), self._grace)
+        return self._shutdowns.release_delay(self._watches.nodes.get(node))
+
+    def _cached_pools(self) -> list[StoredPool]:
+        return [record.stored for record in self._watches.pools.snapshot().values()]
+
+    def _read_pools(self) -> list[StoredPool]:
+        return [StoredPool.of(body) for body in self._cluster.list(POOLS)]
 
     def _unused(self) -> dict[str, list[BlockRecord]]:
         """Return the blocks that no claim holds, of the nodes that do not keep them for ever."""
@@ -102,16 +111,16 @@ class DeadNodes:
         for node in self._blocks.snapshot():
             if self._cached_delay(node) == NEVER:
                 continue
-            if blocks := _not_held(self._blocks.get(node), self._claims.get(node), node):
+            if blocks := _not_held(self._blocks.get(node), self._claims.get(node), node, self._cached_pools):
                 unused[node] = blocks
         return unused
 
     def _free_confirmed(self, node: str, expired: Sequence[BlockRecord], now: float) -> None:
         if (claims := self._claims_of_pods(node)) is None:
             return
-        for block in _not_held(expired, claims, node):
+        for block in _not_held(expired, claims, node, self._read_pools):
             # For each block, so that the node cannot have come back and started a pod since.
-            delay = release_delay(read_node(self._cluster, node), self._grace)
+            delay = self._shutdowns.release_delay(read_node(self._cluster, node))
             if now - self._unused_since[block.uid] >= delay:
                 self._free(block)
             else:
@@ -148,7 +157,7 @@ class DeadNodes:
             changes["ownerReferences"] = [owner for owner in owners if owner["kind"] != "Node"]
         labels = block.metadata.get("labels") or {}
         node = self._watches.nodes.get(block.node)
-        is_shut_down = node is not None and node.state.is_shut_down
+        is_shut_down = node is not None and self._shutdowns.is_shut_down(node)
         if is_shut_down and SHUT_DOWN_LABEL not in labels:
             changes["labels"] = labels | {SHUT_DOWN_LABEL: "true"}
         elif not is_shut_down and SHUT_DOWN_LABEL in labels:
@@ -165,9 +174,34 @@ class DeadNodes:
                 raise
 
 
-def _not_held(blocks: Iterable[BlockRecord], claims: Sequence[ClaimRecord], node: str) -> list[BlockRecord]:
-    if any(node in claim.unreported for claim in claims):
-        return []
+def _not_held(
+    blocks: Iterable[BlockRecord],
+    claims: Sequence[ClaimRecord],
+    node: str,
+    read_pools: Callable[[], Iterable[StoredPool]],
+) -> list[BlockRecord]:
     # Without networks, because that of a truncated status is only a guess.
     held = {ipset.on_network(usage.address, "") for claim in claims for usage in claim.usages if usage.pool}
-    return [block for block in blocks if held.isdisjoint(ipset.on_network(address, "") for address in block.network)]
+    unheld = [block for block in blocks if held.isdisjoint(ipset.on_network(address, "") for address in block.network)]
+
+    # A claim whose status does not show its addresses may have any address of its pools.
+    unreported_pools = {pool for claim in claims if node in claim.unreported for pool in claim.pools}
+    if not (unheld and unreported_pools):
+        return unheld
+    elsewhere = _only_in_other_pools(unreported_pools, read_pools())
+    return [block for block in unheld if not IpSet([block.network]) - elsewhere]
+
+
+def _only_in_other_pools(names: Collection[str], stored_pools: Iterable[StoredPool]) -> IpSet:
+    """Return the addresses that are in the ranges of some pool, but not of the named ones.
+
+    Returns none if a named pool is gone, invalid or has just changed its network: nothing shows what it has assigned.
+    """
+    pools = {stored.name: stored.pool for stored in stored_pools if isinstance(stored.pool, Pool)}
+    if any(name not in pools or pools[name].renamed for name in names):
+        return IpSet()
+    return _ranges(pools.values()) - _ranges(pools[name] for name in names)
+
+
+def _ranges(pools: Iterable[Pool]) -> IpSet:
+    return IpSet(subnet.bounds for pool in pools for subnet in pool.subnets)

@@ -7,7 +7,8 @@ comes back without the reservation. Either would keep the restored pod from its 
 from __future__ import annotations
 
 from dragoman_addresses.controller._watches import BlockRecord, Watches
-from dragoman_addresses.pool._reservations import Reservation, find_pod, has_pod
+from dragoman_addresses.pool._pods import find_pod, has_pod
+from dragoman_addresses.pool._reservations import Reservation
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, holder_label
 from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import Cluster, Context, api_path

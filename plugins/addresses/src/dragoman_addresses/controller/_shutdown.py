@@ -5,13 +5,17 @@ is only unreachable may still run its pods, and one that is ready has an agent t
 
 Even then an address stays while its Pod object exists, because a node that boots starts such a pod with the address in
 its ledger.
+
+Fencing operators lift the taint as soon as those pods are gone, even if the machine stays off. So a node that was shut
+down counts as such until its kubelet reports again. That is kept in memory: a controller that restarts frees less.
 """
 
 from __future__ import annotations
 
 import math
+from typing import NamedTuple
 
-from dragoman_addresses.controller._watches import NODES, NodeRecord, node_record
+from dragoman_addresses.controller._watches import NODES, NodeRecord, Watches, node_record
 from dragoman_addresses.pool._reservations import find
 from dragoman_hookspecs import Cluster, api_path
 
@@ -20,11 +24,53 @@ POD_SECONDS = 3.0
 """Between two looks at a pod that keeps an address. Those are few, so pods are not worth a watch."""
 
 
-def release_delay(node: NodeRecord | None, grace: float) -> float:
-    """Return for how many seconds a node keeps addresses that nothing holds. None stands for a deleted Node."""
-    if node is None:
-        return grace
-    return 0.0 if node.state.is_shut_down else NEVER
+class _LastReport(NamedTuple):
+    """A kubelet's last report before its node was shut down."""
+
+    node_uid: str
+    heartbeat: str
+
+
+class Shutdowns:
+    """Decides which nodes count as shut down. Create it before subscribing to the Nodes, so that it learns first.
+
+    ``grace`` is in seconds. Only the informer's thread writes, since a read from the API server may be out of order.
+    """
+
+    def __init__(self, watches: Watches, grace: float) -> None:
+        self._grace = grace
+        self._last_reports: dict[str, _LastReport | None] = {}
+        """By node name. None if the node has been back under its present taint, so that lifting the taint is final."""
+        watches.subscribe(watches.nodes, self._node_changed)
+
+    def is_shut_down(self, node: NodeRecord) -> bool:
+        """Return whether a node is out of service and not ready, or was so and has been silent since."""
+        if node.state.is_shut_down:
+            return True
+        # With Ready=False the kubelet may be alive: it renews its Lease, but writes a heartbeat only every 5 minutes.
+        return node.state.ready == "Unknown" and self._last_reports.get(node.name) == _last_report(node)
+
+    def release_delay(self, node: NodeRecord | None) -> float:
+        """Return for how many seconds a node keeps addresses that nothing holds. None stands for a deleted Node."""
+        if node is None:
+            return self._grace
+        return 0.0 if self.is_shut_down(node) else NEVER
+
+    def _node_changed(self, name: str, _old: NodeRecord | None, node: NodeRecord | None) -> None:
+        if node is None:
+            self._last_reports.pop(name, None)
+        elif name not in self._last_reports:
+            if node.state.is_shut_down:
+                self._last_reports[name] = _last_report(node)
+        elif node.state.ready == "True" or self._last_reports[name] != _last_report(node):
+            if node.state.is_out_of_service:
+                self._last_reports[name] = None
+            else:
+                del self._last_reports[name]
+
+
+def _last_report(node: NodeRecord) -> _LastReport:
+    return _LastReport(node.uid, node.heartbeat)
 
 
 def read_node(cluster: Cluster, name: str) -> NodeRecord | None:

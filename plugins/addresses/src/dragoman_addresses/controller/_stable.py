@@ -9,9 +9,10 @@ import time
 from collections import defaultdict
 
 from dragoman_addresses import ipset
-from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, read_node, release_delay
+from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, Shutdowns, read_node
 from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, Watches
 from dragoman_addresses.pool._ipam_claims import ipam_claim_path
+from dragoman_addresses.pool._pods import find_pod, has_pod
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
     KIND,
@@ -20,8 +21,6 @@ from dragoman_addresses.pool._reservations import (
     Reservation,
     find,
     find_claim,
-    find_pod,
-    has_pod,
     read_reservation,
 )
 from dragoman_addresses.settings import ControllerSettings
@@ -41,6 +40,7 @@ class Reservations:
         self._logger = context.logger
         self._settings = settings
         self._nodes = watches.nodes
+        self._shutdowns = Shutdowns(watches, settings.grace_seconds)
         self._reservations = watches.reservations
         self._blocks: defaultdict[str, dict[str, BlockRecord]] = defaultdict(dict)
         self._missing: dict[str, tuple[str, float]] = {}
@@ -63,7 +63,7 @@ class Reservations:
 
     def _node_changed(self, node: str, old: NodeRecord | None, new: NodeRecord | None) -> None:
         # A Node that comes back needs no look now: each reservation has its next one queued.
-        if new is None or new.state.is_shut_down:
+        if new is None or self._shutdowns.is_shut_down(new):
             for name, each in self._reservations.snapshot().items():
                 if any(holder.node == node for holder in each.holders):
                     self._queue.add(name)
@@ -114,11 +114,10 @@ class Reservations:
 
     def _check_holder(self, reservation: Reservation, holder: Holder, waited: float) -> bool:
         """Release it from a node that is shut down. Returns whether the Node object is missing."""
-        grace = self._settings.grace_seconds
-        if release_delay(self._nodes.get(holder.node), grace) == NEVER:
+        if self._shutdowns.release_delay(self._nodes.get(holder.node)) == NEVER:
             return False
         node = read_node(self._cluster, holder.node)
-        delay = release_delay(node, grace)
+        delay = self._shutdowns.release_delay(node)
         if waited < delay:
             self._queue.add(reservation.name, after=min(delay - waited, _OWNER_SECONDS))
         elif has_pod(self._cluster, reservation.namespace, holder):

@@ -16,6 +16,7 @@ from dragoman_addresses.pool.blocks import network_of
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, JsonObject, values
 from dragoman_kit.controllers import Informer
+from dragoman_kit.json_access import objects_at, text_at
 from dragoman_kit.nodes import NodeState
 
 _T = TypeVar("_T")
@@ -51,6 +52,8 @@ class NodeRecord:
     uid: str
     addresses: tuple[int, ...]
     state: NodeState
+    heartbeat: str
+    """When the kubelet last reported. Empty while the node is ready, so that a routine report changes no record."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +62,8 @@ class ClaimRecord:
 
     usages: tuple[claims.Usage, ...]
     unreported: frozenset[str]
+    pools: tuple[str, ...]
+    """The AddressPools that those addresses may be from."""
 
 
 class Watches:
@@ -107,7 +112,9 @@ class Watches:
 
     def claim_record(self, body: JsonObject) -> ClaimRecord | None:
         """Read a ResourceClaim. Returns None if it has no address, and waits for none from a pool."""
-        record = ClaimRecord(claims.usages(body, self._network), claims.unreported_nodes(body))
+        unreported = claims.unreported_nodes(body)
+        pools = claims.named_pools(body) if unreported else ()
+        record = ClaimRecord(claims.usages(body, self._network), unreported, pools)
         return record if record.usages or record.unreported else None
 
     def _network(self, pool: str) -> str:
@@ -131,7 +138,15 @@ def node_record(body: JsonObject) -> NodeRecord:
         uid=body["metadata"]["uid"],
         addresses=node_addresses(body),
         state=NodeState.of(body),
+        heartbeat=_heartbeat_unless_ready(body),
     )
+
+
+def _heartbeat_unless_ready(node: JsonObject) -> str:
+    for condition in objects_at(node, "status", "conditions"):
+        if condition.get("type") == "Ready" and condition.get("status") != "True":
+            return text_at(condition, "lastHeartbeatTime")
+    return ""
 
 
 def node_addresses(body: JsonObject) -> tuple[int, ...]:

@@ -14,6 +14,7 @@ from dragoman_addresses import ipset
 from dragoman_hookspecs import JsonObject, merge_parameters, select_parameters, values
 from dragoman_kit.claims import StatusData
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS, collection_paths
+from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.networks import VfCount
 
 CLAIMS = tuple(collection_paths(RESOURCE_CLAIMS).values())
@@ -154,6 +155,16 @@ def unreported_nodes(claim: JsonObject) -> frozenset[str]:
     results = (each for each in devices.get("results") or () if each["driver"] in drivers)
     # An agent names the pool of its ResourceSlices after the node.
     return frozenset(each["pool"] for each in results if _device(each) not in reported)
+
+
+def named_pools(claim: JsonObject) -> tuple[str, ...]:
+    """Return the AddressPools that the parameters of an allocated claim or of its classes name."""
+    names = set()
+    for config in objects_at(claim, "status", "allocation", "devices", "config"):
+        parameters = object_at(config, "opaque", "parameters")
+        if _names_pool(parameters):
+            names.add(text_at(parameters, "addressFrom", "pool"))
+    return tuple(sorted(names))
 
 
 def _device(entry: JsonObject) -> tuple[object, ...]:

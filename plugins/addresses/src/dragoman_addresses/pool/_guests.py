@@ -12,11 +12,11 @@ import json
 from dataclasses import dataclass
 
 from dragoman_addresses.pool._identity import Identity, device_in_pod, machine_instance, read_claim
+from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._reservations import (
     STATE_KEY,
     Owner,
     find_claim,
-    find_pod,
     new_reservation,
     read_reservation,
 )
@@ -43,9 +43,9 @@ class GuestLink:
     instance: Owner
 
     @classmethod
-    def find(cls, context: Context, cluster: Cluster, request: AssignAddresses) -> GuestLink | None:
+    def find(cls, context: Context, cluster: Cluster, pods: StartingPods, request: AssignAddresses) -> GuestLink | None:
         """Return None for any other pod."""
-        pod = find_pod(cluster, request.allocation.claim_namespace, request.pod_name)
+        pod = pods.find(request)
         if pod is None or pod["metadata"]["uid"] != request.pod_uid:
             return None
         instance = machine_instance(pod)
@@ -106,7 +106,9 @@ class GuestLink:
             return False
         common = {key: labels[key] for key in _COMMON_LABELS if key in labels}
         for pod in self.cluster.list(api_path("/api/v1/namespaces", self._namespace, "pods", labels=common)):
-            if machine_instance(pod) == self.instance and text_at(pod, "status", "phase") == "Running":
+            # The target may be running by now too.
+            is_source = pod["metadata"]["uid"] != self.request.pod_uid and machine_instance(pod) == self.instance
+            if is_source and text_at(pod, "status", "phase") == "Running":
                 return not self._interface or self._interface in self._interfaces_of(pod)
         return True
 

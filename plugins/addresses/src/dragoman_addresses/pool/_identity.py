@@ -6,12 +6,12 @@ import hashlib
 import re
 from typing import NamedTuple
 
+from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._reservations import (
     MACHINE_INSTANCE,
     Owner,
     Reservation,
     find_claim,
-    find_pod,
     new_reservation,
 )
 from dragoman_hookspecs import Allocation, AssignAddresses, Cluster, DeviceError, JsonObject
@@ -31,7 +31,7 @@ class Identity(NamedTuple):
     is_of_kubevirt: bool = False
 
 
-def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identity | None:
+def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, driver: str) -> Identity | None:
     """Return the identity of a device in a stable pool, or None if it has no lasting one."""
     allocation = request.allocation
     namespace = allocation.claim_namespace
@@ -39,7 +39,7 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
     metadata, device = claim["metadata"], _device(claim, allocation, driver)
     if not (metadata.get("generateName") or any(each["kind"] == "Pod" for each in owners(claim))):
         owner = Owner(kind="ResourceClaim", name=allocation.claim_name)
-    elif (pod := find_pod(cluster, namespace, request.pod_name)) and (member := stateful_set_member(pod)):
+    elif (pod := pods.find(request)) and (member := stateful_set_member(pod)):
         owner = member
         device = device_in_pod(pod, claim, allocation, driver)
     else:

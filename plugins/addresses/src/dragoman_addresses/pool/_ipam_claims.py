@@ -15,6 +15,7 @@ from http import HTTPStatus
 from typing import NamedTuple
 
 from dragoman_addresses.pool._identity import Identity, is_kubevirt, machine_instance, owners, stateful_set_member
+from dragoman_addresses.pool._pods import find_pod
 from dragoman_addresses.pool._reservations import (
     IPAM_CLAIM,
     RESERVATIONS,
@@ -23,7 +24,6 @@ from dragoman_addresses.pool._reservations import (
     Owner,
     Reservation,
     find,
-    find_pod,
     new_reservation,
 )
 from dragoman_addresses.pool._waiting import AddressUnavailable

@@ -247,21 +247,3 @@ def find_claim(cluster: Cluster, namespace: str, name: str) -> JsonObject | None
     """Return a ResourceClaim in whichever version is served. Raises ``DragomanError``."""
     found = (find(cluster, api_path(each, name)) for each in collection_paths(RESOURCE_CLAIMS, namespace).values())
     return next(filter(None, found), None)
-
-
-def find_pod(cluster: Cluster, namespace: str, name: str) -> JsonObject | None:
-    """Return a pod that has not ended. It is listed, because agents may not get pods. Raises ``DragomanError``."""
-    path = api_path("/api/v1/namespaces", namespace, "pods", fields={"metadata.name": name})
-    pods = cluster.list(path) if name else ()
-    return next((pod for pod in pods if not has_ended(pod)), None)
-
-
-def has_ended(pod: JsonObject) -> bool:
-    """Return whether no kubelet will start the pod again."""
-    return (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
-
-
-def has_pod(cluster: Cluster, namespace: str, holder: Holder) -> bool:
-    """Return whether the holder's pod still exists, so that its kubelet may run it. Raises ``DragomanError``."""
-    pod = find_pod(cluster, namespace, holder.pod)
-    return pod is not None and pod["metadata"]["uid"] == holder.pod_uid

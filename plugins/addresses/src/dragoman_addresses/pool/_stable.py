@@ -14,8 +14,10 @@ from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._identity import Identity
 from dragoman_addresses.pool._ip_pools import IpPoolReader
 from dragoman_addresses.pool._ipam_claims import check_one_interface, check_user, inherit_restored, is_migration
+from dragoman_addresses.pool._pods import has_pod
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._reservations import (
+    MACHINE_INSTANCE,
     RESERVATIONS,
     SECOND_LABEL,
     SPEC_KEY,
@@ -23,7 +25,6 @@ from dragoman_addresses.pool._reservations import (
     Holder,
     Reservation,
     find,
-    has_pod,
     read_reservation,
 )
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted
@@ -205,9 +206,7 @@ class StableAddresses:
 
     def _with_addresses(self, reservation: Reservation, pool: Pool, choices: Choices) -> Reservation:
         """Store an address of each family, in a block of the reservation. Only its sole holder changes its blocks."""
-        blocks = reservation.blocks(self._cluster)
-        for body in self._cluster.list(blocks.path):
-            blocks.observe("ADDED", body)
+        blocks = self._read_blocks(reservation)
         earlier, stored = reservation.addresses, reservation
         # Such a block is from an attempt that was interrupted, and may have lost against another node's.
         for unlisted in [each for each in blocks.blocks.values() if each.network.start not in earlier]:
@@ -223,6 +222,12 @@ class StableAddresses:
             if block.network.start not in addresses or block.state is State.RETURNING:
                 blocks.give_back(block)
         return stored
+
+    def _read_blocks(self, reservation: Reservation) -> NodeBlocks:
+        blocks = reservation.blocks(self._cluster)
+        for body in self._cluster.list(blocks.path):
+            blocks.observe("ADDED", body)
+        return blocks
 
     def _watch(self, label: str) -> None:
         """Start an informer once. It shows a write that took effect after its timeout, and a holder's removal."""
@@ -281,8 +286,28 @@ class StableAddresses:
         unknown = holder.lease not in self._ended
         if self._is_in_a_pod(found) or (unknown and has_pod(self._cluster, found.namespace, holder)):
             self._queue.add(found.name, after=_RECHECK_SECONDS)
-        elif not found.without(holder).write(self._cluster):
+            return
+
+        ends_with_holder = found.owner.kind == MACHINE_INSTANCE and found.holders == (holder,)
+        current = self._return_addresses(found) if ends_with_holder else found
+        if not (current and current.without(holder).write(self._cluster)):
             self._queue.add(found.name)
+
+    def _return_addresses(self, held: Reservation) -> Reservation | None:
+        """Clear a reservation's addresses and delete its blocks. Returns None if another writer came first.
+
+        The node stays the holder meanwhile, so that it repeats an attempt that was interrupted.
+        """
+        # Listed before the write, which conflicts if a lease has taken the reservation since it was read.
+        # So no block that such a lease creates is among these.
+        blocks = self._read_blocks(held)
+
+        # The addresses go first. The controller would recreate the block of an address that is still listed.
+        cleared = held.with_holders(held.holders).with_addresses(()).write(self._cluster)
+        if cleared:
+            for block in list(blocks.blocks.values()):
+                blocks.give_back(block)
+        return cleared
 
     def _hold_again(self, name: str, found: Reservation | None, lease: str, answer: AssignedAddresses) -> None:
         """A pod here has the addresses, but etcd went back in time, or the node was declared out of service."""

@@ -18,7 +18,7 @@ from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool._entry_watch import EntryWatch, Interest, Reading
 from dragoman_addresses.pool._ip_pools import IpPool, IpPoolReader, container_id, plain_subnets, range_name
 from dragoman_addresses.pool._overlapping import API_VERSION, OverlappingReservation, OverlappingReservations
-from dragoman_addresses.pool._reservations import find_pod
+from dragoman_addresses.pool._pods import find_pod
 from dragoman_addresses.pool.blocks import holder_label
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, Problem, api_path

@@ -15,10 +15,12 @@ from dragoman_addresses.pool import _ipam_claims, _known
 from dragoman_addresses.pool._guests import GuestLink
 from dragoman_addresses.pool._identity import Identity, identify
 from dragoman_addresses.pool._ip_pools import IpPoolReader, container_id
+from dragoman_addresses.pool._pods import StartingPods
 from dragoman_addresses.pool._requested import requested
 from dragoman_addresses.pool._reservations import MACHINE_INSTANCE, STATE_KEY
 from dragoman_addresses.pool._stable import Choices, CrdOutdated, StableAddresses
 from dragoman_addresses.pool._waiting import AddressUnavailable, Exhausted, Waiters
+from dragoman_addresses.pool._warning_checks import WarningChecks
 from dragoman_addresses.pool._whereabouts import Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
@@ -120,6 +122,8 @@ class _Session:
         self._unrecorded = known.unrecorded
         ip_pools = IpPoolReader(cluster, container_id(context.driver_name, context.node_name))
         self._stable = StableAddresses(context, cluster, known, ip_pools)
+        self._pods = StartingPods(cluster)
+        self._warning_checks = WarningChecks(context.logger)
         self._report_problems = context.report_problems
         self._problems: list[Problem] = []
         self._lock = threading.Lock()
@@ -138,16 +142,17 @@ class _Session:
         threading.Thread(target=self._run, name="dragoman address blocks", daemon=True).start()
 
     def assign(self, request: AssignAddresses, timeout: float) -> AssignedAddresses:
-        guest = GuestLink.find(self._context, self._cluster, request)
+        # An error fails the claim: a guest that was taken for an ordinary pod would lose its reservation.
+        guest = GuestLink.find(self._context, self._cluster, self._pods, request)
         assigned = self._wait_for_addresses(request, guest, timeout)
         if guest:
-            guest.warn_unless_kept(assigned)
+            self._warning_checks.add(request, functools.partial(guest.warn_unless_kept, assigned))
         return assigned
 
     def _wait_for_addresses(
         self, request: AssignAddresses, guest: GuestLink | None, timeout: float
     ) -> AssignedAddresses:
-        identity = functools.cache(lambda: identify(self._cluster, request, self._driver))
+        identity = functools.cache(lambda: identify(self._cluster, self._pods, request, self._driver))
         all_pools = functools.cache(self._cache.all_pools)
         attempt = functools.partial(self._assign, request, identity, guest, all_pools)
         deadline = time.monotonic() + _SHUTDOWN_WAIT
@@ -244,6 +249,7 @@ class _Session:
     def close(self) -> None:
         self._closed.set()
         self._stable.close()
+        self._warning_checks.close()
         self._wakeup.set()
         with self._lock:  # waits for a request in flight
             self._cache.close()

@@ -1,0 +1,82 @@
+"""Reads pods. A read that decides a release or a migration uses ``find_pod``, which never answers from memory."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import Future
+from http import HTTPStatus
+from typing import NamedTuple
+
+from dragoman_addresses.pool._reservations import Holder, find
+from dragoman_hookspecs import ApiRefused, AssignAddresses, Cluster, JsonObject, api_path, rules
+
+_NAMESPACES = "/api/v1/namespaces"
+_PREPARE_SECONDS = 45.0
+"""The kubelet's timeout for preparing the claims of a pod."""
+
+
+def find_pod(cluster: Cluster, namespace: str, name: str) -> JsonObject | None:
+    """Return a pod that has not ended. Raises ``DragomanError``."""
+    if rules.dns_subdomain(name):
+        return None  # No pod can have that name.
+
+    try:
+        # While its cache of pods fills, an API server refuses lists with 429, but answers a get.
+        pod = find(cluster, api_path(_NAMESPACES, namespace, "pods", name))
+    except ApiRefused as error:
+        if error.status != HTTPStatus.FORBIDDEN:
+            raise
+        # RBAC rules from before 0.1.6 allow only list.
+        pod = next(iter(cluster.list(api_path(_NAMESPACES, namespace, "pods", fields={"metadata.name": name}))), None)
+
+    return None if pod is None or has_ended(pod) else pod
+
+
+def has_ended(pod: JsonObject) -> bool:
+    """Return whether no kubelet will start the pod again."""
+    return (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
+
+
+def has_pod(cluster: Cluster, namespace: str, holder: Holder) -> bool:
+    """Return whether the holder's pod still exists, so that its kubelet may run it. Raises ``DragomanError``."""
+    pod = find_pod(cluster, namespace, holder.pod)
+    return pod is not None and pod["metadata"]["uid"] == holder.pod_uid
+
+
+class _Read(NamedTuple):
+    result: Future[JsonObject | None]
+    started_at: float
+
+
+class StartingPods:
+    """Reads a pod once for all the devices that are prepared for it, to learn what owns the pod. Thread-safe."""
+
+    def __init__(self, cluster: Cluster, clock: Callable[[], float] = time.monotonic) -> None:
+        self._cluster = cluster
+        self._clock = clock
+        self._lock = threading.Lock()
+        self._reads: dict[str, _Read] = {}
+        """By pod UID."""
+
+    def find(self, request: AssignAddresses) -> JsonObject | None:
+        """Return the pod that the request names, like ``find_pod``. Raises ``DragomanError``.
+
+        Callers that arrive during a read share its result or its error. An error is not kept for later callers.
+        """
+        now = self._clock()
+        own_read = _Read(Future(), now)
+        with self._lock:
+            self._reads = {uid: read for uid, read in self._reads.items() if now - read.started_at < _PREPARE_SECONDS}
+            read = self._reads.setdefault(request.pod_uid, own_read)
+
+        if read is own_read:
+            try:
+                read.result.set_result(find_pod(self._cluster, request.allocation.claim_namespace, request.pod_name))
+            except BaseException as error:  # noqa: BLE001 - raised below, in every caller
+                with self._lock:
+                    self._reads.pop(request.pod_uid, None)
+                read.result.set_exception(error)
+
+        return read.result.result()
