@@ -81,10 +81,11 @@ def _read(path: Path) -> _File:
     with contextlib.suppress(ValueError):
         return _File(path, json.loads(data) or {})
     try:
-        return _File(path, next(yaml.safe_load_all(data), None) or {})
+        document = next(yaml.safe_load_all(data), None)
     except yaml.MarkedYAMLError as error:
         line = f" at line {error.problem_mark.line + 1}" if error.problem_mark else ""
         raise AccessError(f"the kubeconfig cannot be read: {path} is not valid YAML{line}") from None
+    return _File(path, document or {})
 
 
 def _select(files: Sequence[_File], name: str | None) -> Context:
