@@ -78,7 +78,7 @@ spec:
         {{- merge (include "dragoman.selector" (list . "agent") | fromYaml) $agent.podLabels | toYaml | nindent 8 }}
       annotations:
         # Covers the settings that need a restart. The agent reloads the others.
-        checksum/settings: {{ omit $settings "deviceManagerConfigs" "pluginConfigs" "pools" "singleCdiSpec" "logging" "monitoring" | toJson | sha256sum }}
+        checksum/settings: {{ omit $settings "deviceManagerConfigs" "pluginConfigs" "pools" "interleaveDevices" "singleCdiSpec" "logging" "monitoring" | toJson | sha256sum }}
         {{- with mergeOverwrite $annotations ($agent.podAnnotations | default dict) }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

@@ -57,6 +57,7 @@ EDITS = {
         "draRegistrationMaxAttempts": 3,
         "pluginConfigs": {"rdma": {"enabled": False}},
         "pools": [],
+        "interleaveDevices": True,
         "singleCdiSpec": True,
         "inventory": {"interval": 90},
         "limits": {"start": 90},

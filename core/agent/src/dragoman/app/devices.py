@@ -123,5 +123,11 @@ class NodeDevices:
         now, labels, placement = self._live.now, self.facts.labels, self._live.placement()
         own = placement.pools if placement else None
         return Publishing(
-            node=now.node, driver=now.driver_name, pools=now.pools, server=self._server, labels=labels, own_pools=own
+            node=now.node,
+            driver=now.driver_name,
+            pools=now.pools,
+            interleave=now.interleave_devices,
+            server=self._server,
+            labels=labels,
+            own_pools=own,
         )

@@ -17,7 +17,17 @@ from dragoman.model.devices.pools import PoolConfig
 from dragoman_hookspecs import HOST_ONLY, json_key
 from dragoman_hookspecs.values import Format, Seconds, one_of
 
-LIVE = frozenset({"device_manager_configs", "plugin_configs", "pools", "single_cdi_spec", "logging", "monitoring"})
+LIVE = frozenset(
+    {
+        "device_manager_configs",
+        "plugin_configs",
+        "pools",
+        "interleave_devices",
+        "single_cdi_spec",
+        "logging",
+        "monitoring",
+    }
+)
 """Fields that a running agent applies at once; the others keep their value until it restarts."""
 
 Section = Mapping[str, Any]
@@ -228,6 +238,11 @@ class Settings:
     """Distributions or entry points that are never imported. ``builtin.NAME`` is a built-in, ``builtin`` all."""
     pools: tuple[PoolConfig, ...] = ()
     """Which devices are published, under which ``pool`` attribute. Without pools, every device is published."""
+    interleave_devices: bool = False
+    """Publish the devices of different resources, entries and pools in turns instead of by name, which saves the
+    scheduler most of its work for a pod with many VFs. A selector without ``has()`` can then fail on a device that it
+    never met before. A request for two devices from several pools or entries gets two cards where it got one, unless
+    the claim has a ``matchAttribute`` constraint."""
     single_cdi_spec: bool = True
     """Give new links one CDI spec instead of three, which saves the runtime work when many pods start."""
     paths: Paths = field(default_factory=Paths, metadata=HOST_ONLY)

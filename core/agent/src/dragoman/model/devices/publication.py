@@ -13,6 +13,7 @@ from dragoman.model.devices.pools import PoolConfig, assign
 from dragoman.model.slices.attributes import with_core_attributes
 from dragoman.model.slices.fitting import fit_counter_sets, fit_device
 from dragoman.model.slices.limits import Server, SliceWarning, WarningKind, is_qualified_name
+from dragoman.model.slices.order import Interleaving
 from dragoman.model.slices.slice import Placed, PoolSpec, split
 from dragoman_hookspecs import CounterSet, Device, Taint
 
@@ -60,6 +61,7 @@ class Publishing:
     node: str
     driver: str
     pools: Sequence[PoolConfig] = ()
+    interleave: bool = False
     server: Server = field(default_factory=Server)
     labels: Mapping[str, str] = field(default_factory=dict)
     own_pools: Callable[[Device, str], Sequence[PoolConfig]] | None = None
@@ -106,9 +108,8 @@ def publication(
         decisions = _amended(decisions, amend)
     placed = [build.place(decision) for decision in decisions if not decision.refusal]
     sets = [item for of_manager in build.sets.values() for item in of_manager.values()]
-    return Publication(
-        pool=split(rules.node, placed, sets), decisions=tuple(decisions), warnings=tuple(sorted(set(build.warnings)))
-    )
+    pool = split(rules.node, placed, sets, Interleaving(rules.driver) if rules.interleave else None)
+    return Publication(pool=pool, decisions=tuple(decisions), warnings=tuple(sorted(set(build.warnings))))
 
 
 def _amended(decisions: Sequence[Decision], amend: Amend) -> list[Decision]:

@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
+from dragoman.model.slices.order import Interleaving
 from dragoman_hookspecs import CounterSet, Device
 
 DEVICES_PER_SLICE = 128
@@ -51,28 +52,35 @@ class Placed:
     partition_type: str | None = None
 
 
-def split(name: str, devices: Iterable[Placed], counter_sets: Iterable[CounterSet] = ()) -> PoolSpec:
+def split(
+    name: str,
+    devices: Iterable[Placed],
+    counter_sets: Iterable[CounterSet] = (),
+    interleaving: Interleaving | None = None,
+) -> PoolSpec:
     """Spread a pool over slices within the limits of the API; without devices there is none.
 
     The result depends neither on the order of the arguments nor on an earlier split, so a restarted agent finds what
     it wrote. Adding, changing or removing a device changes one slice, unless the number of slices doubles or halves.
+    Without ``interleaving``, each slice lists its devices by name.
     """
     ordered = sorted(devices, key=lambda placed: placed.device.name)
     sets = sorted(counter_sets, key=lambda item: item.name)
     slices = [SliceSpec(counter_sets=tuple(chunk)) for chunk in _chunks(sets, COUNTER_SETS_PER_SLICE)]
     for partition_type in sorted({placed.partition_type for placed in ordered}, key=lambda key: key or ""):
         group = [placed.device for placed in ordered if placed.partition_type == partition_type]
-        slices += [
-            SliceSpec(devices=tuple(bucket), partition_type_attribute=partition_type) for bucket in _buckets(group)
-        ]
+        for bucket in _buckets(group, interleaving):
+            listed = interleaving.reorder(bucket) if interleaving else bucket
+            slices.append(SliceSpec(devices=tuple(listed), partition_type_attribute=partition_type))
     return PoolSpec(name=name, slices=tuple(slices) if ordered else ())
 
 
-def _buckets(devices: Sequence[Device]) -> Sequence[Sequence[Device]]:
+def _buckets(devices: Sequence[Device], interleaving: Interleaving | None) -> Sequence[Sequence[Device]]:
     """Distribute devices by a hash of their names. In name order, one new device would shift every later slice."""
     if len(devices) <= _MAX_DEVICES:
         return [devices]
-    hashes = [int.from_bytes(hashlib.sha256(device.name.encode()).digest()) for device in devices]
+    # The hash 0 is in the first bucket for any number of buckets.
+    hashes = [0 if interleaving and interleaving.goes_first(device) else _hash(device.name) for device in devices]
     count = 2
     while len(devices) > count * _AVERAGE_DEVICES or max(Counter(h % count for h in hashes).values()) > _MAX_DEVICES:
         count *= 2
@@ -80,6 +88,10 @@ def _buckets(devices: Sequence[Device]) -> Sequence[Sequence[Device]]:
     for device, number in zip(devices, hashes, strict=True):
         buckets[number % count].append(device)
     return buckets
+
+
+def _hash(name: str) -> int:
+    return int.from_bytes(hashlib.sha256(name.encode()).digest())
 
 
 def _chunks(items: Sequence[CounterSet], size: int) -> Iterable[Sequence[CounterSet]]:
