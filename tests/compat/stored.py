@@ -60,15 +60,19 @@ RELEASES = (
     Release("f5d1af59", devices=11, links=10),
     Release("0a05fd91", devices=11, links=10),
     Release("1fecc2ae", devices=11, links=10),
+    Release("b2809ea5", devices=11, links=10),
 )
 SINCE_0_1_1, SINCE_0_1_2, SINCE_0_1_3 = RELEASES[1:], RELEASES[2:], RELEASES[3:]
+SINCE_0_1_4, SINCE_0_1_5 = RELEASES[4:], RELEASES[5:]
 POLICIES = tuple(Release(f"{release}/policy", devices=7, links=7) for release in SINCE_0_1_2)
 """The nodes of ``recorders/policy.py``."""
 WITH_OPTIONS = tuple(Release(f"{release}/options", devices=2, links=2) for release in SINCE_0_1_3)
 TRAFFIC_CLASSES = tuple(Release(f"{release}/rdma", devices=1, links=1) for release in SINCE_0_1_3)
 """The nodes of ``recorders/options.py``."""
-NETWORKS = (Release("1fecc2ae/networks", devices=7, links=6),)
+NETWORKS = tuple(Release(f"{release}/networks", devices=7, links=6) for release in SINCE_0_1_4)
 """The nodes of ``recorders/networks.py``."""
+GUESTS = tuple(Release(f"{release}/guests", devices=2, links=2) for release in SINCE_0_1_5)
+"""The nodes of ``recorders/guests.py``."""
 
 
 def with_uid_of(body):

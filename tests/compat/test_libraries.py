@@ -13,6 +13,7 @@ from packaging.specifiers import SpecifierSet
 
 from tests.compat.names import listing
 from tests.compat.signatures import parameters, require_all_distributions, resolve
+from tests.compat.stored import RELEASES
 
 RELEASED = Path(__file__).parent / "released"
 
@@ -37,10 +38,7 @@ def test_a_recording_that_lacks_a_distribution_is_refused():
         require_all_distributions(line for line in recorded if not line.startswith("dragoman_kit"))
 
 
-@pytest.mark.parametrize(
-    "file",
-    ["api.txt", "14ee1fc/api.txt", "cd141498/api.txt", "f5d1af59/api.txt", "0a05fd91/api.txt", "1fecc2ae/api.txt"],
-)
+@pytest.mark.parametrize("file", ["api.txt", *(f"{release}/api.txt" for release in RELEASES)])
 def test_every_released_name_exists_and_takes_the_released_arguments(file):
     broken = []
     for path, *old in map(str.split, (RELEASED / file).read_text().splitlines()):
@@ -87,9 +85,9 @@ def test_the_kit_keeps_the_private_names_of_agents_that_accept_any_later_kit(mod
     assert all(resolve(f"dragoman_kit.{module}:{name}") for name in names.split())
 
 
-@pytest.mark.parametrize("release", ["14ee1fc", "cd141498", "f5d1af59", "0a05fd91", "1fecc2ae"])
+@pytest.mark.parametrize("release", RELEASES, ids=str)
 def test_every_released_setting_parameter_field_metric_chart_value_command_and_flag_exists(release):
-    assert set((RELEASED / release / "names.txt").read_text().splitlines()) - listing() == set()
+    assert set(release.path("names.txt").read_text().splitlines()) - listing() == set()
 
 
 @pytest.mark.parametrize("library", ["hookspecs", "kit", "testkit", "allocator"])

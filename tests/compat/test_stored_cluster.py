@@ -18,7 +18,8 @@ from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests import forks
 from tests.compat.recorders import KINDS
-from tests.compat.stored import POLICIES, SINCE_0_1_1, SINCE_0_1_2, records, restore
+from tests.compat.recorders.guests import launcher_pod
+from tests.compat.stored import GUESTS, POLICIES, SINCE_0_1_1, SINCE_0_1_2, records, restore
 from tests.e2e import objects
 
 pytestmark = pytest.mark.variation
@@ -152,6 +153,30 @@ async def test_a_migration_ends_and_the_next_gets_the_addresses_of_the_ipam_clai
     await asyncio.to_thread(second.release, lease)
     api.delete("ipamclaims", "web.lan", "default")
     await api.until(lambda: reservation["metadata"]["uid"] not in uids(api, "addressreservations"), 60)
+
+
+@pytest.mark.parametrize("stored", GUESTS, ids=str)
+async def test_a_guest_without_an_ipam_claim_migrates_again_and_its_addresses_return_with_its_last_pod(
+    api, stored, start_controller, start_provider
+):
+    source, target = (records(stored.node)[name] for name in ("source", "target"))
+    reservation = stored.one("AddressReservation")
+    await start_controller()
+
+    first = await start_provider("sandbox", lease_of(source), lease_of(target))
+    await asyncio.to_thread(first.release, lease_of(source))
+    await api.until(lambda: "source" not in str(current(api, reservation)["spec"]), 120)
+
+    pod = api.create(launcher_pod("next", is_target=True))
+    second = await start_provider("other")
+    lease = await asyncio.to_thread(
+        second.assign, request_like(source, pod_name="next", pod_uid=pod["metadata"]["uid"])
+    )
+    assert (lease.assigned.addresses, lease.assigned.shared) == (target.attached.ips, True)
+
+    await asyncio.to_thread(first.release, lease_of(target))
+    await asyncio.to_thread(second.release, lease)
+    await api.until(lambda: not api.list("addressreservations"), 60)
 
 
 @pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)

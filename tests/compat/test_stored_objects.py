@@ -19,13 +19,24 @@ from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
 from dragoman_kit.causes import NodeCauses, NodeChain
 from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.integration.conftest import api  # noqa: F401 - a fixture
-from tests.compat.stored import NETWORKS, POLICIES, RELEASES, SINCE_0_1_1, SINCE_0_1_2, SINCE_0_1_3, opened, records
+from tests.compat.stored import (
+    GUESTS,
+    NETWORKS,
+    POLICIES,
+    RELEASES,
+    SINCE_0_1_1,
+    SINCE_0_1_2,
+    SINCE_0_1_3,
+    SINCE_0_1_5,
+    opened,
+    records,
+)
 from tests.objects.addresses import NODES, node_object
 
 CRDS = Path(__file__).parents[2] / "deploy/crds"
 
 
-@pytest.mark.parametrize("stored", RELEASES + POLICIES + NETWORKS, ids=str)
+@pytest.mark.parametrize("stored", RELEASES + POLICIES + NETWORKS + GUESTS, ids=str)
 def test_each_is_valid_under_todays_crd(stored):
     """CEL rules are not evaluated. A field that the API server would prune is missed by the listing of names."""
     for body in (each for each in stored.objects if each["apiVersion"].startswith("dragoman.dev/")):
@@ -110,3 +121,8 @@ def test_the_reports_chain_is_read(stored):
     chain = NodeChain.of(stored.one("NodeReport")["status"])
     assert chain.first_failure(["netdev"], pools=["fast"]) is None
     assert chain.first_failure(["sr-iov"]).reason == "NotConfigured"
+
+
+@pytest.mark.parametrize("stored", SINCE_0_1_5, ids=str)
+def test_the_reports_chain_shows_that_the_agent_runs_in_a_pod(stored):
+    assert NodeChain.of(stored.one("NodeReport")["status"]).in_pod

@@ -1,0 +1,52 @@
+"""Write what a migrating guest without an IPAMClaim stores to ``recorded/``."""
+
+import pytest
+
+from dragoman.kubelet.environment import prepare_environment
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests.compat.recorders import KINDS, OUTPUT, PLURALS, save_node
+from tests.e2e import objects
+from tests.e2e.workplace import workplace
+from tests.objects.addresses import address_pool
+
+INSTANCE = {
+    "apiVersion": "kubevirt.io/v1",
+    "kind": "VirtualMachineInstance",
+    "name": "web",
+    "uid": "22222222-2222-4222-8222-222222222222",
+    "controller": True,
+}
+PARAMETERS = {"podIfName": "net1", "addressFrom": {"pool": "guests"}}
+
+prepare_environment()
+
+
+def launcher_pod(name, *, is_target):
+    pod = objects.pod(name, templates={"nic": "guest"})
+    pod["metadata"]["ownerReferences"] = [INSTANCE]
+    if is_target:
+        pod["metadata"]["labels"] = {"kubevirt.io/migrationJobUID": name}
+    return pod
+
+
+@pytest.mark.asyncio(loop_scope="session")
+async def test_record():
+    async with workplace() as make:
+        trial = await make(api=ApiServer(extra=KINDS))
+        trial.offer_uplink()
+        await trial.start()
+        trial.apply(
+            address_pool("guests", {"cidr": "198.18.4.0/24"}, {"cidr": "2001:db8:4::/64"}),
+            objects.device_class("guest", objects.manager_is("macvlan"), PARAMETERS),
+            objects.template("guest", objects.devices([objects.request(device_class_name="guest")])),
+        )
+
+        # In the middle of a migration, the reservation has both holders.
+        for name in ("source", "target"):
+            trial.apply(launcher_pod(name, is_target=name == "target"))
+            await trial.running(name)
+        await trial.attached("source", "target")
+        await trial.settled()
+
+        await trial.agent.kill()
+        save_node(trial, OUTPUT / "guests", PLURALS)
