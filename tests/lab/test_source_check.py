@@ -13,7 +13,7 @@ from tests.lab.sriov import vfs
 from tests.policy import frames
 from tests.policy.frames import arrivals, packet_socket, passing, qdisc_bypass, xdp_socket
 
-pytestmark = [pytest.mark.extended, needs(EGRESS_HOOK)]
+pytestmark = needs(EGRESS_HOOK)
 
 WIRE = "/run/netns/peer", "virt0"
 OWN4, OWN6 = bonded.ADDRESS, "2001:db8::9"
@@ -56,10 +56,20 @@ def xdp_then_last_frame(link, sent):
     packet_socket(link, sent[-1:])
 
 
+def wait_for_short_arp_request(link, mac):
+    """Send from the node without padding, as arping does. Some kernels then hide the link header from nftables."""
+    request = b"\xff" * 6 + frames.mac(mac) + frames.arp(mac, "203.0.113.8", operation=1)
+    with frames.capture(*WIRE) as listener:
+        packet_socket(link, [request])
+        while not listener.recv(2048).startswith(request):
+            pass
+
+
 def start(lab, **parameters):
     lab.start_pod("app", {"podIfName": "net1", "addresses": ADDRESSES, **parameters}, objects.request("net", "checked"))
 
 
+@pytest.mark.extended
 async def test_ipvlan_which_has_its_parents_mac(lab):
     await lab.offer(deviceManagerConfigs={"ipvlan": {"ifaces": [{"parentIfName": "virt1", "shared": True}]}})
     start(lab)
@@ -79,10 +89,16 @@ async def test_a_vlan_link_is_also_checked_at_its_parent_whose_other_traffic_pas
     await assert_checked(lab, "net1")
     assert await misjudged(lab, "net1", xdp_then_last_frame) <= passing(frames.catalogue(frames.OTHER_MAC, OWN4, OWN6))
     assert await lab.pings(None, "198.51.100.1")
+
+    await lab.sh("ip link add v8 up link virt1 type vlan id 8")
+    await asyncio.to_thread(wait_for_short_arp_request, "v8", await mac_of(lab, "net1"))
+    await lab.sh("ip link delete v8")
+
     await lab.end("app")
     assert "dragoman_source" not in await lab.sh("nft list tables")
 
 
+@pytest.mark.extended
 async def test_a_vf_is_checked_and_one_under_vfio_is_refused(lab):
     await asyncio.to_thread(vfs.create, 2)
     await lab.offer(vfs.FIRST, deviceManagerConfigs=vfs.section())
@@ -93,6 +109,7 @@ async def test_a_vf_is_checked_and_one_under_vfio_is_refused(lab):
     assert lab.phase("dpdk") != "Running"
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("demanded", [DEMAND, {"device_class": "checked"}], ids=["of the bond", "of all its links"])
 async def test_a_bond_and_its_members_also_after_a_failover_without_the_agent(lab, demanded):
     await bonded.offer_vfs(lab)
@@ -112,6 +129,7 @@ async def both_are_usable(lab):
     return len(await bonded.members(lab)) == 2
 
 
+@pytest.mark.extended
 async def test_lacp_is_sent_from_the_mac_that_a_member_had_before_it_joined(lab):
     def senders(listener):
         found = set()

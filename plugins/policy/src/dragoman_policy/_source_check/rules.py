@@ -98,12 +98,27 @@ class _Compiler:
         self._sources = [*self._held, *map(ip_network, allowed.routed)]
         tagged = [] if vlan is None else [*self._is(-6, 2, _DOT1Q), *self._is(-4, 2, vlan, mask=0xFFF)]
         self._add(ENTRY, "from the pod", *tagged, _goto("frame"))
+        if vlan is not None:
+            self._refuse_hidden_tag()
         self._frame()
         self._arp(awaits_lease=own.awaits_lease)
         self._ipv4()
         self._ipv6()
         self._extensions()
         self._icmpv6()
+
+    def _refuse_hidden_tag(self) -> None:
+        """Drop the frames from AF_XDP sockets whose tag the rules cannot read.
+
+        Newer kernels give such a frame a link header of length 0. Every comparison with that header is then false, so
+        the frame looks like the traffic of another VLAN. Nothing else shows which link has sent it, so this also drops
+        the AF_XDP frames of the parent's other VLAN and macvlan links, and no pod's counter is charged with them.
+        """
+        # A short frame from a packet socket can lack the header too, such as an ARP request on another VLAN link.
+        # It has a noted protocol, and the rules in a checked pod have already dropped it.
+        from_xdp_socket = match(meta("protocol"), 0)
+        any_first_byte = [self._is(-self._start, 1, 0, operator=operator) for operator in ("==", "!=")]
+        self._add(ENTRY, "hidden tag", from_xdp_socket, self._require("link_header", any_first_byte, None))
 
     def _frame(self) -> None:
         self._add("frame", "source MAC", self._require_mac("source_mac", 6 - self._start, Reason.MAC))
