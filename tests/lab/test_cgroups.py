@@ -8,12 +8,14 @@ from pathlib import Path
 
 import pytest
 
+from tests.cluster.harness.programs import cache
 from tests.lab.hardware import sh
 
 pytestmark = pytest.mark.extended
 
 ROOT = Path("/sys/fs/cgroup")
 CALLER = ROOT / "caller"
+NEW_TMP = "/run/new-tmp"
 CONTROLLERS = {"cpu", "cpuset", "hugetlb", "memory", "pids"}
 """Without one of them, a kubelet does not start."""
 
@@ -43,11 +45,25 @@ def _as_under_systemd():
     sh(f"echo -io -{' -'.join(CONTROLLERS)} >{ROOT}/cgroup.subtree_control")
 
 
+def replace_tmp():
+    """Return a script that mounts a tmpfs at /tmp, since containerd cannot stack its overlays on the guest's.
+
+    The checkout, the Python environment and the cache stay visible if they are in /tmp.
+    """
+    needed = [Path(path).resolve() for path in (__file__, sys.prefix, sys.executable, cache.home(), *sys.path)]
+    names = {path.parts[2] for path in needed if Path("/tmp") in path.parents and path.exists()}
+
+    commands = [f"mkdir -p {NEW_TMP}", f"mount -t tmpfs tmpfs {NEW_TMP}"]
+    for name in map(shlex.quote, sorted(names)):
+        commands += [f"mkdir {NEW_TMP}/{name}", f"mount --bind /tmp/{name} {NEW_TMP}/{name}"]
+    commands.append(f"mount --rbind {NEW_TMP} /tmp")
+    return "; ".join(commands)
+
+
 @pytest.mark.parametrize("enter", ["", AS_A_CONTAINER], ids=["on the machine", "in a container"])
 def test_a_container_gets_every_controller_and_the_machine_keeps_its_mount_options(enter):
     python = ["env", f"PYTHONPATH={os.pathsep.join(sys.path)}", sys.executable, "-c", RUN_A_CONTAINER]
-    # containerd cannot stack its overlays on the guest's.
-    script = f"mount -t tmpfs tmpfs /tmp; echo $$ >{CALLER}/cgroup.procs; {enter} {shlex.join(python)}"
+    script = f"{replace_tmp()}; echo $$ >{CALLER}/cgroup.procs; {enter} {shlex.join(python)}"
     found = json.loads(sh(f"unshare --mount sh -ec {shlex.quote(script)}"))
     assert found["parent"] == f"/{found['node']}"
     assert set(found["controllers"]) >= CONTROLLERS
