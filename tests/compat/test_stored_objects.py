@@ -27,7 +27,6 @@ from tests.compat.stored import (
     SINCE_0_1_1,
     SINCE_0_1_2,
     SINCE_0_1_3,
-    SINCE_0_1_5,
     opened,
     records,
 )
@@ -121,8 +120,3 @@ def test_the_reports_chain_is_read(stored):
     chain = NodeChain.of(stored.one("NodeReport")["status"])
     assert chain.first_failure(["netdev"], pools=["fast"]) is None
     assert chain.first_failure(["sr-iov"]).reason == "NotConfigured"
-
-
-@pytest.mark.parametrize("stored", SINCE_0_1_5, ids=str)
-def test_the_reports_chain_shows_that_the_agent_runs_in_a_pod(stored):
-    assert NodeChain.of(stored.one("NodeReport")["status"]).in_pod

@@ -51,6 +51,15 @@ async def requests_in(seconds, api, clock, write):
     return len(api.requests) - before
 
 
+@pytest.mark.parametrize("in_pod", [True, False])
+async def test_the_report_shows_whether_the_agent_runs_in_a_pod_under_the_key_of_the_crd(api, agent, in_pod):
+    diagnosis = diagnose(ManagerFacts(plugins=(), sections={}, in_pod=in_pod), Pools(), Pools())
+
+    await agent("a").write([], diagnosis=diagnosis)
+
+    assert status(api)["chain"]["inPod"] is in_pod
+
+
 async def test_a_report_that_a_restore_has_undone_is_written_once_within_a_minute(api, clock, agent):
     writer = agent("a")
     await writer.write([])

@@ -100,8 +100,7 @@ class NodeReportWriter:
             )
             body = msgspec.to_builtins(causes) | msgspec.to_builtins(status)
             if chain:
-                # A merge patch would keep the old value of a field that is left out for having its default.
-                body |= {"chain": msgspec.to_builtins(msgspec.structs.asdict(chain)), "chainTime": body["renewTime"]}
+                body |= {"chain": _with_defaults(chain), "chainTime": body["renewTime"]}
             if await self._send(body, report):
                 self._conditions, self._causes, self._chain = conditions, causes, chain
 
@@ -170,6 +169,12 @@ async def report_exit(settings: Settings, error: DragomanError, driver: str = ""
 
 def _reasons(problems: Sequence[ProblemView]) -> set[str]:
     return {problem.reason for problem in problems}
+
+
+def _with_defaults(chain: NodeChain) -> JsonObject:
+    """Encode every field. A merge patch would keep the old value of one that is left out for having its default."""
+    fields = msgspec.structs.fields(chain)
+    return {field.encode_name: msgspec.to_builtins(getattr(chain, field.name)) for field in fields}
 
 
 def _outline(chain: NodeChain | None) -> object:
