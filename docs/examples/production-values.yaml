@@ -4,6 +4,7 @@ image:
 host:
   preset: standard                 # or crio, openshift, gke, k0s, k3s, rke2, microk8s
 settings:
+  interleaveDevices: true
   deviceManagerConfigs:
     macvlan:
       ifaces:
