@@ -47,7 +47,10 @@ AREAS = {
             "plugins/addresses/tests/pool",
             *(
                 f"plugins/addresses/tests/integration/test_{name}.py"
-                for name in ("beside_whereabouts", "full_pool", "holders", "identity", "ipam_claims", "reads", "stable")
+                for name in (
+                    *("beside_whereabouts", "full_pool", "guests", "holders", "identity", "ipam_claims"),
+                    *("pod_reads", "reads", "stable"),
+                )
             ),
         ),
         # Half are the background threads' intervals, wake-ups and retries. Most others only save a request.

@@ -105,7 +105,7 @@ class _PodWarnings:
 
     async def _read(self, sandbox: Sandbox) -> JsonObject | None:
         """Return the sandbox's pod, or None if it is gone. Retries until the API server answers."""
-        # The agent may list pods, but not get one.
+        # RBAC rules from before 0.1.6 allow list on pods, but not get.
         path = api_path("/api/v1/namespaces", sandbox.pod_namespace, "pods")
         fields = {"spec.nodeName": self._agent.live.now.node, "metadata.name": sandbox.pod_name}
         backoff = Backoff(1.0, 300.0)

@@ -1,0 +1,132 @@
+"""The agent's requests to the API server that the start of a pod waits for.
+
+Each of them is one more way for an overloaded server to hold every such pod back. So a change that needs a further
+request has to add it to ``WAITS_FOR``. Send it in the background instead if the pod can start without the answer.
+
+The server answers only the requests in the table, and leaves all others open.
+"""
+
+import asyncio
+import sys
+from collections import Counter
+
+import pytest
+
+from dragoman_kit.commands.manifests import Manifest
+from dragoman_multus._migration.convert import Options, convert
+from tests.e2e import objects
+from tests.e2e.setups import multus
+from tests.e2e.trial import UPLINK
+from tests.objects.addresses import address_pool
+
+pytestmark = pytest.mark.variation
+
+CLAIM = {("get", "resourceclaims"): 1}
+FIRST_ADDRESS_OF_POOL = {
+    ("get", "pods"): 1,  # Is it a virtual machine?
+    ("get", "addresspools"): 1,
+    ("list", "addresspools"): 1,  # only until the controller has accepted the pool
+    ("list", "addressblocks"): 3,  # the node's own, and the neighbours of a new block before and after its creation
+    ("create", "addressblocks"): 1,
+}
+WHEREABOUTS_RANGE = {("get", "ippools"): 1}  # a list, which this server counts as a get because it lacks the kind
+NETWORK_STATUS = {("apply", "pods/status"): 1}
+WAITS_FOR = {
+    "no claim": {},
+    "static address": CLAIM,
+    "pool": CLAIM | FIRST_ADDRESS_OF_POOL,
+    "CNI plugin": CLAIM,
+    "annotation": CLAIM | FIRST_ADDRESS_OF_POOL | WHEREABOUTS_RANGE | NETWORK_STATUS,
+}
+"""For the first such pod on a node: how many requests of each verb and resource."""
+
+PATH_PARTS = {"pods/status": "/pods/web/status"}
+REQUEST_TIMEOUT = 10.0
+"""The agent's timeout. A pod that takes this long may have waited for a request whose error is ignored."""
+IPAM_PLUGIN = """#!/bin/sh\ncat >/dev/null\necho '{"ips": [{"address": "192.0.2.9/24"}]}'\n"""
+
+
+def manifests(kind):
+    """Return the objects of a network, and last the pod ``web`` that uses it."""
+    match kind:
+        case "no claim":
+            return [objects.pod("web")]
+        case "static address":
+            return with_claim({"addresses": ["192.0.2.9/24"]})
+        case "pool":
+            return [address_pool("lan", "192.0.2.0/24"), *with_claim({"addressFrom": {"pool": "lan"}})]
+        case "CNI plugin":
+            return with_claim({"addressFrom": {"cni": "lan"}})
+        case "annotation":
+            plugin = {"type": "macvlan", "master": UPLINK, "ipam": {"type": "whereabouts", "range": "192.0.2.0/24"}}
+            written = [Manifest("file", body) for body in (multus.definition("web", plugin), multus.pod("web"))]
+            converted = [body for result in convert(written, Options(driver=objects.DRIVER)) for body in result.objects]
+            return sorted(converted, key=lambda body: body["kind"] == "Pod")
+
+
+def with_claim(parameters):
+    spec = objects.devices([objects.request()], [objects.config(parameters)])
+    return [objects.template("web", spec), objects.pod("web", templates={"nic": "web"})]
+
+
+async def start_node(make_trial, folder, network):
+    binary = folder / "ipam"
+    binary.write_text(IPAM_PLUGIN)
+    binary.chmod(0o755)
+    trial = await make_trial(pluginConfigs={"cniIpam": {"networks": [{"name": "lan", "binary": str(binary)}]}})
+    trial.apply(*network)
+    await trial.start()
+
+    # Once a pod with a link runs, the agent has all that it reads only at its own start.
+    trial.start_pod("earlier", request=objects.request("net", "dummy"))
+    await trial.running("earlier")
+    await trial.attached("earlier")
+    await trial.settled()
+    return trial
+
+
+def answer_only(trial, requests):
+    for (verb, resource), count in requests.items():
+        trial.api.faults.spare(verb=verb, path=PATH_PARTS.get(resource, f"/{resource}"), count=count)
+    trial.api.faults.hang(count=sys.maxsize)
+
+
+def received(trial):
+    """Count the requests by verb and resource."""
+    counts = Counter()
+    for verb, path in trial.api.requests:
+        segments = path.split("/")[3 if path.startswith("/api/") else 4 :]
+        if len(segments) > 2 and segments[0] == "namespaces":
+            segments = segments[2:]
+        counts[verb, "/".join(segments[::2])] += 1
+    return counts
+
+
+async def starts_in_time(trial):
+    try:
+        async with asyncio.timeout(REQUEST_TIMEOUT):
+            await trial.running("web")
+    except TimeoutError:
+        return False
+    return True
+
+
+@pytest.mark.parametrize("kind", WAITS_FOR)
+async def test_a_pod_waits_only_for_the_listed_requests(make_trial, tmp_path, kind):
+    listed = Counter(WAITS_FOR[kind])
+    *network, pod = manifests(kind)
+
+    # A missing entry delays the pod every time, which a busy machine does not.
+    for _attempt in range(3):
+        trial = await start_node(make_trial, tmp_path, network)
+        before = received(trial)
+        answer_only(trial, listed)
+        trial.apply(pod)
+        has_started = await starts_in_time(trial)
+        sent = received(trial) - before
+        if has_started:
+            break
+        await trial.agent.kill()
+
+    assert has_started, f"the pod waits for one of these requests, which are not in the table: {dict(sent - listed)}"
+    assert dict(listed - sent) == {}, "the table has requests that are not sent"
