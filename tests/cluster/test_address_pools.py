@@ -24,7 +24,7 @@ PING_ONCE = f"ip -o -4 address show net1; ping -c 1 -W 30 -I net1 {GATEWAY} || e
 
 
 @pytest.fixture(scope="module", autouse=True)
-def _controller(session_node):
+def running_controller(session_node):
     session_node.repair()
     session_node.kubectl("apply", "--server-side", "--force-conflicts", *CRDS)
     session_node.kubectl("wait", "--for=condition=Established", "--timeout=100s", *CRDS)
@@ -32,7 +32,7 @@ def _controller(session_node):
     running = controller.Controller(session_node)
     running.start()
     session_node.run("ip", "address", "add", f"{GATEWAY}/24", "dev", WIRE)
-    yield
+    yield running
     session_node.run("ip", "-4", "address", "flush", "dev", WIRE)
     running.terminate()
     del session_node.parts["controller"]
@@ -149,6 +149,26 @@ def test_a_named_network_skips_a_static_address_and_the_command_finds_both_holde
         ]
     finally:
         case.node.kubectl("delete", "addresspools", "blue")
+
+
+@pytest.mark.extended
+def test_without_the_controller_a_guest_that_restarts_gets_the_only_address_each_time(case, running_controller):
+    apply(case, address_pool("guests", {"cidr": "198.18.2.0/24", "start": "198.18.2.5", "end": "198.18.2.5"}))
+    case.create(template({"podIfName": "net1", "addressFrom": {"pool": "guests"}}))
+    running_controller.terminate()
+    try:
+        for name in ("first", "second"):
+            pod = objects.pod(name, objects.of_template("net"))
+            instance = {"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "name": "web", "uid": name}
+            pod["metadata"]["ownerReferences"] = [instance]
+            case.create(pod)
+            case.running(name)
+            assert "198.18.2.5/24" in case.exec(name, "ip", "address", "show", "net1")
+            case.delete(name)
+        assert len([body for body in case.api.list("AddressReservation") if body["spec"]["pool"] == "guests"]) == 2
+    finally:
+        running_controller.start()
+        case.node.kubectl("delete", "addresspools", "guests")
 
 
 def test_pods_with_the_same_static_address_are_warned(case):
