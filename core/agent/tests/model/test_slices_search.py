@@ -174,3 +174,12 @@ def test_a_selector_without_has_fails_on_a_device_that_it_does_not_reach_by_name
     assert cards(search(node_devices(4), unguarded, interleave=False)) == ["rail0"]
     with pytest.raises(AllocationFailed, match=r"vf-count.*no such key: pfName"):
         search(node_devices(4), unguarded, interleave=True)
+
+
+@BOTH_ORDERS
+def test_a_request_for_a_whole_rail_needs_no_backtracking_if_it_stands_before_one_for_any_rail(interleave):
+    whole_rail, any_rail = of_entry("rail1", count=8), request("any", "has(nic.pfName)", count=8)
+    found = search(node_devices(), [whole_rail, any_rail], interleave=interleave)
+
+    assert cards(found).count("rail1") == 8
+    assert found.steps < 2 * len(found.devices)
