@@ -93,7 +93,7 @@ def test_an_annotated_pod_waits_for_its_definition_and_then_has_the_link(node):
     answer = node.explain("pod/team/web").splitlines()
     assert answer[:2] == ["pod team/web: running on node sandbox", "  san0: network team/lan, macvlan on uplink0"]
     assert "'dragoman connectivity team/lan' tests" in answer[-1]
-    assert "    routes: 203.0.113.0/24 directly; 10.9.0.0/16 via 203.0.113.1" in answer
+    assert "    configured routes: 203.0.113.0/24 directly; 10.9.0.0/16 via 203.0.113.1" in answer
     node.apply(pod | {"metadata": pod["metadata"] | {"annotations": {"k8s.v1.cni.cncf.io/networks": "lan"}}})
     assert "was changed from 'lan@san0' to 'lan'" in node.explain("pod/team/web").splitlines()[0]
     assert node.run("get", "pods", "-n", "default") == "there are no pods\n"

@@ -35,10 +35,10 @@ def test_each_link_has_its_network_addresses_health_routes_and_facts(explain):
         "  net1: class nic, macvlan on eth1, VLAN 100",
         "    addresses: 192.0.2.7/24",
         "    health: healthy",
-        "    routes: 192.0.2.0/24 directly; 10.9.0.0/16 via 192.0.2.1",
+        "    configured routes: 192.0.2.0/24 directly; 10.9.0.0/16 via 192.0.2.1",
         "    note: like any macvlan link, it cannot reach its own node on eth1 without node access",
         "    policies: none",
-        "  default route: eth0, the cluster network",
+        "  configured default route: eth0, the cluster network",
     ]
 
 
@@ -169,7 +169,7 @@ def test_the_plugin_that_generated_a_class_is_left_to_advise_on_it(explain):
     ],
 )
 def test_the_default_route_follows_the_rules_of_the_parameters(explain, parameters, where):
-    assert explain(world(link("192.0.2.7/24", **parameters)))[-1] == f"  default route: {where}"
+    assert explain(world(link("192.0.2.7/24", **parameters)))[-1] == f"  configured default route: {where}"
 
 
 def test_an_unhealthy_link_comes_first_with_the_kubelets_cause_or_else_by_its_taint(explain):

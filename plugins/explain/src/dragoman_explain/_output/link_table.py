@@ -18,7 +18,7 @@ def lines(running: Running | None, facts: Sequence[Fact]) -> Iterator[str]:
         yield from (f"  {each.text}" for each in facts if each.interface and each.interface == link.interface)
     for route in running.default_routes:
         family = f"IPv{route.version} " if len(running.default_routes) > 1 or route.version == 6 else ""
-        yield f"{family}default route: {_default_route(route)}"
+        yield f"configured {family}default route: {_default_route(route)}"
     shown = {link.interface for link in running.links if link.interface}
     yield from (f"{each.interface or 'note'}: {each.text}" for each in facts if each.interface not in shown)
 
@@ -40,7 +40,7 @@ def _details(link: Link) -> Iterator[str]:
     if link.routes is not None and not link.bond:
         reached = [_route(each) for each in link.routes]
         reached += ["what its DHCP server, address provider or node adds"] if link.learns_routes else []
-        yield f"routes{f' in VRF {link.vrf}' if link.vrf else ''}: {'; '.join(reached) or 'none'}"
+        yield f"configured routes{f' in VRF {link.vrf}' if link.vrf else ''}: {'; '.join(reached) or 'none'}"
         if link.hides_node and link.addresses:
             limit = f"it cannot reach its own node on {link.parent} without node access"
             yield f"note: like any {link.manager} link, {limit}"
