@@ -225,7 +225,6 @@ def test_each_key_that_cni_ignores_gets_a_note():
     }
     *notes, of_sbr = network(main, {"type": "sbr", "mtu": 1}).notes
     assert of_sbr.reason == "FlowChanged"
-    assert "table 100 has no effect; for those, write a default router into sbr's gateways" in notes.pop(2).message
     ignored = ["ipam.subnet", "ipam.routes[0].gateway", "mastr", "vlanId"]
     assert paths(notes) == [*(f"plugins[0].{key}" for key in ignored), "plugins[1].mtu"]
     assert "did you mean master?" in notes[2].message

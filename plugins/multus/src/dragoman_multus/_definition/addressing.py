@@ -7,7 +7,7 @@ from dataclasses import replace
 from ipaddress import ip_network
 
 from dragoman_hookspecs import ConfigWarning, JsonObject
-from dragoman_multus._definition.network import Network, Route, Routing, SubnetRouted
+from dragoman_multus._definition.network import Address, Network, Route, Routing, SubnetRouted
 from dragoman_multus._json.go_json import Ip, Subnet
 
 DEFAULT = {4: ip_network("0.0.0.0/0"), 6: ip_network("::/0")}
@@ -91,6 +91,35 @@ def gateway_warnings(network: Network) -> Iterator[ConfigWarning]:
     for subnet, gateway in gateways_outside(network):
         advice = "correct the gateway or the prefix length"
         yield ConfigWarning("ipam", f"the gateway {gateway} is outside its subnet {subnet}; {advice}")
+
+
+def has_gateway(network: Network) -> bool:
+    """Return whether the link gets a default router from its definition, or can expect one with its address."""
+    if network.ipam.is_external:
+        return network.ipam.plugin != "dhcp" or network.ipam.asks_for_router
+    return any(not route.destination.prefixlen for route in _routes(network))
+
+
+def with_foreign_gateway(network: Network) -> Iterator[Address]:
+    """Yield the static addresses that use the gateway of another address, because the link has only one table.
+
+    The CNI plugin sbr gives each address a table of its own.
+    """
+    sbr = network.source_routing
+    if sbr is None or sbr.table:
+        return
+    overridden = {gateway.version for gateway in sbr.gateways}
+    first_by_version: dict[int, tuple[Subnet, Ip]] = {}
+    for subnet, gateway in _gateways(network):
+        if gateway and subnet.version not in overridden:
+            first_by_version.setdefault(subnet.version, (subnet, gateway))
+
+    for static in network.ipam.addresses:
+        if first := first_by_version.get(static.address.version):
+            first_subnet, first_gateway = first
+            is_shared = static.gateway == first_gateway if static.gateway else static.address.network == first_subnet
+            if not is_shared:
+                yield static
 
 
 def encode(route: Route) -> JsonObject:

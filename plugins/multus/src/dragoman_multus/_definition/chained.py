@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from dragoman_hookspecs import Fault, JsonObject
+from dragoman_multus._definition import addressing
 from dragoman_multus._definition.main_plugins import mtu
 from dragoman_multus._definition.network import Network, SourceRouting, StaysWithMultus
 from dragoman_multus._definition.rdma import link_plugins
@@ -71,10 +72,18 @@ def _sbr(plugin: Fields, network: Network) -> Network:
     if not network.ipam.plugin:
         plugin.note("type", "sbr has no effect on a link without addresses")
         return network
-    if not table:
+
+    network = replace(network, source_routing=SourceRouting(table=table, gateways=gateways, keeps_subnet=keeps_subnet))
+    if not table and not gateways and not addressing.has_gateway(network):
         advice = "write a default router into sbr's gateways, and other routes into ipam"
         plugin.note("type", f"sbr works, but a route that the pod adds to table 100 has no effect; for those, {advice}")
-    return replace(network, source_routing=SourceRouting(table=table, gateways=gateways, keeps_subnet=keeps_subnet))
+    for static in addressing.with_foreign_gateway(network):
+        plugin.warn(
+            "type",
+            f"a link has one gateway for each IP family, so packets from {static.address.ip} use that of the first "
+            "address that has one, unlike under Multus; move this address to a definition of its own",
+        )
+    return network
 
 
 def _vrf(plugin: Fields, network: Network) -> Network:
