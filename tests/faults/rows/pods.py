@@ -3,6 +3,7 @@
 import json
 from functools import partial
 
+from dragoman_kit.netns import entered, identify, opened
 from dragoman_multus._pod.admission import admit
 from dragoman_testkit import netns
 from dragoman_testkit._dhcp_server import Offer, serving
@@ -211,6 +212,19 @@ async def dhcp_server_stops(node):
     server.offer = None
     yield
     server.offer = Offer()
+
+
+@fault("DefaultRouteWithheld", naming=["lan3", "IPv4", "removeDefaultRoute"])
+async def kill_switch_holds_when_a_lease_returns(node):
+    with (await neighbour(node, "lan3")).entered():
+        server = node.resources.enter_context(serving("eth0", Offer(routes=[("0.0.0.0/0", "192.0.2.1")])))
+    node.pod("app", "netdev", dhcp=True, dhcpDefaultRoute="preferred")
+    await node.running("app")
+    with opened(identify(str(node.node.pods.netns("app")))) as handle, entered(handle):
+        ip("route add unreachable default metric 4096", "route delete default dev lan3")
+    server.change(address="192.0.2.51/24")
+    yield
+    await node.recreate("app", "netdev", dhcp=True, dhcpDefaultRoute="preferred")
 
 
 @not_attached("cannot inherit", naming=["lan2", "192.0.2.50/24"])

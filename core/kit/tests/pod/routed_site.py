@@ -17,6 +17,7 @@ ETH0, NODE = ("10.244.1.2", "fd00:244:0:1::2"), ("172.16.0.5", "fd00:172::5")
 CLUSTER = ("10.96.0.10", "fd00:96::a", "10.244.77.3", "fd00:244:0:77::3", "169.254.20.10")
 """A Service of each family, a pod of another node, and a node-local DNS cache."""
 SERVICES = ("10.96.0.0/12", "fd00:96::/108")
+TUNNEL_PEERS = ("172.31.0.1", "2001:db8:e::1")
 CLUSTER_DEFAULTS = {
     "bridge": ("route add 10.244.1.0/24 dev eth0", "route add default via 10.244.1.1"),
     "calico": ("route add 169.254.1.1 dev eth0", "route add default via 169.254.1.1"),
@@ -70,6 +71,17 @@ def change_lease(server, **changes):
     while len(server.transactions) < seen + 2:
         assert time.monotonic() < deadline
         time.sleep(0.05)
+
+
+def create_tunnel(site):
+    addresses = add_addresses("tunnel", ("172.31.0.2/24", "2001:db8:e::2/64"))
+    ip(site.pod, "link add tunnel up type veth peer name far", "link set far up", *addresses)
+
+
+def repair(site, **parameters):
+    ip(site.pod, "link delete net1")
+    site.detach(1)
+    site.attach(1, **parameters)
 
 
 class Site:

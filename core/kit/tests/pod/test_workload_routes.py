@@ -13,11 +13,13 @@ from core.kit.tests.pod.routed_site import (
     NEIGHBOURS,
     REMOTE,
     SERVICES,
+    TUNNEL_PEERS,
     Site,
-    add_addresses,
     change_lease,
+    create_tunnel,
     ip,
     own,
+    repair,
     udp,
 )
 from dragoman_kit.pod import Leases
@@ -30,7 +32,6 @@ pytestmark = pytest.mark.kernel
 KEPT = {"routes": DEFAULTS, "keep_cluster_routes": True, "cluster_networks": SERVICES}
 CONFINED = {"routes": DEFAULTS, "source_routing": True, "confine_routes": True, "cluster_networks": SERVICES}
 LEASED = KEPT | {"routes": (), "addresses": (), "dhcp": True, "dhcp_default_route": "preferred"}
-TUNNEL_PEERS = ("172.31.0.1", "2001:db8:e::1")
 
 
 @pytest.fixture
@@ -52,17 +53,6 @@ def leases(tmp_path, server):
     started = Leases(tmp_path, logging.getLogger("leases"), wait=60)
     yield started
     started.stop()
-
-
-def create_tunnel(site):
-    addresses = add_addresses("tunnel", ("172.31.0.2/24", "2001:db8:e::2/64"))
-    ip(site.pod, "link add tunnel up type veth peer name far", "link set far up", *addresses)
-
-
-def repair(site, **parameters):
-    ip(site.pod, "link delete net1")
-    site.detach(1)
-    site.attach(1, **parameters)
 
 
 def links_to(site, destinations, *sources):
@@ -91,6 +81,21 @@ def test_an_unreachable_default_route_stops_all_traffic_also_after_a_repair(site
         for bind in (True, False):
             with udp(site.pod, source, bind=bind) as client, pytest.raises(OSError, match="No route"):
                 client.connect((remote, 53))
+
+
+def test_a_route_of_the_workload_to_a_shared_subnet_takes_the_packets_of_all_its_links(site):
+    for number in (1, 2, 3):
+        site.attach(number)
+    create_tunnel(site)
+    ip(site.pod, "route replace 192.0.2.0/24 dev tunnel")
+    assert {site.way(NEIGHBOURS[0], own(number)[0])[0] for number in (1, 2, 3)} == {"tunnel"}
+
+
+def test_with_source_routing_the_links_of_a_subnet_keep_their_packets_when_the_first_restarts(site):
+    for number in (1, 2, 3):
+        site.attach(number, source_routing=True)
+    ip(site.pod, "link set net1 down", "link set net1 up")
+    assert [site.way(NEIGHBOURS[0], own(number)[0])[0] for number in (2, 3)] == ["net2", "net3"]
 
 
 def test_the_workload_can_route_through_a_confined_link(site):

@@ -42,6 +42,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod import Leases, _autoconfigured, _links, delete_inside
 from dragoman_kit.pod._created import OpenPod, open_pod
 from dragoman_kit.pod._dhcp.problems import lease_problems
+from dragoman_kit.pod._withheld_routes import route_problems
 
 S = TypeVar("S")
 
@@ -223,7 +224,7 @@ class InPodManager(Generic[S]):
 
     def __verify(self, record: Record) -> Verified:
         leased = _autoconfigured.updated(record, _links.current(record, self.__leases))
-        of_lease = lease_problems(record, self.__leases)
+        of_link = (*lease_problems(record, self.__leases), *route_problems(record))
         if record.attached and record.netns:
             # What one pod does to its links must not stop the verification of all others.
             with contextlib.suppress(DeviceError, OSError), open_pod(record.netns) as pod:
@@ -236,9 +237,9 @@ class InPodManager(Generic[S]):
                     return Verified(
                         attached=None if seen == record.attached else seen,
                         drift=tuple(f"{port.name} is not a port of {link.name}" for port in _loose(ports)),
-                        problems=(*of_lease, *self.problems(record, link, ports)),
+                        problems=(*of_link, *self.problems(record, link, ports)),
                     )
-        return Verified(attached=leased, problems=of_lease)
+        return Verified(attached=leased, problems=of_link)
 
     def __recover(self, record: Record) -> Recovered:
         prepared, link = _prepared(record)

@@ -46,6 +46,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 from dragoman_kit.netlink._link_snapshot import as_snapshot
 from dragoman_kit.pod import Leases, _autoconfigured, _links, move_back, move_in
 from dragoman_kit.pod._dhcp.problems import lease_problems
+from dragoman_kit.pod._withheld_routes import route_problems
 
 S = TypeVar("S")
 
@@ -209,11 +210,12 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Report an attached link's new addresses or ended lease, and what has become of its RDMA devices."""
+        """Report a link's new addresses, ended lease or withheld route, and what has become of its RDMA devices."""
         results = []
         for record in request.records:
             attached = _autoconfigured.updated(record, _links.current(record, self.__leases))
-            results.append(Verified(attached=attached, problems=lease_problems(record, self.__leases)))
+            problems = (*lease_problems(record, self.__leases), *route_problems(record))
+            results.append(Verified(attached=attached, problems=problems))
         return Companions(self.context.host, self.__movers).verify(request.records, results)
 
     @hookimpl

@@ -12,6 +12,7 @@ from dragoman_hookspecs import Netns
 from dragoman_kit import files
 from dragoman_kit.netlink import Entry
 from dragoman_kit.pod._dhcp.client import Lease
+from dragoman_kit.pod._routing.withholding import Precedence
 
 _LATER_KEYS = ("host_ip", "default_route", "host_name")
 """Fields of the link that are stored at the top, because earlier versions accept new keys only there."""
@@ -46,6 +47,8 @@ class StoredLease:
     link: LeasedLink
     lease: Lease
     applied: bool | None
+    precedence: Precedence | None = None
+    """Set from the end of a lease until the next is applied, if the link's default route was in force."""
 
 
 def write(path: Path, stored: StoredLease) -> None:
@@ -63,6 +66,9 @@ def read(path: Path) -> StoredLease:
         link = content["link"] | {"target": Netns(**content["link"]["target"])}
         link |= {key: content[key] for key in _LATER_KEYS if key in content}
         lease = content["lease"] | {"routes": [tuple(route) for route in content["lease"]["routes"]]}
-        return StoredLease(link=LeasedLink(**link), lease=Lease(**lease), applied=content.get("applied"))
+        precedence = Precedence(**content["precedence"]) if content.get("precedence") else None
+        return StoredLease(
+            link=LeasedLink(**link), lease=Lease(**lease), applied=content.get("applied"), precedence=precedence
+        )
     except (KeyError, TypeError) as error:
         raise ValueError(f"it is not a lease: {error!r}") from None

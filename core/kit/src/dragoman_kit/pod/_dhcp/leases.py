@@ -120,4 +120,6 @@ class Leases:
         except (OSError, ValueError) as error:
             self._logger.error("the DHCP lease in %s cannot be read and is not renewed: %r", path, error)  # noqa: TRY400 - no traceback needed
             return None
-        return Renewal(path, stored.link, self._logger, stored.lease, applied=stored.applied)
+        return Renewal(
+            path, stored.link, self._logger, stored.lease, applied=stored.applied, precedence=stored.precedence
+        )

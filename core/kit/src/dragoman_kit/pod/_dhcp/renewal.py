@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import dataclasses
+import functools
 import logging
 import math
 import socket
@@ -20,7 +21,8 @@ from dragoman_kit.pod._attached import guest_mac
 from dragoman_kit.pod._dhcp import lease_file
 from dragoman_kit.pod._dhcp.client import Acquisition, Client, Lease, LeaseRefused, open_socket
 from dragoman_kit.pod._dhcp.lease_file import LeasedLink, StoredLease
-from dragoman_kit.pod._routing import changes, leased_default, numbers, routes
+from dragoman_kit.pod._routing import changes, leased_default, numbers, routes, withholding
+from dragoman_kit.pod._routing.withholding import Precedence
 
 ACQUIRE_SECONDS = 10.0
 """How long one attempt waits for a server. Many servers ping an address for up to three seconds before offering it."""
@@ -30,6 +32,8 @@ _MIN_DELAY, _MAX_DELAY = 1.0, 60.0
 _WARNING_INTERVAL = 60.0
 _DECLINE_DELAY = 10.0  # RFC 2131, section 3.1
 _ON_LINK = 0x4
+_LAST_SECONDS = 10.0
+"""What the pod's routes are within this time of a lease's end counts as what they were when it ended."""
 _NO_ANSWER = (
     "no DHCP server answered yet; the link stays up and the client keeps trying. A spanning-tree port forwards after "
     "30 to 50 s; if it takes longer, check the cable, the VLAN and the server"
@@ -51,6 +55,7 @@ class Renewal(threading.Thread):
         lease: Lease | None = None,
         *,
         applied: bool | None = None,
+        precedence: Precedence | None = None,
     ) -> None:
         super().__init__(name="dhcp", daemon=True)
         self.path = path
@@ -60,6 +65,7 @@ class Renewal(threading.Thread):
         self.bound = threading.Event()
         self.stopped = threading.Event()
         self._applied = applied
+        self._precedence = precedence
         self._logger = logger
         self._began = time.monotonic()
         self._acquisition: Acquisition | None = None
@@ -162,10 +168,24 @@ class Renewal(threading.Thread):
 
     def _renew(self, inside: Netlink, client: Client, lease: Lease) -> Lease:
         try:
-            return client.renew(lease, _RENEW_SECONDS)
+            return client.renew(lease, min(_RENEW_SECONDS, lease.expires_at - time.monotonic()))
         except LeaseRefused:
             self._end(inside, lease)
             raise
+        except TimeoutError:
+            # The kernel may remove the expired address, and its routes, before this thread runs again.
+            if lease.expires_at - time.monotonic() < _LAST_SECONDS:
+                self._note_precedence(inside, lease)
+            raise
+
+    def _note_precedence(self, inside: Netlink, lease: Lease) -> None:
+        """Note whether the link's default route is in force, unless it has already gone with the address."""
+        precedence = withholding.precedence(inside, self.link.index)
+        if self._has_address(inside, lease):
+            self._precedence = precedence
+
+    def _has_address(self, inside: Netlink, lease: Lease) -> bool:
+        return any(entry["address"] == lease.ip for entry in inside.addresses(self.link.index))
 
     def _renew_for_guest(self, client: Client, lease: Lease) -> None:
         """Ask for the same address, also after the lease has ended: KubeVirt has given it to the guest for good."""
@@ -184,6 +204,8 @@ class Renewal(threading.Thread):
         self._store(dataclasses.replace(lease, expires_at=min(lease.expires_at, time.monotonic())), applied=False)
 
     def _end(self, inside: Netlink, lease: Lease) -> None:
+        if self._applied is not False:
+            self._note_precedence(inside, lease)
         # Stored first: the next agent would take the missing address of a valid lease for the workload's change.
         self._store_as_ended(lease)
         self._remove_address(inside, lease)
@@ -212,7 +234,7 @@ class Renewal(threading.Thread):
     def _extend(self, inside: Netlink, old: Lease, new: Lease) -> None:
         """Update lifetime and routes. What the workload has removed stays so, unless the server changes it."""
         interrupted = self._applied is False
-        if interrupted or any(entry["address"] == new.ip for entry in inside.addresses(self.link.index)):
+        if interrupted or self._has_address(inside, new):
             self._add_address(inside, new)
             if not self._applied or old.routes != new.routes:
                 self._add_routes(inside, new, None if interrupted else old, own=interrupted)
@@ -239,8 +261,11 @@ class Renewal(threading.Thread):
 
     def _store(self, lease: Lease, *, applied: bool) -> None:
         self.lease, self._applied = lease, applied
+        if applied:
+            self._precedence = None
+        stored = StoredLease(link=self.link, lease=lease, applied=applied, precedence=self._precedence)
         try:
-            lease_file.write(self.path, StoredLease(link=self.link, lease=lease, applied=applied))
+            lease_file.write(self.path, stored)
         except OSError as error:
             # A running pod follows its lease even on a full disk. A new one waits: no later agent would renew it.
             if not self.bound.is_set():
@@ -286,7 +311,8 @@ class Renewal(threading.Thread):
             # A second route to the router would stay when the workload replaces the first.
             wanted = [route for route in wanted if route["dst_len"]]
         self._remove_routes(inside, keep=wanted)
-        for add, entries in ((_configure.add_route, wanted), (routes.add_route, self.link.routes if own else ())):
+        add_own = functools.partial(routes.add_route, precedence=self._precedence)
+        for add, entries in ((_configure.add_route, wanted), (add_own, self.link.routes if own else ())):
             for entry in entries:
                 try:
                     add(inside, self.link.index, entry)
@@ -302,9 +328,13 @@ class Renewal(threading.Thread):
         written = [entry for entry in self.link.routes if entry["proto"] == numbers.STATIC]
         try:
             if self.link.default_route:
-                is_preferred = self.link.default_route == "preferred"
                 leased_default.set_default(
-                    inside, self.link.index, default, is_preferred=is_preferred, had_router=had_router
+                    inside,
+                    self.link.index,
+                    default,
+                    is_preferred=self.link.default_route == "preferred",
+                    had_router=had_router,
+                    precedence=self._precedence,
                 )
             changes.follow_lease(inside, self.link.index, written, lease.ip)
         except OSError as error:

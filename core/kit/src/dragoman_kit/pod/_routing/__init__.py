@@ -1,4 +1,4 @@
-"""The routing of a pod. Everything is derived from what the kernel has, so nothing is stored.
+"""The routing of a pod. Everything is derived from what the kernel has; only an ended lease stores a record.
 
 The main table belongs to the workload. Dragoman adds routes to it, but does not change, copy or hide the workload's.
 ``owners`` tells these from the *given* routes, which came from the container runtime or from Dragoman. Where a given
@@ -42,8 +42,8 @@ Metrics::
     next free        a route that another link has too                           ``routes``
     + 100,000        a given default route that has made way                     ``defaults``
     + 5,000,000      a default route that is taken from eth0                     ``cluster``
-    10,000,000       in a link's table: a default route that came after the      ``defaults``
-                     workload's
+    10,000,000       in a link's table: a default route that is withheld for     ``withholding``
+                     one of the workload
     10,000,000 + N   a lease's routes (protocol dhcp)                            the DHCP client
                      the cluster's networks over eth0 (protocol 218)             ``cluster``
 

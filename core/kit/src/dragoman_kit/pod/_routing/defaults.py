@@ -12,44 +12,50 @@ import socket
 from collections.abc import Sequence
 
 from dragoman_kit.netlink import Entry, Netlink, _configure
-from dragoman_kit.pod._routing import entries, numbers, subnets
+from dragoman_kit.pod._routing import entries, numbers, subnets, withholding
 from dragoman_kit.pod._routing.entries import metric
 from dragoman_kit.pod._routing.numbers import DEMOTION, FALLBACK_METRIC, IPV6_METRIC, MAIN_TABLE
 from dragoman_kit.pod._routing.owners import Owners
+from dragoman_kit.pod._routing.withholding import Precedence
 
 _HIGH_PREFERENCE = 1
 
 _log = logging.getLogger(__name__)
 
 
-def make_room(inside: Netlink, index: int, entry: Entry) -> Entry:
+def make_room(inside: Netlink, index: int, entry: Entry, former: Precedence | None = None) -> Entry:
     """Return the default route to add, after demoting others if no lower metric is free. Raises ``OSError``.
 
-    If the workload has a default route, ours stays out of the main table. Even behind that one, it would carry the
-    sockets that are bound to its link, and everything once a tunnel fails.
+    The route may have to stay out of the main table: see ``withholding``, which also explains ``former``.
     """
     table = entry["table"] or MAIN_TABLE
     present = _listed(inside).get((entry["family"], table), [])
-    if not present:
+    if not present and table != MAIN_TABLE:
         return entry
     owners = Owners(inside)
     given = owners.given(present)
-    if table == MAIN_TABLE and any(route not in given and metric(route) < DEMOTION for route in present):
+    others = [route for route in given if entries.link_of(route) != index]
+
+    follows_peer = False
+    if others:
+        first = entries.link_of(others[0])
+        may_follow = _yields_to_peer(entry, others[0]) and first != owners.cluster
+        follows_peer = may_follow and first in subnets.peers(inside, index)
+    ranked = entry
+    if follows_peer:
+        ranked = entry | {"priority": metric(others[0])}
+    elif others and entry["family"] == socket.AF_INET6:
+        ranked = _with_ipv6_metric(entry, others, present)
+
+    if table == MAIN_TABLE and withholding.must_withhold(inside, owners, ranked, former):
         _log.info("a pod has a default route of its own, so it does not get %s", _configure.describe_route(entry))
         return entry | {"table": numbers.table_of(index), "priority": FALLBACK_METRIC}
-    others = [route for route in given if entries.link_of(route) != index]
-    if not others:
-        return entry
-    first = entries.link_of(others[0])
-    if _yields_to_peer(entry, others[0]) and first != owners.cluster and first in subnets.peers(inside, index):
-        return entry | {"priority": metric(others[0])}
-    if entry["family"] == socket.AF_INET6:
-        entry = _with_ipv6_metric(entry, others, present)
-    if metric(entry) in map(metric, others):
+
+    if not follows_peer and metric(ranked) in map(metric, others):
         for other in reversed(given if entry["family"] == socket.AF_INET6 else others):
-            if metric(other) >= metric(entry):
+            if metric(other) >= metric(ranked):
                 shift(inside, other, DEMOTION)
-    return entry
+    return ranked
 
 
 def _yields_to_peer(entry: Entry, first: Entry) -> bool:

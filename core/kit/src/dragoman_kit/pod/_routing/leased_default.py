@@ -4,13 +4,22 @@ from __future__ import annotations
 
 from dragoman_kit.netlink import Entry, Netlink, _configure
 from dragoman_kit.pod._routing import defaults, entries, numbers, pins, routes, subnets
+from dragoman_kit.pod._routing.withholding import Precedence
 
 
-def set_default(inside: Netlink, index: int, wanted: Entry | None, *, is_preferred: bool, had_router: bool) -> None:
+def set_default(
+    inside: Netlink,
+    index: int,
+    wanted: Entry | None,
+    *,
+    is_preferred: bool,
+    had_router: bool,
+    precedence: Precedence | None = None,
+) -> None:
     """Follow the router of a lease. A new router takes the rank of the previous one. Raises ``OSError``.
 
     ``had_router``: the previous lease has demoted the route of the cluster's link, so only the workload can have put
-    it first again.
+    it first again. ``precedence`` is what the route had when the previous lease ended.
     """
     with entries.LOCK:
         pins.pin(inside, index)
@@ -21,12 +30,12 @@ def set_default(inside: Netlink, index: int, wanted: Entry | None, *, is_preferr
             place = {"table": old["table"], "priority": entries.metric(old), "proto": numbers.LEASED_DEFAULT}
             _configure.add_route(inside, index, wanted | place, append=True)
         elif wanted and not (had_router and defaults.has_cluster_first(inside)):
-            _add(inside, index, wanted, is_preferred=is_preferred)
+            _add(inside, index, wanted, is_preferred=is_preferred, precedence=precedence)
         if old:
             entries.delete_route(inside, old)
 
 
-def _add(inside: Netlink, index: int, route: Entry, *, is_preferred: bool) -> None:
+def _add(inside: Netlink, index: int, route: Entry, *, is_preferred: bool, precedence: Precedence | None) -> None:
     rivals = defaults.before_cluster(inside)
     metric = 0
     if is_preferred:
@@ -35,4 +44,6 @@ def _add(inside: Netlink, index: int, route: Entry, *, is_preferred: bool) -> No
             pins.pin(inside, displaced)
     elif rivals:
         metric = entries.metric(rivals[-1]) + 1
-    routes.add_route(inside, index, route | {"proto": numbers.LEASED_DEFAULT, "priority": metric})
+    routes.add_route(
+        inside, index, route | {"proto": numbers.LEASED_DEFAULT, "priority": metric}, precedence=precedence
+    )

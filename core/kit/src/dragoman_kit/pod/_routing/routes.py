@@ -10,18 +10,22 @@ from dragoman_kit.netlink import Entry, Netlink, _configure, _prefilters
 from dragoman_kit.pod._routing import defaults
 from dragoman_kit.pod._routing.entries import LOCK, metric
 from dragoman_kit.pod._routing.numbers import CLUSTER_LINK, IPV6_METRIC, KERNEL
+from dragoman_kit.pod._routing.withholding import Precedence
 
 
-def add_route(inside: Netlink, index: int, entry: Entry, former_index: int | None = None) -> None:
+def add_route(
+    inside: Netlink, index: int, entry: Entry, former_index: int | None = None, *, precedence: Precedence | None = None
+) -> None:
     """Add a route in a pod. A default route without a metric takes precedence over those of other given links.
 
-    Any other route that another link already has is added behind that one. Raises ``OSError``.
+    Any other route that another link already has is added behind that one. ``precedence`` is what the link's
+    default route had when its lease ended. Raises ``OSError``.
     """
     # Several links can inherit one subnet route, such as fe80::/64, or a hop of one route.
     shared = entry.get("proto") == KERNEL or "multipath" in entry
     with LOCK:
         if not entry["dst_len"]:
-            entry = defaults.make_room(inside, index, entry)
+            entry = defaults.make_room(inside, index, entry, precedence)
         try:
             _configure.add_route(inside, index, entry, former_index, append=shared)
         except FileExistsError:

@@ -54,6 +54,12 @@ def join_vrf(inside: Netlink, index: int, vrf: Vrf) -> int:
     return link.vrf_table
 
 
+def may_add_default(parameters: Parameters) -> bool:
+    """Return whether a link with these parameters can get a default route that competes with others."""
+    is_written = any(not route.network.prefixlen for route in parameters.routes)
+    return bool(is_written or parameters.dhcp_default_route or "routes" in parameters.inherit)
+
+
 def undo(inside: Netlink, parameters: Parameters) -> None:
     """Undo what ``parameters`` changed in a pod that their link has left. What other links still use stays.
 
@@ -64,8 +70,7 @@ def undo(inside: Netlink, parameters: Parameters) -> None:
         vrf = parameters.vrf and inside.link(parameters.vrf.name)
         if vrf and vrf.kind == "vrf" and all(link.master != vrf.index for link in inside.links()):
             inside.delete_link(vrf.index)
-    has_default = parameters.dhcp_default_route or any(not route.network.prefixlen for route in parameters.routes)
-    if has_default or "routes" in parameters.inherit:
+    if may_add_default(parameters):
         with contextlib.suppress(OSError):
             defaults.promote(inside)
 

@@ -1,0 +1,39 @@
+"""Report a link in a pod whose default route was not restored after an outage."""
+
+from __future__ import annotations
+
+import socket
+
+from dragoman_hookspecs import DeviceError, Problem, Record
+from dragoman_kit import netns
+from dragoman_kit.netlink import Netlink
+from dragoman_kit.pod._routing import withholding, written
+
+_FAMILY_NAMES: dict[int, str] = {socket.AF_INET: "IPv4", socket.AF_INET6: "IPv6"}
+_ADVICE = (
+    "recreate the pod to restore the link's route. If the link's router is the VPN, use removeDefaultRoute, or "
+    "default-route in a Multus annotation, in place of an unreachable route"
+)
+
+
+def route_problems(record: Record) -> tuple[Problem, ...]:
+    """Return the problem, if any. Its text stays the same while it lasts, because each new one becomes an event."""
+    interface = record.attached.interface if record.attached else None
+    if not (interface and record.netns and written.may_add_default(record.allocation.parameters)):
+        return ()
+
+    try:
+        with netns.opened(record.netns) as handle, Netlink.inside(handle) as inside:
+            link = inside.link(interface)
+            families = withholding.missed_families(inside, link.index) if link else []
+    except (OSError, DeviceError):  # What one pod does must not stop the verification of all others.
+        return ()
+    if not families:
+        return ()
+
+    versions = " and ".join(_FAMILY_NAMES[family] for family in families)
+    message = (
+        f"{interface} is not the pod's default route for {versions}: when the link or its lease returned, the pod had "
+        "a default route of its own, such as an unreachable one, which may keep traffic from going round a VPN"
+    )
+    return (Problem(reason="DefaultRouteWithheld", message=message, advice=_ADVICE),)
