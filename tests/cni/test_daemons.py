@@ -7,8 +7,10 @@ import pytest
 
 from tests.cni import daemons
 from tests.cni.daemons import POD_ADDRESS, connects, wait_until
+from tests.cni.flows import topology
 from tests.cni.flows.scenarios import Scenario, link
 from tests.cni.flows.topology import LANS, ip
+from tests.cni.flows.workload import TUNNEL
 
 pytestmark = [pytest.mark.kernel, pytest.mark.extended]
 
@@ -58,6 +60,41 @@ def test_nothing_goes_round_a_vpn(compared, scenario, vpn):
             assert compared.leaks(pod, scenario, cni) == []
         compared.repair(pod, scenario)
         assert compared.leaks(pod, scenario, cni) == []
+
+
+def test_a_pod_with_a_kill_switch_leaks_nothing_once_openvpn_has_died(compared, scenario):
+    with compared.own_pod(scenario) as (pod, _):
+        topology.forget_neighbours(compared.machines)
+        wait_until(lambda: reaches_internet(compared, pod), "the internet")
+        server = daemons.vpn_server(compared.machines, pod)
+        ip(pod, "route add unreachable default metric 4096")
+        with daemons.openvpn(pod, server):
+            wait_until(lambda: connects(pod, server, daemons.TUNNEL_SERVER), "the tunnel")
+        wait_until(lambda: f"{TUNNEL}:" not in ip(pod, "link show"), "the end of the tunnel")
+
+        if scenario.links[0].ipam["type"] == "dhcp":
+            lose_lease(compared, pod)
+            assert not reaches_internet(compared, pod)
+        compared.repair(pod, scenario)
+        assert not reaches_internet(compared, pod)
+
+
+def reaches_internet(compared, pod):
+    return any(connects(pod, compared.machines[name], "203.0.113.9") for name in ("node", "lan0-1"))
+
+
+@pytest.mark.parametrize("vpn", ["wg-quick", "OpenVPN"])
+@pytest.mark.parametrize("scenario", ["sbr", "dhcp with sbr"], indirect=True)
+def test_with_source_hints_a_pod_reaches_its_lan_beside_a_vpn(compared, scenario, vpn):
+    hinted = Scenario([link(1, LANS[0], scenario.links[0].ipam, {"type": "sbr", "addSourceHints": True})])
+    neighbour = compared.machines["lan0-200"]
+    with compared.own_pod(hinted) as (pod, _):
+        topology.forget_neighbours(compared.machines)
+        server = daemons.vpn_server(compared.machines, pod)
+        with VPNS[vpn](pod, server):
+            wait_until(lambda: connects(pod, server, daemons.TUNNEL_SERVER), "the tunnel")
+            wait_until(lambda: connects(pod, neighbour, "192.0.2.200"), "a connection to the neighbour")
+            wait_until(lambda: connects(neighbour, pod, POD_ADDRESS), "a connection from the neighbour")
 
 
 def test_a_route_that_frr_has_learnt_carries_traffic(compared, scenario):
