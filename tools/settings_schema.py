@@ -17,7 +17,7 @@ from typing import Any, Literal, get_args, get_origin
 from dragoman.cli import descriptors
 from dragoman.config import Settings
 from dragoman.config.host_only import host_only_keys
-from dragoman.config.layers import MERGE
+from dragoman.config.losses import MERGE
 from dragoman.config.model import LIVE
 from dragoman.model.installed import section_schemas
 from dragoman_hookspecs import Commands, JsonObject, json_key, values

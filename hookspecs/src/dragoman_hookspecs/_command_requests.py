@@ -10,7 +10,7 @@ from typing import Any, Protocol
 
 from dragoman_hookspecs._cluster import Cluster, Connect, Connection
 from dragoman_hookspecs._explainers import Explainer
-from dragoman_hookspecs.allocations import JsonObject
+from dragoman_hookspecs.allocations import AssignedAddresses, JsonObject
 from dragoman_hookspecs.descriptors import DeviceManager
 from dragoman_hookspecs.errors import DragomanError, Fault
 from dragoman_hookspecs.results import ParameterFindings
@@ -96,11 +96,20 @@ class RegisterChecks:
 
     ``add_references(find)``, since 0.1.5, has names followed. After the checks, ``find(object)`` gets each object of
     any kind, unvalidated, and returns a ``Reference`` for each name in it.
+
+    ``add_settings(key, receive)``, since 0.1.6: before the checks, ``receive(sections)`` gets the section ``key`` of
+    ``pluginConfigs`` from each valid set of settings that has one, such as the chart's values of each cluster.
+
+    ``add_addresses(type, assign)``, since 0.1.6, has routes checked against an address provider's subnets. After the
+    checks, ``assign(source, namespace)`` returns an ``AssignedAddresses`` for each given version of the source, with an
+    address of each of its subnets. It raises ``DragomanError`` to refuse the namespace, which is "" if unknown.
     """
 
     add: Callable[[str, str, CheckObjects], None]
     add_matching: Callable[[str, CheckObjects], None] = lambda *_: None
     add_references: Callable[[Callable[[JsonObject], Iterable[Reference]]], None] = lambda _: None
+    add_settings: Callable[[str, Callable[[Sequence[JsonObject]], None]], None] = lambda *_: None
+    add_addresses: Callable[[str, Callable[[str, str], Sequence[AssignedAddresses]]], None] = lambda *_: None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,12 +2,21 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from dragoman_addresses import ipset
 from dragoman_addresses.settings import pool_name_error
 from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, is_on_link_default, read_pool
-from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, Reference, RegisterChecks
+from dragoman_hookspecs import (
+    AssignedAddresses,
+    ConfigWarning,
+    Fault,
+    InvalidConfig,
+    JsonObject,
+    Reference,
+    RegisterChecks,
+)
 from dragoman_kit.commands import kinds
 from dragoman_kit.json_access import list_at
 from dragoman_kit.schema import unknown_key
@@ -21,9 +30,35 @@ _NOT_CREATED = "9999-12-31T23:59:59Z"
 
 def register(request: RegisterChecks) -> None:
     """Add the check of pools, and have their names followed."""
-    request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, check_pools)
+    given = _GivenPools()
+    request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, given.check)
+    request.add_addresses("pool", given.preview)
     request.add_references(_pool_references)
     request.add_references(_served_namespaces)
+
+
+class _GivenPools:
+    """Keeps the valid pools of the input. Overlays may have several versions of one."""
+
+    def __init__(self) -> None:
+        self._versions: dict[str, list[Pool]] = defaultdict(list)
+        self._partly_known: set[str] = set()
+        """The names of the pools that also have a patch, or an invalid version."""
+
+    def check(self, objects: Sequence[JsonObject]) -> list[list[Fault]]:
+        for body in objects:
+            stored = _as_stored(body)
+            if _errors(body, stored):
+                self._partly_known.add(stored["metadata"]["name"])
+            else:
+                self._versions[stored["metadata"]["name"]].append(read_pool(stored))
+        return check_pools(objects)
+
+    def preview(self, name: str, namespace: str) -> list[AssignedAddresses]:
+        versions = [] if name in self._partly_known else self._versions[name]
+        if namespace and len(versions) == 1:
+            versions[0].check_namespace(namespace)
+        return [pool.configuration(subnet.bounds.start for subnet in pool.subnets) for pool in versions]
 
 
 def _served_namespaces(body: JsonObject) -> Iterator[Reference]:
@@ -61,7 +96,8 @@ def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:
     for name, result in compare_pools(stored for _, stored in valid.values()).items():
         index = valid[name][0]
         if isinstance(result, RefusedPool):
-            faults[index].append(Fault("spec.ranges", result.message))
+            advice = "If these pools are for different clusters, run the check once for each cluster"
+            faults[index].append(Fault("spec.ranges", f"{result.message}. {advice}"))
         else:
             faults[index] += _warnings(result)
     return faults

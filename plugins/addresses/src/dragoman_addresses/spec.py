@@ -13,7 +13,7 @@ from typing import Annotated
 from dragoman_addresses import ipset
 from dragoman_addresses._overlap import Footprint, overlaps
 from dragoman_addresses.ipset import IpSet
-from dragoman_hookspecs import AssignedAddresses, InvalidConfig, JsonObject, Route, rules, values
+from dragoman_hookspecs import AssignedAddresses, DeviceError, InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
 
 API_VERSION = "dragoman.dev/v1alpha1"
@@ -171,6 +171,12 @@ class Pool:
     def title(self) -> str:
         """What messages call it. A generated pool is named by its ``origin``, which is what the user wrote."""
         return f"the address range of {self.origin}" if self.origin else f"AddressPool {self.name}"
+
+    def check_namespace(self, namespace: str) -> None:
+        """Raise ``DeviceError`` unless the claims of this namespace may use the pool."""
+        if self.namespaces and namespace not in self.namespaces:
+            advice = "" if self.origin else "; add it to spec.namespaces"
+            raise DeviceError(f"{self.title} does not allow namespace {namespace}{advice}")
 
     def without(self, addresses: IpSet) -> Pool:
         """Return the pool with further addresses excluded."""

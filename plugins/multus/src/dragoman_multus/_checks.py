@@ -12,7 +12,7 @@ from typing import Final
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, Reference, RegisterChecks
 from dragoman_kit.commands.workloads import PodTemplate, pod_templates
-from dragoman_kit.json_access import object_at
+from dragoman_kit.json_access import object_at, text_at
 from dragoman_kit.schema import json_errors
 from dragoman_kit.wording import similar_names
 from dragoman_multus._controller.conflicts import Footprints, footprint
@@ -26,6 +26,7 @@ from dragoman_multus._pod import doubled, link_sysctls, mentions
 from dragoman_multus._pod.annotation import Attachment, located, parse_annotation
 from dragoman_multus._pod.claims import claim_spec
 from dragoman_multus._pod.workloads import is_misspelt, misspellings
+from dragoman_multus._rule_checks import Rules
 
 _CLAIMS_AND_CLASSES: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass)\b"""
 _SUGGESTIONS: Final = 20  # They are slow to find among many definitions.
@@ -34,6 +35,7 @@ _SUGGESTIONS: Final = 20  # They are slow to find among many definitions.
 def register(request: RegisterChecks) -> None:
     """Add the checks. That of definitions comes first, because the others use its result."""
     checker = _Checker()
+    request.add_settings("multus", checker.rules.add_settings)
     request.add("k8s.cni.cncf.io/v1", "NetworkAttachmentDefinition", checker.definitions)
     request.add_matching(_CLAIMS_AND_CLASSES, checker.claims)
     request.add("*", "*", checker.workloads)
@@ -47,6 +49,7 @@ class _Checker:
         """None for a definition without a translation, or with several, as in overlays."""
         self._without_namespace: set[str] = set()
         self._suggestions = 0
+        self.rules = Rules()
         self._other_drivers = doubled.OtherDrivers()
 
     def definitions(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
@@ -58,7 +61,7 @@ class _Checker:
                 footprints[index] = footprint(network, body)
         neighbours = Footprints(footprints.values())
         for index, own in footprints.items():
-            results[index] += [ConfigWarning(each.path, each.message) for each in neighbours.conflicts(own)]
+            results[index] += map(_conflict_warning, neighbours.conflicts(own))
             if self._networks[own.name] is None and list(neighbours.conflicts(own)):
                 text = f"has several versions, so a conflict may be between overlays; {mentions.RENDER_FIRST}"
                 results[index].append(ConfigWarning("", text))
@@ -115,8 +118,11 @@ class _Checker:
         try:
             network = translate.translate(body)
             faults = [*network.warnings, *addressing.gateway_warnings(network)]
+            faults += self.rules.of_definition(body)
         except InvalidConfig as error:
             faults = [each if isinstance(each, SyntaxFault) else _unserved(each) for each in error.faults]
+            if self.rules.leave_to_multus(text_at(body, "metadata", "name")):
+                faults = [fault for fault in faults if isinstance(fault, SyntaxFault)]
         with contextlib.suppress(InvalidConfig):
             name = translate.name_of(body)
             self._networks[name] = network if self._networks.get(name, network) == network else None
@@ -161,13 +167,14 @@ class _Checker:
         else:
             notes = tuple(note for each in attachments for note in each.notes)
         warnings: list[Fault] = [each for each in notes if isinstance(each, ConfigWarning)]
+        warnings += self.rules.of_pod(namespace, attachments)
         for index, each in enumerate(attachments):
             if self._networks and not given[each.network]:
                 message = self._why_missing(each.network, namespace)
                 warnings.append(ConfigWarning(f"networks[{index}]", message))
             if message := _repeated_address(template, each, networks.get(each.network)):
                 warnings.append(ConfigWarning(f"networks[{index}]", message))
-            if template.surges and (message := doubled.fixed_mac(each, networks.get(each.network))):
+            if message := doubled.shared_mac(template, each, networks.get(each.network)):
                 warnings.append(ConfigWarning(f"networks[{index}]", message))
         warnings += self._other_drivers.warnings(object_at(template.body, "spec"), namespace, networks.values())
         return warnings
@@ -243,6 +250,11 @@ def _misplaced(body: JsonObject, template: PodTemplate) -> Iterator[Fault]:
     for path, keys in places.items():
         if NETWORKS_ANNOTATION in keys:
             yield ConfigWarning(f"{path}.{NETWORKS_ANNOTATION}", f"has no effect here; move it to {right}")
+
+
+def _conflict_warning(conflict: Fault) -> Fault:
+    advice = "If these definitions are for different clusters, run the check once for each cluster"
+    return ConfigWarning(conflict.path, f"{conflict.message}. {advice}")
 
 
 def _unserved(fault: Fault) -> Fault:

@@ -112,3 +112,11 @@ def test_a_variable_in_a_repository_is_no_error_but_is_named(tmp_path, name, cod
     result = check(tmp_path, claim=claim)
     assert (result.exit_code, "for a variable in the value" in result.stderr) == (code, not code)
     assert check(tmp_path / "claim.yaml").exit_code == 1
+
+
+@pytest.mark.variation
+def test_a_variable_in_a_definition_is_an_error_unless_flux_substitutes_variables(tmp_path):
+    assert check(tmp_path, blue=definition(MACVLAN | {"master": "${UPLINK}"})).exit_code == 1
+    flux = manifest("Kustomization", "apps", spec={"postBuild": {"substitute": {"UPLINK": "eth1"}}})
+    result = check(tmp_path, flux=flux)
+    assert (result.exit_code, "not checked, for a variable" in result.stderr) == (0, True)

@@ -9,8 +9,8 @@ from dataclasses import dataclass, replace
 from dragoman.app.components import Components
 from dragoman.builtin import peers
 from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG, SOURCE_ANNOTATION
-from dragoman.config.layers import Loss
 from dragoman.config.loading import layer_name
+from dragoman.config.losses import Loss
 from dragoman.control.server import Call, Handler
 from dragoman.handover.state import State
 from dragoman.ledger.ledger import Ledger
@@ -151,8 +151,8 @@ class Inspector:
         source = text_at(node_config, "metadata", "annotations", SOURCE_ANNOTATION)
         name = f"{CLUSTER_CONFIG} {source}" if source else NODE_CONFIG
         for loss in self.agent.live.loaded.losses:
-            is_of_node_config = loss.layer.name == layer_name(node_config)
-            yield replace(loss, layer=replace(loss.layer, name=name)) if is_of_node_config else loss
+            is_of_node_config = loss.layer == layer_name(node_config)
+            yield replace(loss, layer=name) if is_of_node_config else loss
 
     def claim_problems(self) -> list[Problem]:
         """Return what is wrong with claims. Raises as ``ledger``."""

@@ -19,6 +19,7 @@ from dragoman.cli.descriptors import TIMEOUT, installed
 from dragoman.plugins import entrypoints, loading
 from dragoman.plugins.importing import Rejected, run_with_timeout
 from dragoman_hookspecs import (
+    AssignedAddresses,
     CheckObjects,
     Cluster,
     Commands,
@@ -55,7 +56,25 @@ class ReferenceFinder:
     find: Callable[[JsonObject], Iterable[Reference]]
 
 
-PluginCheck = KindCheck | ReferenceFinder
+@dataclass(frozen=True, slots=True)
+class SettingsReader:
+    """A plugin's function that receives the given sections with a settings key."""
+
+    owner: str
+    key: str
+    receive: Callable[[Sequence[JsonObject]], None]
+
+
+@dataclass(frozen=True, slots=True)
+class AddressPreview:
+    """A plugin's function that returns what its address provider could assign from a source, in a namespace."""
+
+    owner: str
+    type: str
+    assign: Callable[[str, str], Sequence[AssignedAddresses]]
+
+
+PluginCheck = KindCheck | ReferenceFinder | SettingsReader | AddressPreview
 
 
 def commands(
@@ -86,6 +105,10 @@ def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[PluginChec
     problems: list[str] = []
     for owner, arguments in _registered("register_checks", _checks_request, entries, problems):
         match arguments:
+            case {"settings": str(key), "function": receive} if callable(receive):
+                found.append(SettingsReader(owner, key, receive))
+            case {"addresses": str(type_), "function": assign} if callable(assign):
+                found.append(AddressPreview(owner, type_, assign))
             case str(api_version), str(kind), check if callable(check):
                 found.append(KindCheck(owner, api_version, kind, check))
             case re.Pattern() as pattern, check if callable(check):
@@ -147,6 +170,8 @@ def _checks_request(collect: Callable[[object], None]) -> RegisterChecks:
         add=lambda api_version, kind, check: collect((api_version, kind, check)),
         add_matching=lambda pattern, check: collect((re.compile(pattern), check)),
         add_references=collect,
+        add_settings=lambda key, receive: collect({"settings": key, "function": receive}),
+        add_addresses=lambda type_, assign: collect({"addresses": type_, "function": assign}),
     )
 
 

@@ -111,7 +111,7 @@ def _left_to_files(fault: Fault) -> bool:
 def _unread_sections(raw: JsonObject, installed: Installed) -> list[str]:
     return [
         f"{part}.{key} is not checked: no plugin with this settings key {installed.availability}"
-        + (package_note(part, key) or spelling.suggestion(key, list(known)))
+        + (package_note(part, key) or ("" if key in installed.declared else spelling.suggestion(key, list(known))))
         for part, known in section_schemas(installed.descriptors).items()
         for key in sections_of(raw, part)
         if key not in known and not spelling.misspelt_section(part, key, installed)
@@ -124,5 +124,7 @@ def _unknown_managers(raw: JsonObject, installed: Installed) -> list[Fault]:
     return [
         Fault(path, f"{name!r} is not a known device manager{spelling.suggestion(name, known) or advice}")
         for path, name in spelling.filtered_managers(only(raw, "pools").pools)
-        if name not in known and not spelling.misspelt_manager(name, installed)
+        if name not in known
+        and not spelling.misspelt_manager(name, installed)
+        and not spelling.may_be_unimported(name, known, installed)
     ]

@@ -95,7 +95,18 @@ def drop_ins(main: Path) -> tuple[list[Path], list[str]]:
     """List the settings files in ``conf.d`` in name order, and warnings about others. Raises ``SettingsError``."""
     reasons = {path: _why_ignored(path) for path in _conf_d(main)}
     warnings = [f"{path} is not read: {reason}" for path, reason in reasons.items() if reason]
+    warnings += (unread_local_file(path) for path in local_files(main) if os.path.lexists(path))
     return [path for path, reason in reasons.items() if not reason], warnings
+
+
+def local_files(main: Path) -> list[Path]:
+    """List the files such as ``settings.local.yaml``, which dynaconf would load on top, and an agent does not."""
+    return [main.parent / f"{main.stem}.local{suffix}" for suffix in SUFFIXES]
+
+
+def unread_local_file(path: Path) -> str:
+    """Return the warning for one of the ``local_files``."""
+    return f"{path} is not read: to apply it on top of the main file, move it into {path.parent / 'conf.d'}"
 
 
 def is_drop_in(path: Path) -> bool:

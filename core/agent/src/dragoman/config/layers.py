@@ -16,13 +16,14 @@ from typing import Any, Final
 
 from dragoman.config import list_items
 from dragoman.config.errors import LayeredFault
+from dragoman.config.losses import MERGE, Loss, ReplacedList, ignored_merges, without_markers
+from dragoman.config.unpooled import PoolChange
+from dragoman.model.installed import MANAGER_PART
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.schema import dotted
-from dragoman_kit.wording import some
 
 Path = tuple[str, ...]
 """Keys from the top to a value."""
-MERGE: Final = "dynaconf_merge"
 DEFAULTS: Final = "defaults"
 """Name of the layer of built-in defaults."""
 
@@ -34,36 +35,6 @@ class Layer:
     name: str
     data: Mapping[str, Any]
     is_file: bool = True
-
-
-@dataclass(frozen=True, slots=True)
-class Loss:
-    """The pools or entries of the layer ``lower`` that are gone because ``layer`` replaces their list."""
-
-    path: Path
-    layer: Layer
-    lower: str
-    items: Sequence[Any]
-
-    @property
-    def labels(self) -> str:
-        """What the items are known by."""
-        return some([list_items.label(item) for item in self.items], 5)
-
-    @property
-    def advice(self) -> str:
-        """How to keep them."""
-        if self.layer.is_file:
-            return f"to keep both, add the item {MERGE} to the later list"
-        return "to keep both, list them together or use a ConfigFragment"
-
-    @property
-    def message(self) -> str:
-        """The warning, without its place."""
-        return f"replaces the list of {self.lower}, which drops {self.labels}; {self.advice}"
-
-    def __str__(self) -> str:
-        return f"{self.layer.name}: {dotted(self.path)}: {self.message}"
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -79,7 +50,8 @@ class Stack:
     """Layers on top of each other.
 
     ``warnings`` has one for each null that drops an object or list. In YAML, a key whose body is commented out is null.
-    ``losses`` has one for each list that lacks pools or entries of the list that it replaces.
+    ``losses`` has one for each list that lacks pools or entries of the list that it replaces, and for each ignored
+    ``dynaconf_merge``. ``pool_changes`` are the layers that set the pools for the devices of earlier layers.
     """
 
     def __init__(self, layers: Sequence[Layer]) -> None:
@@ -92,6 +64,7 @@ class Stack:
         self.layers: list[Layer] = []
         self.warnings: list[str] = []
         self.losses: list[Loss] = []
+        self.pool_changes: list[PoolChange] = []
         for layer in layers:
             self.add(layer)
 
@@ -127,11 +100,20 @@ class Stack:
         for fault in faults:
             path = fault.path
             message = fault.message
+            if path.rpartition(".")[2].lower().startswith("dynaconf"):
+                message += (
+                    f"; remove it: objects are always merged, and in a settings file the item {MERGE} extends a list"
+                )
             if item_path := _nearest(by_path, path):
                 item = by_path[item_path]
                 path = f"{item_path.rpartition('[')[0]}[{item.index}]{path.removeprefix(item_path)}"
                 if str(item.value).lower().startswith("dynaconf"):
                     message += f"; only the item {MERGE} extends a list, and only in a settings file"
+                elif fault.path == f"{item_path}.name" and (namesake := _earlier_namesake(by_path, item_path)):
+                    message += (
+                        f"; {namesake.layer} has {list_items.label(item.value)} too, and {MERGE} adds items without "
+                        "merging them: change it there, or repeat the whole list without the marker"
+                    )
             yield LayeredFault(path, message, origin(known, fault.path, DEFAULTS))
 
     def add(self, layer: Layer) -> None:
@@ -140,10 +122,15 @@ class Stack:
         identifier = f"{len(self._names)} {layer.name}"
         self._names[identifier] = layer.name
         self.layers.append(layer)
+        if layer.data.get("pools") and MANAGER_PART in (below := self.values()):
+            self.pool_changes.append(PoolChange(layer.name, below, self.origins()))
+
         for path, value in walk(layer.data):
             key = _flat_key(path)
             self._paths[key] = path
             lower = self._settings.get(key)
+            if isinstance(value, list) and layer.is_file:
+                self._record_ignored_merges(layer, path, value, lower if isinstance(lower, list) else ())
             if isinstance(value, Mapping):
                 self._settings.set(key, {}, loader_identifier=identifier)
             elif isinstance(value, list) and isinstance(lower, list):
@@ -177,7 +164,12 @@ class Stack:
 
     def _record_loss(self, layer: Layer, path: Path, lost: Sequence[Any]) -> None:
         if lost:
-            self.losses.append(Loss(path, layer, self.origins()[dotted(path)], lost))
+            self.losses.append(ReplacedList(path, layer.name, self.origins()[dotted(path)], lost, layer.is_file))
+
+    def _record_ignored_merges(self, layer: Layer, path: Path, items: Sequence[Any], lower: Sequence[_Item]) -> None:
+        replaced = () if MERGE in items else lower
+        earlier = {list_items.label(item.value): (item.layer, item.value) for item in replaced}
+        self.losses += ignored_merges(layer.name, path, items, earlier)
 
     def _warn(self, layer: Layer, null: Path, dropped: Sequence[Path]) -> None:
         origins = self.origins()
@@ -207,6 +199,18 @@ def _nearest(known: Mapping[str, object], path: str) -> str:
     return path
 
 
+def _earlier_namesake(items: Mapping[str, _Item], path: str) -> _Item | None:
+    """Return the item of an earlier layer, in the same list, that the item at this path seems meant to change."""
+    item, list_path = items[path], path.rpartition("[")[0]
+    for other_path, other in items.items():
+        if other is item:
+            break
+        is_in_list = other_path.rpartition("[")[0] == list_path
+        if is_in_list and other.layer != item.layer and list_items.label(other.value) == list_items.label(item.value):
+            return other
+    return None
+
+
 def _values(items: Iterable[_Item]) -> list[Any]:
     return [item.value for item in items]
 
@@ -217,17 +221,8 @@ def _list_of(layer: Layer, values: Sequence[Any]) -> list[_Item]:
         if not layer.is_file:
             items.append(_Item(value, layer.name, index))
         elif value != MERGE:
-            items.append(_Item(_without_marker(value), layer.name, index))
+            items.append(_Item(without_markers(value), layer.name, index))
     return items
-
-
-def _without_marker(value: Any) -> Any:
-    """No list precedes one that is inside an item."""
-    if isinstance(value, list):
-        return [_without_marker(item) for item in value if item != MERGE]
-    if isinstance(value, Mapping):
-        return {key: _without_marker(inner) for key, inner in value.items()}
-    return value
 
 
 def walk(data: Mapping[str, Any], base: Path = ()) -> Iterator[tuple[Path, Any]]:

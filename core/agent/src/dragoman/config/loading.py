@@ -13,8 +13,10 @@ from dragoman.config import files
 from dragoman.config.environment import Environment, SectionSchemas
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.kinds import NODE_CONFIG
-from dragoman.config.layers import DEFAULTS, Layer, Loss, Stack, origin, walk, without_nulls
+from dragoman.config.layers import DEFAULTS, Layer, Stack, origin, walk, without_nulls
+from dragoman.config.losses import IgnoredMerge, Loss
 from dragoman.config.model import Paths, Settings
+from dragoman.config.unpooled import unpooled_entries
 from dragoman_hookspecs import InvalidConfig, JsonObject, json_key
 from dragoman_kit import schema
 from dragoman_kit.schema import dotted, types_at
@@ -26,7 +28,7 @@ class Loaded:
 
     ``origins``: the layer of each path that was set, such as ``nri.index``; what is not in it has its default.
     ``raw``: what was set, in the form of a NodeConfig's ``spec``. ``warnings``: messages for the user.
-    ``losses``: the pools and entries that one layer has dropped of another.
+    ``losses``: the pools, entries and devices that one layer has taken away from another.
     """
 
     settings: Settings
@@ -164,9 +166,13 @@ def check(stack: Stack) -> Loaded:
         raise SettingsError(stack.located(error.faults)) from None
     are_set = {dotted(path) for path, _ in walk(raw)}
     origins_of_set = {path: layer for path, layer in known.items() if re.sub(r"\[\d+\]$", "", path) in are_set}
-    return Loaded(
-        settings=settings, origins=origins_of_set, raw=raw, warnings=tuple(stack.warnings), losses=tuple(stack.losses)
-    )
+
+    # If a layer drops a pool or a value of its filter, that is the cause, and is reported already.
+    of_pools = [loss for loss in stack.losses if loss.path[0] == "pools"]
+    dropping_pools = {loss.layer for loss in of_pools if not isinstance(loss, IgnoredMerge) or loss.dropped}
+    unpooled = unpooled_entries(stack.pool_changes, raw, settings.pools)
+    losses = (*stack.losses, *(loss for loss in unpooled if loss.layer not in dropping_pools))
+    return Loaded(settings=settings, origins=origins_of_set, raw=raw, warnings=tuple(stack.warnings), losses=losses)
 
 
 def check_file(path: Path) -> Loaded:

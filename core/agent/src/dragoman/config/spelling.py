@@ -6,7 +6,7 @@ it would silently withdraw the devices that were meant.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, section_part
@@ -32,7 +32,7 @@ def manager_types(installed: Installed) -> list[str]:
 def misspelt_section(part: str, key: str, installed: Installed) -> Fault | None:
     """Return an error if the key is a near miss, or belongs under the other part."""
     keys, other = section_keys(installed), PLUGIN_PART if part == MANAGER_PART else MANAGER_PART
-    if key in keys[part] or _may_be_unimported(key, [*keys[part], *keys[other]], installed):
+    if key in keys[part] or may_be_unimported(key, [*keys[part], *keys[other]], installed):
         return None
     path = dotted((part, key))
     if key in keys[other]:
@@ -47,7 +47,7 @@ def misspelt_section(part: str, key: str, installed: Installed) -> Fault | None:
 def misspelt_manager(name: str, installed: Installed) -> str | None:
     """Return an error message if the name is a near miss of a manager's type."""
     known = manager_types(installed)
-    meant = None if _may_be_unimported(name, known, installed) else near_miss(name, known)
+    meant = None if may_be_unimported(name, known, installed) else near_miss(name, known)
     return meant and f"{name!r} is not a known device manager; did you mean {meant}?"
 
 
@@ -62,10 +62,15 @@ def _keys_by_type(installed: Installed) -> Mapping[str, str]:
     return {each.type: each.settings_key for each in installed.descriptors if isinstance(each, DeviceManager)}
 
 
-def _may_be_unimported(name: str, known: Sequence[str], installed: Installed) -> bool:
-    """The key and type of a blocked or broken plugin are not known. Most are named like their entry point."""
-    unimported = {letters(each) for each, descriptors in installed.by_name.items() if not descriptors}
-    return letters(name) in unimported - set(map(letters, known))
+def may_be_unimported(name: str, known: Collection[str], installed: Installed) -> bool:
+    """Return whether a name may belong to a plugin that is blocked, broken or only declared.
+
+    The key and type of such a plugin are not known. Most are named like their entry point.
+    """
+    if name in installed.declared and name not in known:
+        return True
+    unimported = [entry for entry, descriptors in installed.by_name.items() if not descriptors]
+    return letters(name) in set(map(letters, (*unimported, *installed.declared))) - set(map(letters, known))
 
 
 def suggestion(word: str, known: Sequence[str]) -> str:

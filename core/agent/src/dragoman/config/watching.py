@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from dragoman.aio.clock import Clock
-from dragoman.config.files import candidates
+from dragoman.config.files import candidates, local_files
 
 INTERVAL = 2.0
 SETTLE = 0.25
@@ -57,7 +57,8 @@ class FileWatcher:
                     self._settled = before
 
     def _fingerprint(self) -> dict[Path, tuple[int, ...]]:
-        found: dict[Path, tuple[int, ...]] = dict.fromkeys(candidates(self._main), ())
+        # The local files are only watched for their warning.
+        found: dict[Path, tuple[int, ...]] = dict.fromkeys([*candidates(self._main), *local_files(self._main)], ())
         for path in found:
             with contextlib.suppress(OSError):
                 stat = path.stat()

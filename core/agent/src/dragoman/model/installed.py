@@ -22,11 +22,13 @@ class Installed:
 
     ``by_name`` has the canonical name of every entry point and distribution, also of those that are blocked or broken.
     ``broken`` has the cause for each plugin whose settings key is unknown because it could not be imported.
+    ``declared`` are the names that the chart's values give to third parties, which need not be installed here.
     """
 
     descriptors: Sequence[Descriptor] = ()
     by_name: Mapping[str, Sequence[Descriptor]] = field(default_factory=dict)
     broken: Sequence[str] = ()
+    declared: frozenset[str] = frozenset()
 
     @property
     def availability(self) -> str:

@@ -95,7 +95,7 @@ def _without(names: Collection[str], decisions: Sequence[Decision]) -> list[Deci
 
 def _replaced_pools(facts: ManagerFacts, in_force: Sequence[PoolConfig]) -> dict[str, Stop]:
     stops: dict[str, Stop] = {}
-    for loss in facts.losses:
+    for loss in facts.replaced_lists:
         if loss.path == ("pools",):
             names = {text_at(item, "name") for item in loss.items} - {pool.name for pool in in_force}
             stops |= dict.fromkeys(names, loss_stop(loss))

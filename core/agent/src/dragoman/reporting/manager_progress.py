@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from dragoman.config.layers import Loss
+from dragoman.config.losses import Loss, ReplacedList
 from dragoman.model.causes import Explanation
 from dragoman.model.devices.publication import Decision, Intended
 from dragoman.model.installed import MANAGER_PART
@@ -47,6 +47,11 @@ class ManagerFacts:
     losses: Sequence[Loss] = ()
     unlisted: Collection[str] = ()
     in_pod: bool = False
+
+    @property
+    def replaced_lists(self) -> list[ReplacedList]:
+        """The losses that leave no trace in the merged settings."""
+        return [loss for loss in self.losses if isinstance(loss, ReplacedList)]
 
 
 def bounded_stop(step: Step, cause: str, advice: str, values: Iterable[str] = ()) -> Stop:
@@ -177,14 +182,14 @@ def leaving(facts: ManagerFacts) -> set[str]:
     return names
 
 
-def loss_stop(loss: Loss, values: Iterable[str] = ()) -> Stop:
+def loss_stop(loss: ReplacedList, values: Iterable[str] = ()) -> Stop:
     """Return the stop of pools or entries whose list a later layer replaces."""
-    cause = f"{loss.layer.name} replaces the list {dotted(loss.path)} of {loss.lower}, which drops {loss.labels}"
+    cause = f"{loss.layer} replaces the list {dotted(loss.path)} of {loss.lower}, which drops {loss.labels}"
     return bounded_stop(Step.SETTINGS_VALID, cause, loss.advice, values)
 
 
 def _replaced(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
-    losses = [loss for loss in facts.losses if loss.path[:2] == (MANAGER_PART, plugin.settings_key)]
+    losses = [loss for loss in facts.replaced_lists if loss.path[:2] == (MANAGER_PART, plugin.settings_key)]
     for loss in losses[:_MAX_STOPS]:
         links = [text for text in _strings(loss.items) if text in facts.links]
         entries = [text_at(item, "name") for item in loss.items]

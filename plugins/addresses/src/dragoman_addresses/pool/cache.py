@@ -95,9 +95,7 @@ class PoolCache:
             pool = compare_pools([stored, *others])[name]
         if isinstance(pool, RefusedPool):
             raise DeviceError(f"AddressPool {name} cannot be used: {pool.message}")
-        if pool.namespaces and namespace not in pool.namespaces:
-            advice = "" if pool.origin else "; add it to spec.namespaces"
-            raise DeviceError(f"{pool.title} does not allow namespace {namespace}{advice}")
+        pool.check_namespace(namespace)
         return pool
 
     def all_pools(self) -> list[StoredPool]:

@@ -17,7 +17,7 @@ from dragoman_multus._controller.kept_fragments import KeptFragments
 from dragoman_multus._controller.not_offered import NotOffered, why_not_offered
 from dragoman_multus._controller.rollout import Rollout
 from dragoman_multus._controller.rule_advice import how_to_share
-from dragoman_multus._controller.settings import ALL, MultusSettings
+from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._controller.status import Outcome, StatusWriter, is_transient
 from dragoman_multus._controller.watches import COLLECTIONS, Watches, annotated, annotation
 from dragoman_multus._definition.generated import DRA_VERSION
@@ -79,7 +79,7 @@ class Networks:
 
     def find(self, name: NetworkName, namespace: str) -> Outcome:
         """Return a network for pods of a namespace, which is None until its first pass. Raises ``Unavailable``."""
-        if {ALL, namespace}.isdisjoint(self._settings.users(name.namespace)):
+        if not self._settings.may_use(namespace, name.namespace):
             advice = how_to_share(self._settings, name.namespace, namespace)
             raise Unavailable(f"namespace {namespace} may not use network {name}; {advice}")
         if self._watches.definitions.first(name) is None and name not in self._outcomes:

@@ -161,6 +161,10 @@ class MultusSettings:
         """Return the rule for a namespace's definitions, or None if it may have none."""
         return self.rules.get(namespace) or _DEFAULT_RULES.get(namespace) or self.rules.get(ALL)
 
+    def may_use(self, namespace: str, owner: str) -> bool:
+        """Return whether the pods of a namespace may use the definitions of the namespace ``owner``."""
+        return not {ALL, namespace}.isdisjoint(self.users(owner))
+
     def users(self, namespace: str) -> tuple[str, ...]:
         """Return the served namespaces that may use a namespace's definitions; ``*`` alone is all."""
         rule = self.rule(namespace)

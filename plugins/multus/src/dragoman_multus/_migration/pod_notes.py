@@ -70,8 +70,8 @@ def find(
                 notes += (note for check in _CHECKS for note in check(pod))
                 notes += other_drivers.warnings(spec, namespace, pod.networks)
             yield from (replace(each, location=template.path(each.path)) for each in notes)
-            for index, attachment in enumerate(pod.attachments if template.surges else ()):
-                if message := doubled.fixed_mac(attachment, networks.get(attachment.network)):
+            for index, attachment in enumerate(pod.attachments):
+                if message := doubled.shared_mac(template, attachment, networks.get(attachment.network)):
                     yield located(ConfigWarning(f"networks[{index}]", message), template.prefix)
 
 

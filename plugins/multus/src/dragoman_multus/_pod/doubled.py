@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
+from dragoman_kit.commands.workloads import PodTemplate
 from dragoman_kit.json_access import object_at, text_at
 from dragoman_multus._definition.network import Network
 from dragoman_multus._pod.annotation import Attachment
@@ -21,17 +22,29 @@ _CLASS: Final = re.compile(r'"deviceClassName": "([^"]+)"')
 _ATTRIBUTE_DOMAIN: Final = re.compile(r"attributes\[[^]]*\]")
 
 
+def shared_mac(template: PodTemplate, attachment: Attachment, network: Network | None) -> str:
+    """Return the warning for a MAC that two pods of a workload would have at the same time, or ""."""
+    # A bridge may end at its node, and a DaemonSet has one pod there.
+    is_alone = template.per_node and network is not None and network.link.plugin == "bridge"
+    if template.has_replicas and not is_alone and (mac := _mac(attachment, network)):
+        return f"all replicas have the MAC {mac} on {attachment.network.name}; to give each its own, remove it"
+    return fixed_mac(attachment, network) if template.surges else ""
+
+
 def fixed_mac(attachment: Attachment, network: Network | None) -> str:
     """Return the warning for a workload that starts a new pod before it stops the old one, or ""."""
-    mac = attachment.mac
-    if network:
-        mac = (mac if "mac" in network.accepts else None) or network.parameters.get("mac")
-    if not mac:
+    if not (mac := _mac(attachment, network)):
         return ""
     return (
         f"during a rolling update, the old and the new pod both have the MAC {mac} on {attachment.network.name}; "
         "set maxSurge to 0 and maxUnavailable to 1, or give a Deployment the strategy Recreate"
     )
+
+
+def _mac(attachment: Attachment, network: Network | None) -> str | None:
+    if network is None:
+        return attachment.mac
+    return (attachment.mac if "mac" in network.accepts else None) or network.parameters.get("mac")
 
 
 def chart_surges(mention: Mention) -> bool:

@@ -3,16 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Final
+from dataclasses import dataclass, field, replace
+from keyword import iskeyword
+from typing import Any, Final, cast
 
+from dragoman.config.spelling import may_be_unimported
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, key_of
+from dragoman.model.installed import Installed
 from dragoman.model.packages import package_note
+from dragoman.model.spelling import near_miss
 from dragoman_allocator.cel.reads import Selection
 from dragoman_allocator.objects import DeviceSelector
-from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, Fault, JsonObject, LinkPlugin
+from dragoman_hookspecs import AddressProvider, DeviceManager, Fault, JsonObject, LinkPlugin
+from dragoman_kit.json_access import list_at, object_at
 
 ANY_DEVICE: Final = Kind.of("network", COMMON_KEYS, None, in_place=False)
+_BROKEN: Final = ""
+"""Stands for the types of the plugins that cannot be imported, which are not known."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +54,8 @@ class Candidates:
     @property
     def why_unchecked(self) -> str:
         """A clause about the missing managers."""
+        if _BROKEN in self.missing:
+            return "it may belong to a plugin that cannot be imported here"
         packages = "".join(package_note("deviceManager", type_) for type_ in self.missing)
         return f"the device manager {', '.join(self.missing)} is not installed here{packages}"
 
@@ -58,14 +67,43 @@ class Plugins:
     managers: Mapping[str, DeviceManager]
     providers: Mapping[str, AddressProvider]
     pools: Sequence[JsonObject]
-    links: Sequence[LinkPlugin] = ()
+    links: Sequence[LinkPlugin]
+    installed: Installed
+    elsewhere: Mapping[str, Collection[str]] = field(default_factory=dict)
+    """The plugins that the chart's values install and that are missing here, each with its parameters."""
 
     @classmethod
-    def of(cls, installed: Sequence[Descriptor], pools: Sequence[JsonObject]) -> Plugins:
+    def of(cls, installed: Installed, pools: Sequence[JsonObject]) -> Plugins:
         """Collect them from descriptors and from the ``pools`` of valid settings."""
-        managers = {each.type: each for each in installed if isinstance(each, DeviceManager)}
-        providers = {each.type: each for each in installed if isinstance(each, AddressProvider)}
-        return cls(managers, providers, pools, [each for each in installed if isinstance(each, LinkPlugin)])
+        descriptors = installed.descriptors
+        managers = {each.type: each for each in descriptors if isinstance(each, DeviceManager)}
+        providers = {each.type: each for each in descriptors if isinstance(each, AddressProvider)}
+        links = [each for each in descriptors if isinstance(each, LinkPlugin)]
+        return cls(managers, providers, pools, links, installed)
+
+    def may_be_elsewhere(self, name: str, known: Collection[str]) -> bool:
+        """Return whether a name that is not ``known`` may be that of a plugin which cannot be asked here."""
+        if name in known:
+            return False
+        has_unknown_plugins = bool(self.installed.broken or self.elsewhere)
+        return may_be_unimported(name, known, self.installed) or (has_unknown_plugins and not near_miss(name, known))
+
+    def with_unchecked_links(self, names: Iterable[str]) -> Plugins:
+        """Add a link plugin that accepts any parameters, for each of these names that may be elsewhere."""
+        known = [link.type for link in self.links]
+        unchecked = [
+            LinkPlugin(type=name, settings_key=name, create=lambda *_: None, parameters=cast("Any", dict[str, Any]))
+            for name in sorted(set(names))
+            if name.isalnum() and name.isidentifier() and not iskeyword(name) and self.may_be_elsewhere(name, known)
+        ]
+        return replace(self, links=[*self.links, *unchecked])
+
+    def for_parameters(self, candidates: Candidates, parameters: Mapping[str, Any]) -> Candidates:
+        """Add the missing plugins that declare one of these parameters, if the selectors leave the manager open."""
+        used = {*parameters, *object_at(parameters, "allowed"), *map(str, list_at(parameters, "locked"))}
+        unknown = {key.partition(".")[0] for key in used} - {key for kind in candidates.kinds for key in kind.keys}
+        owners = [name for name, keys in self.elsewhere.items() if not unknown.isdisjoint(keys)]
+        return replace(candidates, missing=[*candidates.missing, *owners]) if candidates.is_open else candidates
 
     @property
     def kinds(self) -> Sequence[Kind]:
@@ -83,6 +121,8 @@ class Plugins:
         allowed = [type_ for type_ in named or self.managers if selection.allows({"deviceManager": type_})]
         if named and allowed:
             return self.named(allowed)
+        if self.installed.broken:  # the remaining managers would be taken for all that there are
+            return Candidates(missing=[_BROKEN], is_open=True)
         return Candidates(self._with_attributes(self.named(allowed or self.managers).managers, selection), is_open=True)
 
     def _of_pools(self, names: Sequence[str]) -> list[str]:

@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from dragoman.cli import chart
+from dragoman.cli.check.declared import Declared
 from dragoman.cli.check.objects import Objects
 from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
@@ -44,6 +45,7 @@ class Charts:
         self._settings = settings
         self._objects = objects
         self._installed = installed
+        self.declared = Declared()
 
     def add_file(self, file: manifests.File) -> bool:
         """Check a values file; return False for any other file."""
@@ -68,9 +70,21 @@ class Charts:
                 except SettingsError as error:
                     self._results.faults += error.faults
                 return True
-            case "agent" if driver := chart.environment(manifest.body).get(chart.DRIVER_VARIABLE):
-                self._settings.add_driver(driver)
+            case "agent":
+                self.declared.add_agents(manifest.body)
+                if driver := chart.environment(manifest.body).get(chart.DRIVER_VARIABLE):
+                    self._settings.add_driver(driver)
         return self._add_values(manifest, name, is_named=False)
+
+    def add_patch(self, patch: Manifest) -> bool:
+        """Check a patch of an object that holds our values; return False for any other patch."""
+        found = chart.find_values(patch.body, self._installed)
+        for values in found:
+            self.declared.add_values(values.data)
+            self._settings.add_patch(patch, f"{values.path}.settings", object_at(values.data, "settings"))
+            if driver := text_at(values.data, "driverName"):
+                self._settings.add_driver(driver)
+        return bool(found)
 
     def _add_values(self, manifest: Manifest, name: str, *, is_named: bool) -> bool:
         found = chart.find_values(manifest.body, self._installed, is_named=is_named)
@@ -81,6 +95,7 @@ class Charts:
                 self._results.checked += 1
                 self._results.add(manifest, [Fault(values.path, values.error)])
                 continue
+            self.declared.add_values(values.data)
             faults = [*_misplaced(values.data), *self._add_classes(values, name)]
             self._results.faults += [_placed(manifest, values, fault) for fault in faults]
             try:
@@ -133,8 +148,9 @@ def _layer(values: JsonObject, name: str, installed: Installed) -> Layer:
     for plugin, entry in object_at(values, "plugins").items():
         if object_at(entry).get("enabled") is False and installed.named([package := f"{chart.NAME}-{plugin}"]):
             own.setdefault("blockedPlugins", [*list_at(values, "settings", "blockedPlugins")]).append(package)
-    parts = [Layer(name, files.spec(part, name)) for part in (object_at(values, "settings"), own)]
-    return Layer(name, Stack(parts).values())
+    # Unlike a file, the values cannot have dynaconf_merge: the chart's schema refuses it.
+    parts = [Layer(name, files.spec(part, name), is_file=False) for part in (object_at(values, "settings"), own)]
+    return Layer(name, Stack(parts).values(), is_file=False)
 
 
 def _in_values(manifest: Manifest, values: chart.Values, fault: Fault) -> LayeredFault:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
 from dragoman.builtin.fragments import fragment
-from dragoman.cli.check import unrelated, values
+from dragoman.cli.check import patches, unrelated, values
 from dragoman.cli.check.candidates import Plugins
 from dragoman.cli.check.charts import Charts, seems_our_values
 from dragoman.cli.check.objects import Objects
@@ -27,6 +29,7 @@ from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands import manifests, workloads
 from dragoman_kit.commands.manifests import title
+from dragoman_kit.json_access import object_at
 from dragoman_kit.schema import json_errors
 from dragoman_kit.wording import some
 
@@ -56,8 +59,12 @@ def check_files(
 ) -> Results:
     """Like ``check_paths``, for a caller that needs the content too."""
     given = list(given)
-    checker = _Checker(installed, checks)
+    checker = _Checker(installed, checks, patches.Patches(given))
     checker.results.is_repository = all(file.in_folder for file in given)
+    checker.results.has_renderer = any(file.path.name == "Chart.yaml" or b"postBuild" in file.content for file in given)
+    if installed.broken:
+        checker.results.warnings.append(_broken_plugins(installed))
+
     for file in given:
         if file.path == manifests.STDIN and not file.content.strip():
             checker.results.add(file.name, [Fault("", "is empty; did the command before the pipe fail?")])
@@ -66,10 +73,17 @@ def check_files(
             checker.read(file)
     if summary := checker.skipped.summary():
         checker.results.notes.append(summary)
-    found = checker.settings.check()
+
+    installed = replace(installed, declared=checker.charts.declared.names)
+    found = checker.settings.check(installed)
+    elsewhere = checker.charts.declared.missing_plugins(installed)
+    for name in elsewhere:
+        checker.results.notes.append(f"the plugin {name} is not installed here, so its parameters are not checked")
+
     drivers = sorted({driver} if driver else found.drivers or {Settings().driver_name})
-    checker.objects.check_parameters(drivers, Plugins.of(installed.descriptors, found.pools))
-    checker.plugin_kinds.check()
+    checker.objects.check_parameters(drivers, replace(Plugins.of(installed, found.pools), elsewhere=elsewhere))
+    checker.plugin_kinds.check(found.settings)
+    checker.plugin_kinds.check_addresses(checker.objects.address_uses)
     checker.plugin_kinds.find_references(checker.references)
     checker.references.follow()
     if places := list(dict.fromkeys(checker.results.unrendered)):
@@ -78,8 +92,13 @@ def check_files(
     return checker.results
 
 
+def _broken_plugins(installed: Installed) -> str:
+    advice = "on Windows, run the check in WSL" if sys.platform == "win32" else "dragoman plugins lists each cause"
+    return f"plugins cannot be imported here, so what they read is not checked: {some(installed.broken, 1)}; {advice}"
+
+
 class _Checker:
-    def __init__(self, installed: Installed, checks: Sequence[PluginCheck]) -> None:
+    def __init__(self, installed: Installed, checks: Sequence[PluginCheck], patch_files: patches.Patches) -> None:
         self.results = Results()
         self.references = References(self.results)
         self.objects = Objects(self.results, self.references)
@@ -87,12 +106,15 @@ class _Checker:
         self.charts = Charts(self.results, self.settings, self.objects, self.references, installed)
         self.plugin_kinds = PluginKinds(self.results, checks)
         self.skipped = unrelated.Skipped()
-        self._patches = unrelated.Patches()
+        self._patches = patch_files
         self._kinds = _KINDS | self.plugin_kinds.kinds
         self._own_kinds = self._kinds - workloads.KINDS - {"Service"}
         self._seen: dict[str, list[JsonObject]] = {}
 
     def read(self, file: manifests.File) -> None:
+        if file.path.name in patches.KUSTOMIZATIONS or file.path in self._patches:
+            self._kustomize_file(file)
+            return
         if self.charts.add_file(file):
             return
         is_foreign = file.in_folder and files.is_main(file.path) and unrelated.has_foreign_keys(file, _CONFIG_KINDS)
@@ -120,9 +142,19 @@ class _Checker:
             is_settings = is_settings_path or "kind" not in file.text
             if is_settings and (faults := _syntax_errors(file)):
                 self.results.faults += faults
-                return
-            text = str(error.__cause__ or error).removeprefix(file.name).lstrip(", ")
-            self.results.add(file.name, [Fault("", text)])
+            else:
+                self._unreadable(file, error)
+
+    def _kustomize_file(self, file: manifests.File) -> None:
+        """Read a patch or a kustomization. Neither holds settings, even without a kind."""
+        try:
+            self._manifests(file, self._objects(replace(file, in_folder=True)))
+        except manifests.Unreadable as error:
+            self._unreadable(file, error)
+
+    def _unreadable(self, file: manifests.File, error: manifests.Unreadable) -> None:
+        text = str(error.__cause__ or error).removeprefix(file.name).lstrip(", ")
+        self.results.add(file.name, [Fault("", text)])
 
     def _objects(self, file: manifests.File) -> Sequence[manifests.Manifest]:
         """Return a file's objects. Its other documents go to the plugins that look for something in them."""
@@ -170,6 +202,9 @@ class _Checker:
                 continue
             copies.append(body)
             self.references.add_object(manifest)
+            if file.path in self._patches:
+                self._patch(manifest, is_wanted=is_wanted)
+                continue
             if self.charts.add(name, manifest):
                 continue
             kind = str(body.get("kind"))
@@ -184,17 +219,39 @@ class _Checker:
 
     def _other_object(self, file: manifests.File, manifest: manifests.Manifest, *, is_matched: bool) -> None:
         kind = str(manifest.body.get("kind"))
-        is_patch = file.in_folder and kind in workloads.KINDS and file.path in self._patches
-        lacks_whole_pods = is_patch or (file.in_folder and unrelated.only_resembles_pods(manifest.body))
+        lacks_whole_pods = file.in_folder and unrelated.only_resembles_pods(manifest.body)
         if not lacks_whole_pods and self.objects.add(manifest):
             self.plugin_kinds.share(manifest)
-        elif not is_patch and self.plugin_kinds.add(manifest):
+        elif self.plugin_kinds.add(manifest):
             return
         elif is_matched:
             self.results.checked += 1
             self.plugin_kinds.share(manifest)
         else:
-            self.skipped.kinds[f"{kind} patch" if is_patch else kind] += 1
+            self.skipped.kinds[kind] += 1
+
+    def _patch(self, manifest: manifests.Manifest, *, is_wanted: bool) -> None:
+        """Check what a patch sets as a whole. The object that it leads to is only known to Kustomize."""
+        kind = str(manifest.body.get("kind"))
+        if not json_errors(manifest.body) and self._add_own_patch(patch := patches.written_values(manifest)):
+            self.results.patches[id(patch.body)] = patch
+            self.results.note(patch, "is a patch; to check the whole object, pipe in the output of `kustomize build`")
+        elif is_wanted and self.plugin_kinds.add_matching(manifest):
+            self.results.checked += 1
+            self.plugin_kinds.share(manifest)
+        else:
+            self.skipped.kinds[f"{kind} patch"] += 1
+
+    def _add_own_patch(self, patch: manifests.Manifest) -> bool:
+        kind = patch.body.get("kind")
+        if kind in _CONFIG_KINDS and _may_be_ours(patch.body):
+            keys = ("spec",) if kind == NODE_CONFIG else ("spec", "spec")
+            self.settings.add_patch(patch, ".".join(keys), object_at(patch.body, *keys))
+        elif kind in DRA_KINDS:
+            self.objects.add_patch(patch)
+        elif not self.charts.add_patch(patch):
+            return kind in self._own_kinds and self.plugin_kinds.add_patch(patch)
+        return True
 
 
 def _syntax_errors(file: manifests.File) -> Sequence[LayeredFault]:

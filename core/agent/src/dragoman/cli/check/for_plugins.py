@@ -80,7 +80,7 @@ def _is_certain(key: str, claim: ResourceClaim, resolved: Sequence[requests.Requ
 
 @functools.cache
 def _plugins() -> Plugins:
-    return Plugins.of(descriptors.installed(), ())
+    return Plugins.of(descriptors.find(), ())
 
 
 def _link_plugins_only_on_nodes(found: Sequence[requests.Request], plugins: Plugins) -> bool:

@@ -12,7 +12,6 @@ from typing import Final
 from dragoman.cli.check.candidates import Plugins, selection_of
 from dragoman.cli.check.references import ATTRIBUTES
 from dragoman.config.spelling import misspelt_manager
-from dragoman.model.installed import Installed
 from dragoman.model.spelling import near_miss
 from dragoman_allocator.cel import CompileError
 from dragoman_allocator.cel.reads import reads
@@ -29,15 +28,14 @@ _IN_POD: Final = (
 )
 
 
-def misspelt_driver(name: str, drivers: Sequence[str]) -> str | None:
+def misspelt_driver(name: str, drivers: Sequence[str], plugins: Plugins) -> str | None:
     """Return an error message if the name is a near miss of a driver that is checked."""
-    meant = near_miss(name, drivers)
+    meant = None if name in plugins.installed.declared else near_miss(name, drivers)
     return meant and f"{name!r} is not the driver's name; did you mean {meant}? (If it is, pass it as --driver.)"
 
 
 def selector_errors(selectors: Sequence[DeviceSelector], drivers: Sequence[str], plugins: Plugins) -> Iterator[Fault]:
     """Yield a fault for each near miss of the driver or of a manager's type."""
-    installed = Installed(list(plugins.managers.values()))
     for index, selector in enumerate(selectors):
         path = f"selectors[{index}].cel.expression"
         try:
@@ -53,12 +51,12 @@ def selector_errors(selectors: Sequence[DeviceSelector], drivers: Sequence[str],
                     managers += (*read.expected, *read.excluded)
                 case ["attributes" | "capacity", domain, *_]:
                     domains.add(domain)
-        messages = [misspelt_driver(name, drivers) for name in named_drivers]
-        messages += [misspelt_manager(name, installed) for name in managers]
+        messages = [misspelt_driver(name, drivers, plugins) for name in named_drivers]
+        messages += [misspelt_manager(name, plugins.installed) for name in managers]
         yield from (Fault(path, message) for message in messages if message)
         # Only a warning, because a device may have attributes in any domain.
         for domain in sorted(domains.difference(named_drivers)):
-            if message := misspelt_driver(domain, drivers):
+            if message := misspelt_driver(domain, drivers, plugins):
                 yield ConfigWarning(path, message)
 
 

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
 from dragoman.cli.check import names, pods, requests, values
+from dragoman.cli.check.addresses import AddressUse
 from dragoman.cli.check.candidates import Candidates, Plugins, selection_of
 from dragoman.cli.check.parameters import class_warnings, entry_errors, entry_warnings, unchecked_keys
 from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
+from dragoman.model.claims import link_plugins
 from dragoman.model.claims.claim import OpaqueConfig
-from dragoman.model.claims.parameters import covers
+from dragoman.model.claims.parameters import covers, merge
 from dragoman_allocator.decode import decode
 from dragoman_allocator.errors import InvalidMember
 from dragoman_allocator.features import NEWEST, Features
@@ -60,6 +63,9 @@ class Objects:
         self._classes: list[tuple[Manifest, DeviceClass]] = []
         self._claims: list[_Claim] = []
         self._pods: list[tuple[Manifest, PodTemplate]] = []
+        self._patches: list[Manifest] = []
+        self.address_uses: list[AddressUse] = []
+        """Filled by ``check_parameters``."""
 
     def add(self, place: Manifest) -> bool:
         """Check an object's structure; return False if its kind is not checked."""
@@ -80,10 +86,17 @@ class Objects:
             self._results.add(place, located or [Fault(problem.path, problem.text)])
         return True
 
+    def add_patch(self, patch: Manifest) -> None:
+        """Add a patch of a class, claim or template. Only its names and its common parameters are checked."""
+        self._patches.append(patch)
+
     def check_parameters(self, drivers: Sequence[str], plugins: Plugins) -> None:
         """Check the parameters for these drivers."""
-        self._check_other_drivers(drivers)
+        self._check_other_drivers(drivers, plugins)
         self._check_selectors(drivers, plugins)
+        self._check_patches(drivers, plugins)
+
+        plugins = plugins.with_unchecked_links(self._link_plugin_names())
         isolated = pods.isolated_claims(self._pods)
         for driver in drivers:
             classes = {}
@@ -95,6 +108,27 @@ class Objects:
                 for claim in self._claims
             }
             pods.check(self._pods, claims, self._results)
+
+    def _check_patches(self, drivers: Sequence[str], plugins: Plugins) -> None:
+        patches = Objects(self._results, self._references)
+        for patch in self._patches:
+            with contextlib.suppress(InvalidMember):
+                patches._keep(patch, patch.body)
+        patches._check_other_drivers(drivers, plugins)
+        patches._check_selectors(drivers, plugins)
+
+        # The rest of the object may select any manager, so only the common parameters can be judged.
+        any_manager = Candidates(missing=["any"])
+        plugins = plugins.with_unchecked_links(patches._link_plugin_names())
+        for place, base, configs in patches._config_lists():
+            for path, entry in opaque_configs(configs, "FromClass" if base == "spec" else "FromClaim"):
+                if entry.driver in drivers:
+                    self._results.add(place, entry_errors(entry, any_manager, plugins), f"{base}.{path}")
+
+    def _link_plugin_names(self) -> Iterator[str]:
+        for _, _, configs in self._config_lists():
+            for _, entry in opaque_configs(configs, ""):
+                yield from link_plugins.named(entry.parameters)
 
     def _add_workload(self, place: Manifest) -> bool:
         if not (templates := pod_templates(place.body, include_missing=True)):
@@ -123,10 +157,17 @@ class Objects:
         selectors = device_class.spec.selectors or ()
         candidates = plugins.selected(selection_of(selectors, driver))
         entries = _for_driver(device_class.spec.config, "FromClass", driver)
+        for entry in entries.values():
+            candidates = plugins.for_parameters(candidates, entry.parameters)
         valid = [self._check_entry(place, f"spec.{path}", each, candidates, plugins) for path, each in entries.items()]
         if not all(valid):
             return None
         self._results.add(place, class_warnings(list(entries.values()), candidates, plugins), "spec")
+
+        if source_path := _last_with("addressFrom", entries, "spec"):
+            merged, routes_path = merge(list(entries.values()), driver, ""), _last_with("routes", entries, "spec")
+            use = AddressUse(place=place, values=merged, source_path=source_path, routes_path=routes_path)
+            self.address_uses.append(use)
         return requests.Class(selectors, list(entries.values()))
 
     def _check_claim(
@@ -143,6 +184,9 @@ class Objects:
         found = list(requests.resolve(claim.devices, list(entries.values()), classes, driver, plugins))
         faults = requests.errors_by_key(found, entries, plugins, claim.metadata.namespace, is_isolated=is_isolated)
         self._results.add(claim.place, [fault for fault, _ in faults], claim.path)
+        self.address_uses += [
+            _address_use(claim, request, entries) for request in found if "addressFrom" in request.values
+        ]
         return pods.Claim(requested, found)
 
     def _reached(self, claim: _Claim, entry: OpaqueConfig, plugins: Plugins) -> Candidates:
@@ -154,7 +198,8 @@ class Objects:
             selection = selection_of(selectors, entry.driver)
             if covers(entry, name) and selection.allows({}):
                 reached.append(plugins.selected(selection))
-        return Candidates.union(reached) if reached else plugins.selected(selection_of((), entry.driver))
+        candidates = Candidates.union(reached) if reached else plugins.selected(selection_of((), entry.driver))
+        return plugins.for_parameters(candidates, entry.parameters)
 
     def _check_entry(
         self, place: Manifest, path: str, entry: OpaqueConfig, candidates: Candidates, plugins: Plugins
@@ -176,17 +221,38 @@ class Objects:
                 self._results.add(claim.place, names.selector_errors(part.selectors or (), drivers, plugins), base)
                 self._references.add(claim.place, names.of_request(base, part, drivers))
 
-    def _check_other_drivers(self, drivers: Sequence[str]) -> None:
+    def _config_lists(self) -> Iterator[tuple[Manifest, str, Sequence[ClaimConfig] | None]]:
+        """Yield the list ``config`` of each class and claim, after its object and the path above it."""
+        yield from ((place, "spec", device_class.spec.config) for place, device_class in self._classes)
+        yield from ((claim.place, claim.path, claim.devices.config) for claim in self._claims)
+
+    def _check_other_drivers(self, drivers: Sequence[str], plugins: Plugins) -> None:
         """Parameters for a misspelt driver are silently dropped, ``locked`` and ``allowed`` among them."""
-        lists = [(place, "spec", each.spec.config) for place, each in self._classes]
-        lists += [(each.place, each.path, each.devices.config) for each in self._claims]
-        for place, base, configs in lists:
+        for place, base, configs in self._config_lists():
             for path, each in opaque_configs(configs, ""):
-                if message := names.misspelt_driver(each.driver, drivers):
+                if message := names.misspelt_driver(each.driver, drivers, plugins):
                     self._results.add(place, [Fault(f"{path.removesuffix('parameters')}driver", message)], base)
                 elif each.driver not in drivers:
                     reason = f"it is for driver {each.driver}, not {' or '.join(drivers)}"
                     self._results.note(place, f"{base}.{path} is not checked: {reason}")
+
+
+def _address_use(claim: _Claim, request: requests.Request, entries: Mapping[str, OpaqueConfig]) -> AddressUse:
+    own = {path: entry for path, entry in entries.items() if covers(entry, request.name)}
+    request_path = f"{claim.path}.{request.path}"
+    source_path = _last_with("addressFrom", own, claim.path)
+    return AddressUse(
+        place=claim.place,
+        values=request.values,
+        source_path=source_path or request_path,
+        routes_path=_last_with("routes", own, claim.path) or (request_path if source_path else ""),
+        namespace=claim.metadata.namespace or "",
+    )
+
+
+def _last_with(key: str, entries: Mapping[str, OpaqueConfig], base: str) -> str:
+    """Return the path of the entry that decides a parameter, or ""."""
+    return next((f"{base}.{path}" for path, entry in reversed(list(entries.items())) if key in entry.parameters), "")
 
 
 def _problems(body: JsonObject) -> list[Problem]:

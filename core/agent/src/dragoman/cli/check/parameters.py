@@ -17,7 +17,7 @@ from dragoman_hookspecs import (
     UnreachableGateway,
     link_names,
 )
-from dragoman_kit.schema import close_keys, unknown_key
+from dragoman_kit.schema import MISSING_KEY, close_keys, unknown_key
 
 
 def entry_errors(config: OpaqueConfig, candidates: Candidates, plugins: Plugins) -> list[Fault]:
@@ -27,7 +27,7 @@ def entry_errors(config: OpaqueConfig, candidates: Candidates, plugins: Plugins)
     accepted = {key for kind, faults in by_kind.items() for key in kind.keys - set(map(key_of, faults))}
     refused = [fault for faults in by_kind.values() for fault in faults if key_of(fault) not in accepted]
     worded = dict.fromkeys(_as_unknown(fault, candidates) for fault in refused if candidates.can_judge(fault))
-    return list(worded or _unknown_providers(config, sorted(plugins.providers)))
+    return list(worded or _unknown_providers(config, plugins))
 
 
 def unchecked_keys(config: OpaqueConfig, candidates: Candidates) -> list[str]:
@@ -82,7 +82,7 @@ def request_errors(
             )
             verdicts.append(list(manager.check_parameters(parameters)) if manager and manager.check_parameters else [])
         except InvalidConfig as error:
-            verdicts.append(error.faults)
+            verdicts.append([fault for fault in error.faults if class_known or not _may_be_set_elsewhere(fault)])
     return min(verdicts, key=lambda faults: sum(not isinstance(each, ConfigWarning) for each in faults))
 
 
@@ -109,8 +109,14 @@ def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, plugins: Plugi
     except InvalidConfig as error:
         # The class may add addresses in whose subnet a claim's gateway is. The check of the request sees both.
         of_class = config.source == "FromClass"
-        return [each for each in error.faults if of_class or not isinstance(each, UnreachableGateway)]
+        faults = [fault for fault in error.faults if not _may_be_set_elsewhere(fault)]
+        return [fault for fault in faults if of_class or not isinstance(fault, UnreachableGateway)]
     return []
+
+
+def _may_be_set_elsewhere(fault: Fault) -> bool:
+    """Another entry of the class or the claim may have a required key. Lists are replaced whole."""
+    return fault.message == MISSING_KEY and "[" not in fault.path
 
 
 def _as_unknown(fault: Fault, candidates: Candidates) -> Fault:
@@ -127,7 +133,8 @@ def _as_unknown(fault: Fault, candidates: Candidates) -> Fault:
     return Fault(key, f"is not a known key; {hint} {advice}")
 
 
-def _unknown_providers(config: OpaqueConfig, providers: Sequence[str]) -> Iterator[Fault]:
+def _unknown_providers(config: OpaqueConfig, plugins: Plugins) -> Iterator[Fault]:
+    providers = sorted(plugins.providers)
     for name in config.parameters.get("addressFrom") or ():
-        if providers and name not in providers:
+        if providers and name not in providers and not plugins.may_be_elsewhere(name, providers):
             yield Fault(f"addressFrom.{name}", f"is not an installed address provider: use {' or '.join(providers)}")

@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final
 
+from dragoman.cli.check import addresses
 from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
-from dragoman.cli.command_plugins import KindCheck, PluginCheck, ReferenceFinder
+from dragoman.cli.command_plugins import AddressPreview, KindCheck, PluginCheck, ReferenceFinder, SettingsReader
+from dragoman.model.installed import PLUGIN_PART
+from dragoman.model.sections import is_disabled
 from dragoman.model.spelling import is_typo, near_miss
 from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import BUILT_IN, pod_templates
+from dragoman_kit.json_access import object_at
 from dragoman_kit.redaction import described
 from dragoman_kit.schema import json_errors
 
@@ -28,6 +33,8 @@ class PluginKinds:
         self._results = results
         self._checks = [check for check in checks if isinstance(check, KindCheck)]
         self._finders = [check for check in checks if isinstance(check, ReferenceFinder)]
+        self._readers = [check for check in checks if isinstance(check, SettingsReader)]
+        self._previews = [check for check in checks if isinstance(check, AddressPreview)]
         self.kinds = {check.kind for check in self._checks}
         self._headers = {(each.api_version, each.kind) for each in self._checks} - {_WORKLOADS}
         self._headers |= {(version, kind) for kind, version in BUILT_IN.items()}
@@ -66,26 +73,49 @@ class PluginKinds:
             self._objects.append(manifest)
         return True
 
-    def check(self) -> None:
-        """Run the checks. One that fails is an error, because its objects may be wrong."""
+    def add_patch(self, patch: Manifest) -> bool:
+        """Pass on a Kustomize patch; return False if no plugin checks its kind."""
+        is_checked = (patch.body.get("apiVersion"), patch.body.get("kind")) in list(self._headers)
+        if is_checked:
+            self._objects.append(patch)
+        return is_checked
+
+    def check(self, settings: Sequence[JsonObject]) -> None:
+        """Run the checks, after the plugins have received their sections of these valid settings."""
+        for reader in self._readers:
+            sections = [object_at(values, PLUGIN_PART, reader.key) for values in settings]
+            enabled = [section for section in sections if section and not is_disabled(section)]
+            with self._reporting_crash(reader.owner, "reading of the settings"):
+                reader.receive([{key: value for key, value in each.items() if key != "enabled"} for each in enabled])
+
         for each in self._checks:
             if own := self._input(each):
-                try:
+                with self._reporting_crash(each.owner, f"check of {each.kind}"):
                     for manifest, faults in zip(own, each.check([one.body for one in own]), strict=True):
                         self._results.add(manifest, faults)
-                except Exception as error:  # noqa: BLE001 - a plugin may raise or return anything
-                    text = f"its check of {each.kind} failed with {described(error)}; report this to its authors"
-                    self._results.add(each.owner, [Fault("", text)])
+
+    def check_addresses(self, uses: Sequence[addresses.AddressUse]) -> None:
+        """Check parameters against the address sources that the checks have seen."""
+        for preview in self._previews:
+            with self._reporting_crash(preview.owner, "preview of addresses"):
+                for use in uses:
+                    self._results.add(use.place, addresses.warnings(use, preview))
 
     def find_references(self, references: References) -> None:
         """Add the references that plugins find in the given objects."""
         for finder in self._finders:
-            try:
+            with self._reporting_crash(finder.owner, "search for references"):
                 for manifest in references.objects:
                     references.add(manifest, finder.find(manifest.body))
-            except Exception as error:  # noqa: BLE001 - a plugin may raise or return anything
-                text = f"its search for references failed with {described(error)}; report this to its authors"
-                self._results.add(finder.owner, [Fault("", text)])
+
+    @contextlib.contextmanager
+    def _reporting_crash(self, owner: str, work: str) -> Iterator[None]:
+        """A plugin's failure is an error, because the objects that it did not check may be wrong."""
+        try:
+            yield
+        except Exception as error:  # noqa: BLE001 - a plugin may raise or return anything
+            text = f"its {work} failed with {described(error)}; report this to its authors"
+            self._results.add(owner, [Fault("", text)])
 
     def _input(self, check: KindCheck) -> list[Manifest]:
         if check.pattern:

@@ -74,8 +74,7 @@ def check(pods: Iterable[tuple[Manifest, PodTemplate]], claims: Mapping[Key, Cla
                 results.note(place, f"hostNetwork: {text}")
         if template.has_replicas:
             faults += _repeated_addresses(keys, claims, one_per_node=template.per_node)
-        if template.surges:
-            faults += _fixed_macs(keys, claims)
+        faults += _fixed_macs(keys, claims, template)
         results.add(place, map(template.finding, faults), template.spec_path)
         for key in sorted({each for each in keys.values() if each[0] == "ResourceClaim" and claims[each].ours}):
             users[key] += 1
@@ -139,12 +138,18 @@ def _repeated_addresses(keys: Mapping[str, Key], claims: Mapping[Key, Claim], *,
                 yield _repeated(name, "requestedAddresses", requested[0])
 
 
-def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
-    advice = "set maxSurge to 0 and maxUnavailable to 1, or give a Deployment the strategy Recreate"
+def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: PodTemplate) -> Iterator[Fault]:
+    unshared = {"pod", "node"} if template.per_node else {"pod"}
     for name, key in keys.items():
         for request in claims[key].ours if key[0] == "ResourceClaimTemplate" else ():
-            has_wire = any(manager.reach != "pod" for manager in request.candidates.managers)
-            if has_wire and (mac := request.values.get("mac")):
+            if not (mac := request.values.get("mac")):
+                continue
+            reaches = {manager.reach for manager in request.candidates.managers}
+            if template.has_replicas and reaches - unshared:
+                text = f"all replicas have the MAC {mac} of claim {name}"
+                yield ConfigWarning("resourceClaims", f"{text}; to give each its own, remove the parameter mac")
+            elif template.surges and reaches - {"pod"}:
+                advice = "set maxSurge to 0 and maxUnavailable to 1, or give a Deployment the strategy Recreate"
                 text = f"during a rolling update, the old and the new pod both have the MAC {mac} of claim {name}"
                 yield ConfigWarning("resourceClaims", f"{text}; {advice}")
 

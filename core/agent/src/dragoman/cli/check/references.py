@@ -121,15 +121,17 @@ class References:
     def _hints(self, reference: Reference, own_kind: str) -> Iterator[str]:
         """Yield the ways to end the warning, the most telling first."""
         name = reference.name
+        # This comes first, because the parts of a network often share one name.
+        for kind in reference.kinds:
+            if elsewhere := self._namespaces[kind].get(name):
+                yield f" of namespace {reference.namespace}, but among those of {some(sorted(elsewhere))}"
         for kind, advice in reference.mistaken_for:
             if self._has(kind, name, reference.namespace):
                 yield f", but there is the {kind} {name}; to use that, {advice}"
         for kind in reference.kinds:
             for known in self._near_misses(kind, reference):
                 yield f"; did you mean {known}?"
-            if elsewhere := self._namespaces[kind].get(name):
-                yield f" of namespace {reference.namespace}, but among those of {some(sorted(elsewhere))}"
-        # The parts of a network often share one name, so a namesake says nothing if the wanted kind is kept elsewhere.
+        # For the same reason, a namesake says nothing if the wanted kind is kept elsewhere.
         choices = [known for kind in reference.kinds if kind in _NETWORK_KINDS for known in self._namespaces[kind]]
         for kind in _NETWORK_KINDS:
             if choices and kind != own_kind and self._has(kind, name, reference.namespace):

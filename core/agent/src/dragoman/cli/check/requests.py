@@ -71,6 +71,8 @@ def resolve(
         if not (selection.names_driver or (addressed and selection.allows({}))):
             continue
         values, candidates = merge(configs, driver, name), plugins.selected(selection)
+        for config in configs:
+            candidates = plugins.for_parameters(candidates, config.parameters)
         yield Request(
             name=name,
             path=path,

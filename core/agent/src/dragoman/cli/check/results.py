@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
-from dragoman.cli.check.variables import is_variable
+from dragoman.cli.check import patches
+from dragoman.cli.check.variables import is_in_variable_text, is_variable
 from dragoman.config import LayeredFault
 from dragoman_hookspecs import ConfigWarning, Fault
 from dragoman_kit.commands.manifests import Manifest, title
@@ -24,18 +25,32 @@ class Results:
     """Only folders were given, so their files may be templates, and most are for other programs."""
     unrendered: list[str] = field(default_factory=list)
     """The places in a repository whose value cannot be judged, because it has a variable."""
+    has_renderer: bool = False
+    """The repository has a Helm chart, or has Flux substitute variables, so JSON inside a string may have some too."""
+    patches: dict[int, Manifest] = field(default_factory=dict)
+    """The Kustomize patches of the kinds that are checked, by the ``id`` of their body."""
 
     def add(self, place: str | Manifest, faults: Iterable[Fault], base: str = "") -> None:
         """Add the errors and warnings of one file or object, whose paths start below ``base``."""
         for fault in dict.fromkeys(faults):
             path = below(base, fault.path)
+            patch = self.patches.get(id(place.body)) if isinstance(place, Manifest) else None
+            if patch and not patches.is_certain(patch.body, replace(fault, path=path)):
+                continue
             placed = LayeredFault(path, fault.message, _named(place, Fault(path, "", location=fault.location)))
             if isinstance(fault, ConfigWarning):
                 self.warnings.append(str(placed))
-            elif self.is_repository and isinstance(place, Manifest) and is_variable(place.body, path):
-                self.unrendered.append(place.place(Fault(path, "")))
+            elif isinstance(place, Manifest) and self._is_unrendered(place, path, fault.location):
+                self.unrendered.append(place.place(Fault(path, "", location=fault.location)))
             else:
                 self.faults.append(placed)
+
+    def _is_unrendered(self, place: Manifest, path: str, location: str) -> bool:
+        if not self.is_repository:
+            return False
+        return is_variable(place.body, path) or (
+            self.has_renderer and is_in_variable_text(place.body, location or path)
+        )
 
     def note(self, place: str | Manifest, text: str) -> None:
         """Add a note on one file or object."""

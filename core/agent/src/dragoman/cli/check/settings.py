@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import os
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -31,8 +31,9 @@ from dragoman_kit.labels import LabelSelector
 
 @dataclass(slots=True)
 class Found:
-    """The driver names and pools of the valid settings."""
+    """The valid settings as they were written, and their driver names and pools."""
 
+    settings: list[JsonObject] = field(default_factory=list)
     drivers: set[str] = field(default_factory=set)
     pools: list[JsonObject] = field(default_factory=list)
 
@@ -48,6 +49,7 @@ class SettingsInputs:
         self._given: dict[Path, tuple[manifests.File, Any]] = {}
         self._objects: list[tuple[str, Any]] = []
         self._fragments: list[tuple[str, Any]] = []
+        self._patches: list[tuple[manifests.Manifest, str, JsonObject]] = []
         self._embedded: list[Files] = []
         self._locators: dict[str, Callable[[Fault], LayeredFault]] = {}
         self._found = Found()
@@ -55,6 +57,9 @@ class SettingsInputs:
     def add_file(self, file: manifests.File, document: Any) -> None:
         """Add a settings file with its only document."""
         self._given[file.path.absolute()] = file, document
+        main = _main_in(file.path.parent)
+        if file.path in files.local_files(main) and main.exists():
+            self._results.warnings.append(files.unread_local_file(file.path))
 
     def add_embedded(self, layer: Layer, locate: Callable[[Fault], LayeredFault] | None = None) -> None:
         """Add a main file that is part of another document. ``locate`` finds the place of an error in that."""
@@ -72,18 +77,33 @@ class SettingsInputs:
         is_fragment = document.get("kind") == fragment.KIND
         (self._fragments if is_fragment else self._objects).append((_place(name, document), document))
 
-    def check(self) -> Found:
-        """Check each node's files. If all are those of one node, check each object merged over them instead."""
-        nodes = [*map(self._read, self._stacks()), *self._embedded]
+    def add_patch(self, patch: manifests.Manifest, path: str, settings: JsonObject) -> None:
+        """Add the part of the settings that a Kustomize patch has at this path."""
+        self._patches.append((patch, path, settings))
+
+    def check(self, installed: Installed) -> Found:
+        """Check each node's files. If all are those of one node, check each object merged over them instead.
+
+        ``installed`` has the names that all inputs declare.
+        """
+        self._installed = installed
+        of_files = list(map(self._read, self._stacks()))
+        nodes = [*of_files, *self._embedded]
         self._add_names(nodes)
-        below = (self._source, nodes[0]) if len(nodes) == 1 else None
+
+        # The chart's agents run in pods, and so never get the variables of this shell.
+        sources = [self._source] * len(of_files) + [replace(self._source, environ={})] * len(self._embedded)
+        with_sources = list(zip(sources, nodes, strict=True))
+        below = with_sources[0] if len(nodes) == 1 else None
         self._results.checked += len(self._objects) + len(self._fragments)
         reports = [(place, check_document(each, self._installed, below)) for place, each in self._objects]
         if not (below and any(report.verdict.loaded for _, report in reports)):
-            reports = [*(("", check_files(self._source, each, self._installed)) for each in nodes), *reports]
+            reports = [*(("", check_files(source, node, installed)) for source, node in with_sources), *reports]
         for place, report in reports:
             self._add(place, report)
         self._check_fragments(nodes, reports)
+        for patch, path, settings in self._patches:
+            self._results.add(patch, check_document(settings, installed).faults, path)
         for place, warning in overlaps.warnings(self._cluster_configs()):
             self._results.add(place, [warning])
         self._results.faults = list(dict.fromkeys(self._results.faults))
@@ -140,7 +160,7 @@ class SettingsInputs:
             self._results.warnings += ineffective_blocks(loaded.settings.blocked_plugins, self._installed)
             warnings = [(loaded.origin(found.path), found) for found in values.invisible_characters(loaded.raw)]
             for loss in loaded.losses:
-                warnings.append((loss.layer.name, ConfigWarning(schema.dotted(loss.path), loss.message)))
+                warnings.append((loss.layer, ConfigWarning(schema.dotted(loss.path), loss.message)))
             blocked = loaded.settings.blocked_plugins
             for found in _unread_sections(loaded.raw, blocked, self._installed):
                 warnings.append((loaded.origin(found.path), found))
@@ -149,6 +169,7 @@ class SettingsInputs:
                 self._results.add(name, _unread_sections(added, blocked, self._installed), "spec.spec")
             for origin, warning in warnings:
                 self._results.add(place if origin == layer_name({"kind": NODE_CONFIG}) else origin, [warning])
+            self._found.settings.append(loaded.raw)
             self._found.drivers.add(loaded.settings.driver_name)
             self._found.pools += loaded.raw.get("pools", ())
 

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import re
 from collections import Counter
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
 from dataclasses import dataclass, field
-from pathlib import Path
 from typing import Final
 
 from dragoman.config import Settings
@@ -17,7 +15,6 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit import schema
 from dragoman_kit.commands import manifests
 from dragoman_kit.commands.workloads import pod_templates
-from dragoman_kit.json_access import list_at, text_at
 from dragoman_kit.wording import some
 
 _TOP_LEVEL_KEY: Final = re.compile(r"""^["']?([\w-]+)["']?:""", re.MULTILINE)
@@ -63,27 +60,3 @@ def only_resembles_pods(body: JsonObject) -> bool:
     templates = pod_templates(body, include_missing=True)
     is_guess = bool(templates) and all(template.partial for template in templates)
     return is_guess and not _CLAIM_FIELD.search(json.dumps(body))
-
-
-class Patches:
-    """Knows the files that a kustomization lists as patches. They look like objects, but lack required fields."""
-
-    def __init__(self) -> None:
-        self._by_folder: dict[Path, set[Path]] = {}
-
-    def __contains__(self, file: Path) -> bool:
-        path = file.resolve()
-        for folder in path.parents:
-            if folder not in self._by_folder:
-                self._by_folder[folder] = set(_listed_patches(folder))
-            if path in self._by_folder[folder]:
-                return True
-        return False
-
-
-def _listed_patches(folder: Path) -> Iterator[Path]:
-    for name in ("kustomization.yaml", "kustomization.yml"):
-        with contextlib.suppress(manifests.Unreadable, OSError, ValueError):
-            for manifest in manifests.read([folder / name]):
-                for entry in (*list_at(manifest.body, "patches"), *list_at(manifest.body, "patchesStrategicMerge")):
-                    yield (folder / (entry if isinstance(entry, str) else text_at(entry, "path"))).resolve()

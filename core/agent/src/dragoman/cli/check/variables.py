@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from typing import Any, Final
 
 _VARIABLE: Final = re.compile(r"\$\{\w|\{[{%]")
@@ -15,15 +16,24 @@ def has_variable(text: str) -> bool:
 
 def is_variable(body: Any, path: str) -> bool:
     """Return whether the value at a finding's path, such as ``spec.containers[0].name``, has a variable."""
-    return _is_variable(body, path.replace("[", ".").replace("]", "") + ".")
+    return any(not rest and has_variable(text) for text, rest in _strings_on(body, _as_keys(path)))
 
 
-def _is_variable(value: Any, rest: str) -> bool:
-    if not rest:
-        return isinstance(value, str) and has_variable(value)
+def is_in_variable_text(body: Any, path: str) -> bool:
+    """Like ``is_variable``, for a path that may continue inside a string, as it does in a definition's JSON."""
+    return any(has_variable(text) for text, _ in _strings_on(body, _as_keys(path)))
+
+
+def _as_keys(path: str) -> str:
+    return path.replace("[", ".").replace("]", "") + "."
+
+
+def _strings_on(value: Any, rest: str) -> Iterator[tuple[str, str]]:
+    """Yield the strings that a path leads to, each with the rest of the path."""
+    if isinstance(value, str):
+        yield value, rest
     children = dict(enumerate(value)) if isinstance(value, list) else value
     # A key may contain dots, so the path cannot be split.
     for key, child in children.items() if isinstance(children, dict) else ():
-        if rest.startswith(f"{key}.") and _is_variable(child, rest.removeprefix(f"{key}.")):
-            return True
-    return False
+        if rest.startswith(f"{key}."):
+            yield from _strings_on(child, rest.removeprefix(f"{key}."))

@@ -98,6 +98,8 @@ def _check(files: Sequence[File], installed: Installed, driver: str) -> None:
         click.echo(f"Warning: {printable(warning)}", err=True)
     if results.faults:
         raise _Failure("\n".join(printable(str(fault)) for fault in results.faults))
+    if patch := next(iter(results.patches.values()), None):
+        raise _Failure(printable(f"{patch.source} is a patch; pipe in the output of `kustomize build` instead"))
 
 
 def _object(reference: str) -> tuple[ObjectKind, str]:

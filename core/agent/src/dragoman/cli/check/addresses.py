@@ -1,0 +1,67 @@
+"""Checks parameters together with the addresses that their provider would assign, if its source is in the input."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from dragoman.cli.check.candidates import ANY_DEVICE
+from dragoman.cli.command_plugins import AddressPreview
+from dragoman.model.claims.addresses import with_addresses
+from dragoman.model.claims.parameters import applicable, decode
+from dragoman_hookspecs import (
+    AssignedAddresses,
+    ConfigWarning,
+    DragomanError,
+    Fault,
+    InvalidConfig,
+    JsonObject,
+    Parameters,
+    UnreachableGateway,
+)
+from dragoman_hookspecs.parameter_rules import check_parameters
+from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.json_access import text_at
+from dragoman_kit.schema import below
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddressUse:
+    """The merged parameters of a class or a request, which have ``addressFrom``."""
+
+    place: Manifest
+    values: JsonObject
+    source_path: str
+    """Where to report that the source refuses the request."""
+    routes_path: str
+    """Where to report a route; empty if the class reports it."""
+    namespace: str = ""
+
+
+def warnings(use: AddressUse, preview: AddressPreview) -> Iterator[Fault]:
+    """Yield what the node would refuse. The cluster may have another version of the source, so nothing is certain."""
+    if not (source := text_at(use.values, "addressFrom", preview.type)):
+        return
+    try:
+        answers = preview.assign(source, use.namespace)
+    except DragomanError as error:
+        yield ConfigWarning(use.source_path, str(error))
+        return
+
+    try:
+        parameters = decode(applicable(use.values, ANY_DEVICE), None)
+    except InvalidConfig:
+        return  # reported with the parameters
+    by_answer = [_unreachable_gateways(parameters, assigned) for assigned in answers]
+    if use.routes_path and by_answer and all(by_answer):
+        for fault in by_answer[0]:
+            message = f"with an address from {preview.type} {source}, {fault.message}"
+            yield ConfigWarning(below(use.routes_path, fault.path), message)
+
+
+def _unreachable_gateways(parameters: Parameters, assigned: AssignedAddresses) -> Sequence[Fault]:
+    merged = with_addresses(parameters, assigned)
+    # The written routes go first, so that they keep their numbers.
+    provided = merged.routes[: len(merged.routes) - len(parameters.routes)]
+    complete = replace(merged, address_from=Parameters().address_from, routes=(*parameters.routes, *provided))
+    return [fault for fault in check_parameters(complete) if isinstance(fault, UnreachableGateway)]

@@ -1,0 +1,45 @@
+"""The third-party names that the chart's values declare. Their plugins need not be installed where the check runs."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Final
+
+from dragoman.model.installed import Installed
+from dragoman.model.standard_plugins import PACKAGES
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
+
+_CONTAINER_PREFIX: Final = "plugin-"
+
+
+@dataclass(slots=True)
+class Declared:
+    """Collects the names of all given values, because any of them may be for the cluster of a manifest."""
+
+    other_names: set[str] = field(default_factory=set)
+    """The value ``thirdPartyNames``."""
+    parameters: dict[str, set[str]] = field(default_factory=dict)
+    """The third-party plugins under ``plugins``, each with its parameters."""
+
+    @property
+    def names(self) -> frozenset[str]:
+        """All names that are no typing errors."""
+        return frozenset({*self.other_names, *self.parameters})
+
+    def missing_plugins(self, installed: Installed) -> dict[str, set[str]]:
+        """Return the plugins that are not installed here, each with its parameters."""
+        return {name: keys for name, keys in self.parameters.items() if not installed.named([name, f"dragoman-{name}"])}
+
+    def add_values(self, values: JsonObject) -> None:
+        """Add those of the chart's values."""
+        self.other_names.update(map(str, list_at(values, "thirdPartyNames")))
+        for name, entry in object_at(values, "plugins").items():
+            if f"requiredPlugins.{name}" not in PACKAGES:
+                self.parameters.setdefault(str(name), set()).update(map(str, list_at(entry, "parameters")))
+
+    def add_agents(self, daemon_set: JsonObject) -> None:
+        """Add the plugins that the rendered chart installs from images."""
+        for container in objects_at(daemon_set, "spec", "template", "spec", "initContainers"):
+            if (name := text_at(container, "name")).startswith(_CONTAINER_PREFIX):
+                self.parameters.setdefault(name.removeprefix(_CONTAINER_PREFIX), set())

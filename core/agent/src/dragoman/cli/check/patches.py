@@ -1,0 +1,82 @@
+"""Recognizes Kustomize patches, and decides which errors in one hold whatever it is applied to.
+
+A patch looks like an object, but lacks required fields. Kustomize merges its objects key by key, and replaces scalars
+and the lists of custom resources as a whole. So only those are complete.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from pathlib import Path
+from typing import Any, Final
+
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject
+from dragoman_kit.commands import manifests
+from dragoman_kit.json_access import list_at, text_at
+
+KUSTOMIZATIONS: Final = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+_TRANSFORMERS: Final = ("PatchTransformer", "PatchStrategicMergeTransformer", "PatchJson6902Transformer")
+_DIRECTIVES: Final = ("$patch", "$retainKeys", "$setElementOrder/", "$deleteFromPrimitiveList/")
+
+
+class Patches:
+    """The files that are listed as patches, in a given file or in the kustomization of a folder above them."""
+
+    def __init__(self, given: Iterable[manifests.File]) -> None:
+        self._paths: set[Path] = set()
+        self._searched_folders: set[Path] = set()
+        for file in given:
+            if file.path.name in KUSTOMIZATIONS or (b"Transformer" in file.content and b"builtin" in file.content):
+                self._read(file.path)
+
+    def __contains__(self, file: Path) -> bool:
+        path = file.resolve()
+        for folder in set(path.parents) - self._searched_folders:
+            self._searched_folders.add(folder)
+            for name in KUSTOMIZATIONS:
+                self._read(folder / name)
+        return path in self._paths
+
+    def _read(self, path: Path) -> None:
+        with contextlib.suppress(manifests.Unreadable, OSError, ValueError):
+            for manifest in manifests.read([path]) if path.is_file() else ():
+                self._paths.update((path.parent / name).resolve() for name in _listed(manifest.body) if name)
+
+
+def _listed(body: JsonObject) -> Iterator[str]:
+    if body.get("kind") in _TRANSFORMERS:
+        entries = [body, *list_at(body, "paths")]
+    else:
+        keys = ("patches", "patchesStrategicMerge", "patchesJson6902")
+        entries = [entry for key in keys for entry in list_at(body, key)]
+    for entry in entries:
+        yield entry if isinstance(entry, str) else text_at(entry, "path")
+
+
+def written_values(patch: manifests.Manifest) -> manifests.Manifest:
+    """Return a patch without its directives, and without the nulls that delete keys."""
+    return replace(patch, body=_without_directives(patch.body))
+
+
+def _without_directives(value: Any) -> Any:
+    if isinstance(value, list):
+        return [_without_directives(item) for item in value if not (isinstance(item, dict) and "$patch" in item)]
+    if isinstance(value, dict):
+        kept = {key: inner for key, inner in value.items() if not str(key).startswith(_DIRECTIVES)}
+        return {key: _without_directives(inner) for key, inner in kept.items() if inner is not None}
+    return value
+
+
+def is_certain(patch: JsonObject, fault: Fault) -> bool:
+    """Return whether a finding is an error in a scalar or a list that the patch sets."""
+    if isinstance(fault, ConfigWarning):
+        return False
+    # A patch with a target may have any name.
+    value: Any = {key: inner for key, inner in patch.items() if key != "metadata"}
+    for key in (fault.location or fault.path).partition("[")[0].split("."):
+        if not isinstance(value, dict):
+            break
+        value = value.get(key)
+    return not isinstance(value, dict | None)

@@ -1,0 +1,138 @@
+"""Finds the entries of earlier layers that a later layer's pools leave without a pool.
+
+Without pools every device is published, so a node's first pool withdraws all devices that it does not match. Only a
+node knows its devices. An entry therefore counts only if its text shows that no filter can match.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman.config import list_items
+from dragoman.config.losses import UnpooledEntries
+from dragoman.model.devices.pools import PoolConfig, matches
+from dragoman.model.installed import MANAGER_PART
+from dragoman.model.sections import is_disabled
+from dragoman.model.standard_plugins import MANAGER_TYPES
+from dragoman_hookspecs import Device, FilterValue, InvalidConfig, JsonObject, Match
+from dragoman_kit import schema
+from dragoman_kit.json_access import object_at, objects_at, text_at
+
+_PCI_FIELDS: Final = ("pciAddrs", "vendorIDs", "deviceIDs", "drivers")
+_VIRTUAL_FIELDS: Final = ("ifNames", "pfNames", "parentIfNames")
+_ALL_FIELDS: Final = (*_VIRTUAL_FIELDS, *_PCI_FIELDS)
+FILTER_FIELDS: Final = {
+    "bond": _VIRTUAL_FIELDS,
+    "bridge": _VIRTUAL_FIELDS,
+    "dummy": ("ifNames", "pfNames"),
+    "ipvlan": _VIRTUAL_FIELDS,
+    "macvlan": _VIRTUAL_FIELDS,
+    "netdev": ("ifNames", "pfNames", *_PCI_FIELDS),
+    "rxQueue": ("ifNames",),
+    "vlan": _VIRTUAL_FIELDS,
+}
+"""By settings key, the fields of a filter that a standard manager supports. Any other manager may support all."""
+_PARENT_KEYS: Final = {
+    "bridge": ("ifName", "name"),
+    "ipvlan": ("parentIfName",),
+    "macvlan": ("parentIfName",),
+    "vlan": ("parentIfName",),
+}
+"""By settings key, the keys of an entry that hold the value for ``parentIfNames``. The first that is set counts."""
+
+
+@dataclass(frozen=True, slots=True)
+class PoolChange:
+    """The name of a layer that sets ``pools``, with the merged values of the layers below it and their origins."""
+
+    layer: str
+    below: JsonObject
+    origins: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class _Entry:
+    """An entry of a manager's list, or a whole section that has no list."""
+
+    key: str
+    label: str
+    parent: str = ""
+
+    def may_be_published(self, pools: Sequence[PoolConfig]) -> bool:
+        values: dict[str, FilterValue] = dict.fromkeys(FILTER_FIELDS.get(self.key, _ALL_FIELDS), Match.ALWAYS)
+        if self.parent:
+            values["parentIfNames"] = self.parent
+        device = Device(name="any", identity="any", filter_values=values)
+
+        if self.key in MANAGER_TYPES:
+            types = {MANAGER_TYPES[self.key]}
+        else:  # A third-party manager can have any type but a standard one.
+            named = {name for pool in pools if pool.filter for name in pool.filter.device_managers}
+            types = {self.key, *named.difference(MANAGER_TYPES.values())}
+        return not pools or any(matches(pool.filter, device, type_) for pool in pools for type_ in types)
+
+
+def unpooled_entries(
+    changes: Sequence[PoolChange], merged: JsonObject, pools: Sequence[PoolConfig]
+) -> Iterator[UnpooledEntries]:
+    """Yield the entries of the ``merged`` settings that have none of their ``pools``, and had one before a change."""
+    if not changes:
+        return
+    unpooled = {entry for entry, _ in _entries(merged) if not entry.may_be_published(pools)}
+
+    for change in reversed(changes):
+        earlier_pools = _pools(change.below)
+        lost: dict[tuple[str, str], list[_Entry]] = defaultdict(list)
+        for entry, paths in _entries(change.below):
+            if entry in unpooled and entry.may_be_published(earlier_pools):
+                unpooled.remove(entry)
+                lower = next(change.origins[path] for path in paths if path in change.origins)
+                lost[lower, entry.key].append(entry)
+
+        for (lower, _), entries in lost.items():
+            labels = [entry.label for entry in entries]
+            yield UnpooledEntries(("pools",), change.layer, lower, labels, _filter_for(entries))
+
+
+def _entries(settings: JsonObject) -> Iterator[tuple[_Entry, list[str]]]:
+    """Yield the entries of the enabled managers, each with its path and those around it."""
+    for key, section in object_at(settings, MANAGER_PART).items():
+        if not isinstance(section, Mapping) or is_disabled(section):
+            continue
+        section_path = schema.dotted((MANAGER_PART, key))
+        lists = [name for name, value in section.items() if isinstance(value, list)]
+        # Only the standard managers' lists are known to hold entries.
+        if key not in MANAGER_TYPES or not lists:
+            if any(value for name, value in section.items() if name != "enabled"):
+                yield _Entry(key, f"the section {key}"), [section_path]
+            continue
+        for name in lists:
+            list_path = schema.dotted((MANAGER_PART, key, name))
+            for index, item in enumerate(objects_at(section, name)):
+                entry = _Entry(key, f"{key} {list_items.label(item)}", _parent(key, item))
+                yield entry, [f"{list_path}[{index}]", list_path, section_path]
+
+
+def _parent(key: str, item: JsonObject) -> str:
+    names = (text_at(item, name) for name in _PARENT_KEYS.get(key, ()))
+    return next(filter(None, names), "")
+
+
+def _pools(settings: JsonObject) -> list[PoolConfig]:
+    pools: list[PoolConfig] = []
+    for item in objects_at(settings, "pools"):
+        with contextlib.suppress(InvalidConfig):  # a list that a later layer replaces is never checked
+            pools.append(schema.decode(PoolConfig, item))
+    return pools
+
+
+def _filter_for(entries: Sequence[_Entry]) -> dict[str, list[str]]:
+    key = entries[0].key
+    pool_filter = {"deviceManagers": [MANAGER_TYPES.get(key, "ITS_TYPE")]}
+    if all(entry.parent for entry in entries):
+        pool_filter["parentIfNames"] = list(dict.fromkeys(entry.parent for entry in entries))
+    return pool_filter

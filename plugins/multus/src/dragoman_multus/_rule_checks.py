@@ -1,0 +1,68 @@
+"""Applies the controller's rules for ``dragoman config check``, if its settings are among the inputs.
+
+The inputs may have the settings of several clusters, so a refusal counts only if all of them agree.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
+from dragoman_kit import schema
+from dragoman_kit.json_access import text_at
+from dragoman_multus._controller.definitions import evaluate
+from dragoman_multus._controller.rule_advice import how_to_share
+from dragoman_multus._controller.settings import ALL, MultusSettings
+from dragoman_multus._pod.annotation import Attachment
+
+
+class Rules:
+    """The controller's settings in the input."""
+
+    def __init__(self) -> None:
+        self._serving: list[MultusSettings] = []
+        self._with_rules: list[MultusSettings] = []
+
+    def add_settings(self, sections: Sequence[JsonObject]) -> None:
+        """Add the section ``multus`` of each set of settings."""
+        for section in sections:
+            with contextlib.suppress(InvalidConfig):
+                settings = schema.decode(MultusSettings, section)
+                if settings.namespaces is not None:
+                    self._serving.append(settings)
+                    self._with_rules.append(settings)
+                elif settings.rules:  # a values file that adds to another
+                    self._with_rules.append(replace(settings, namespaces=(ALL,)))
+
+    def leave_to_multus(self, name: str) -> bool:
+        """Return whether the definitions of this name are meant to stay with Multus."""
+        return any(name in settings.left_to_multus for settings in self._with_rules)
+
+    def of_definition(self, body: JsonObject) -> Iterator[Fault]:
+        """Yield why the controller would refuse a definition that can be translated."""
+        if not text_at(body, "metadata", "namespace"):
+            return  # Kustomize or Helm decides which rule applies
+        verdicts = [evaluate(body, settings, driver="") for settings in self._with_rules]
+        if verdicts and all(verdict.refusal and not verdict.foreign for verdict in verdicts):
+            yield ConfigWarning("", f"would be refused: {verdicts[0].refusal}")
+
+    def of_pod(self, namespace: str, attachments: Sequence[Attachment]) -> Iterator[Fault]:
+        """Yield why the pods of a namespace would not get these networks."""
+        if not namespace or any(self.leave_to_multus(attachment.network.name) for attachment in attachments):
+            return
+        if self._serving and not any(settings.serves(namespace) for settings in self._serving):
+            is_multus_expected = any(settings.coexist for settings in self._serving)
+            effect = "only Multus would attach these networks" if is_multus_expected else "the pod runs without them"
+            cause = f"the chart value multus.namespaces does not cover namespace {namespace}"
+            yield ConfigWarning("networks", f"{cause}, so {effect}; to have Dragoman serve them, add {namespace}")
+            return
+
+        deciding = [settings for settings in self._with_rules if settings.serves(namespace)]
+        for index, attachment in enumerate(attachments):
+            owner = attachment.network.namespace
+            if deciding and not any(settings.may_use(namespace, owner) for settings in deciding):
+                advice = how_to_share(deciding[0], owner, namespace)
+                message = f"namespace {namespace} may not use network {attachment.network}; {advice}"
+                yield ConfigWarning(f"networks[{index}]", message)
