@@ -7,7 +7,7 @@ import tempfile
 from functools import partial
 from pathlib import Path
 
-from tests.bench.scale import rails, vlans
+from tests.bench.scale import orders, rails, vlans
 from tests.bench.scale.results import Results
 from tests.bench.scale.site import Product, fresh_site
 from tests.compat import releases
@@ -19,6 +19,8 @@ _RUNS = {
     "vlans-no-trunk": partial(vlans.measure, nodes=500, vlans=300, use_trunk=False),
     "rails-tenth": partial(rails.measure, nodes=200),
     "rails": partial(rails.measure, nodes=2000),
+    "orders": partial(orders.measure, nodes=200, vfs=8, turns=3, all_cases=True),
+    "orders-64": partial(orders.measure, nodes=200, vfs=64, turns=1, all_cases=False),
 }
 _RELEASES = {"0.1.3": releases.V0_1_3}
 

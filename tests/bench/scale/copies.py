@@ -42,10 +42,15 @@ def node_name(number: int) -> str:
     return f"copy-{number}"
 
 
-def of_node(api: Api, numbers: Iterable[int]) -> Iterator[Object]:
-    """Read the only node's objects now, and return those of a node like it for each number."""
-    (node,), (report,), slices = (read(api, api.path(kind)) for kind in ("Node", "NodeReport", "ResourceSlice"))
-    report["status"]["validSeconds"] = _DAY  # no agent renews the copies
-    original = Original([node, report, *slices], {"name": files.NODE, "address": files.ADDRESS})
-    nodes = ({"name": node_name(number), "address": str(_NODE_NETWORK[number + 1])} for number in numbers)
-    return (body for words in nodes for body in original.copy(words))
+class NodeCopier:
+    """The objects of the only node, as they are when this is created."""
+
+    def __init__(self, api: Api) -> None:
+        (node,), (report,), slices = (read(api, api.path(kind)) for kind in ("Node", "NodeReport", "ResourceSlice"))
+        report["status"]["validSeconds"] = _DAY  # no agent renews the copies
+        self._original = Original([node, report, *slices], {"name": files.NODE, "address": files.ADDRESS})
+
+    def copy(self, numbers: Iterable[int]) -> Iterator[Object]:
+        """Yield the objects of a node like it for each number."""
+        for number in numbers:
+            yield from self._original.copy({"name": node_name(number), "address": str(_NODE_NETWORK[number + 1])})

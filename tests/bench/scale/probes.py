@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import contextlib
+import http.client
 import math
 import os
+import ssl
 import statistics
 import time
 from collections.abc import Callable, Sequence
 
 from tests.bench.process import memory, peak_memory, precise_cpu_seconds
-from tests.bench.scale.results import CPU, MEAN, MEDIAN, PEAK, RECEIVED, Figures
+from tests.bench.scale.results import CPU, LOAD, MEAN, MEDIAN, PEAK, RECEIVED, Figures
 from tests.bench.scale.site import SCHEDULER, TIMEOUT, Site
 from tests.cluster.harness import objects
 from tests.cluster.harness.api import Object
@@ -20,6 +22,7 @@ _NEVER = 90
 """Seconds after which a pod counts as never scheduled."""
 _QUIET_SECONDS, _QUIET_CPU, _QUIET_BYTES = 4, 0.15, 20_000
 _HAS_FINDINGS = 3
+_SCHEDULER_PORT, _PROFILE_SECONDS = 10259, 25
 
 
 def create_gated(site: Site, pods: Sequence[Object]) -> list[str]:
@@ -45,10 +48,10 @@ def start_scheduler(site: Site, first_pod: str) -> None:
     _schedule(site, first_pod, TIMEOUT)
 
 
-def plain_scheduling(site: Site) -> Figures:
-    """Start the scheduler, and measure pods without claims."""
-    start_scheduler(site, "plain")
-    return scheduling(site, create_gated(site, [objects.pod(f"plain-{number}") for number in range(10)]))
+def plain_scheduling(site: Site, prefix: str = "plain") -> Figures:
+    """Start the scheduler, and measure pods without claims, whose names begin with ``prefix``."""
+    start_scheduler(site, prefix)
+    return scheduling(site, create_gated(site, [objects.pod(f"{prefix}-{number}") for number in range(10)]))
 
 
 def scheduling(site: Site, pods: Sequence[str]) -> Figures:
@@ -57,7 +60,27 @@ def scheduling(site: Site, pods: Sequence[str]) -> Figures:
         costs = [1000 * _schedule(site, pod, _NEVER) for pod in pods]
     except NotReached:
         costs = [math.inf]
-    return {MEDIAN: statistics.median(costs), MEAN: statistics.fmean(costs), PEAK: peak_memory(site.pid(SCHEDULER))}
+    peak, (load, _, _) = peak_memory(site.pid(SCHEDULER)), os.getloadavg()
+    return {MEDIAN: statistics.median(costs), MEAN: statistics.fmean(costs), PEAK: peak, LOAD: load}
+
+
+def profile_scheduler(site: Site, pods: Sequence[str]) -> None:
+    """Schedule pods while the scheduler records its CPU profile, and save that among the logs for ``go tool pprof``."""
+    # The scheduler signs its own certificate, and is reached only in the network namespace of the benchmark's machine.
+    context = ssl.create_default_context()
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    connection = http.client.HTTPSConnection("127.0.0.1", _SCHEDULER_PORT, context=context, timeout=TIMEOUT)
+    with site.node.spaces.network():
+        connection.connect()
+
+    with contextlib.closing(connection):
+        target = f"/debug/pprof/profile?seconds={_PROFILE_SECONDS}"
+        connection.request("GET", target, headers={"Authorization": "Bearer admin"})
+        scheduling(site, pods)
+        response = connection.getresponse()
+        profile = response.read()
+    assert response.status == http.HTTPStatus.OK, profile
+    (site.node.disk / "logs/scheduler.pprof").write_bytes(profile)
 
 
 def _schedule(site: Site, pod: str, timeout: float) -> float:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import json
 import math
+import statistics
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -19,6 +20,12 @@ Record = Callable[[str, Figures], None]
 
 CPU, PEAK, RECEIVED = "s of CPU", "MB at the peak", "kB received"
 MEDIAN, MEAN = "ms of CPU (median)", "ms of CPU (mean)"
+LOAD = "load average"
+
+
+def medians(runs: Sequence[Figures]) -> Figures:
+    """Return the median of several runs for each unit."""
+    return {unit: statistics.median(figures[unit] for figures in runs) for unit in runs[0]}
 
 
 @dataclass(frozen=True)
@@ -49,8 +56,15 @@ TARGETS = [
         "scheduler CPU for eight rails with one short node, against none",
         2,
         MEDIAN,
-        ("rails", "eight rails, few nodes and a short one"),
-        ("rails", "eight rails, few nodes"),
+        ("rails", "eight rails, few nodes and a short one, by name"),
+        ("rails", "eight rails, few nodes, by name"),
+    ),
+    Target(
+        "scheduler CPU for eight rails with interleaveDevices, against without",
+        0.25,
+        MEDIAN,
+        ("orders", "eight rails, interleaved"),
+        ("orders", "eight rails, by name"),
     ),
     _growth("bytes to an idle node while others start pods", "idle agent", RECEIVED),
     _growth("CPU of explain for a running pod", "explain", CPU),

@@ -28,6 +28,7 @@ from tests.cluster.harness.nodes.node import Node
 from tests.cluster.harness.programs import helm
 from tests.cluster.harness.projects import multus
 from tests.cluster.harness.tools import run
+from tests.cluster.harness.waiting import until
 from tests.compat import releases
 
 TIMEOUT = 600
@@ -47,13 +48,14 @@ class Product:
     chart: Path = helm.CHART
     has_trunks: bool = True
     counts_vfs: bool = True
+    interleaves: bool = True
 
     @classmethod
     def of_commit(cls, commit: str, folder: Path) -> Product:
         run(["git", "-C", helm.CHART, "archive", f"--output={folder / 'chart.tar'}", commit])
         shutil.unpack_archive(folder / "chart.tar", folder / "chart")
         python, is_later = releases.create_environment(commit, folder / "environment"), commit != releases.V0_1_3
-        return cls(python, folder / "chart", has_trunks=is_later, counts_vfs=is_later)
+        return cls(python, folder / "chart", has_trunks=is_later, counts_vfs=is_later, interleaves=False)
 
 
 class Site:
@@ -97,6 +99,19 @@ class Site:
         self.stop("agent", "controller", SCHEDULER, CONTROLLER_MANAGER, API_SERVER)
         store.write(self.node.spaces, objects)
         self.start(API_SERVER)
+
+    def replace(self, objects: Iterable[Object]) -> None:
+        """Write objects of one kind beside the running API server, and wait until its cache has the last one."""
+        *_, last = written = list(objects)
+        store.write(self.node.spaces, written)
+
+        query = {"resourceVersion": "0", "fieldSelector": f"metadata.name={last['metadata']['name']}"}
+
+        def is_cached() -> bool:
+            cached = self.api.request("GET", self.api.path(last["kind"]), query=query)["items"]
+            return [body["metadata"]["uid"] for body in cached] == [last["metadata"]["uid"]]
+
+        until(is_cached, "the API server has read the objects", TIMEOUT)
 
     def start(self, *programs: str) -> None:
         for program in programs:

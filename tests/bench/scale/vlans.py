@@ -39,7 +39,8 @@ def measure(
     measured = [networks[n * vlans // _MEASURED_PODS].pod(f"annotated-{n}") for n in range(_MEASURED_PODS)]
     annotated = probes.create_gated(site, measured)
     other_pods = (body for number in range(1, pods) for body in copier.copy(networks[number % vlans]))
-    site.grow(itertools.chain(copies.of_node(site.api, range(nodes - 1)), other_pods, map(copier.ip_pool, networks)))
+    other_nodes = copies.NodeCopier(site.api).copy(range(nodes - 1))
+    site.grow(itertools.chain(other_nodes, other_pods, map(copier.ip_pool, networks)))
 
     record("plain pod", probes.plain_scheduling(site))
     record("annotated pod", probes.scheduling(site, annotated))
