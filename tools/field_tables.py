@@ -1,15 +1,14 @@
-"""Renders a dataclass of the plugin API as its docstring and a table of its fields.
+"""Renders a dataclass of the plugin API as its docstring and a table of its fields, for ``docs/hooks.md``.
 
-In the docstring, a sentence that starts with a field's name and a colon begins that field's meaning. The meaning ends
-at the next such sentence, or with the paragraph. All other text stays outside the table. A docstring gives
-a meaning to every field or to none.
+A field's meaning is the docstring that follows the field. A class describes every field or none.
 """
 
 from __future__ import annotations
 
+import ast
 import dataclasses
 import inspect
-import re
+import itertools
 from typing import Any
 
 from dragoman_hookspecs import Parameters, json_key
@@ -17,20 +16,12 @@ from dragoman_hookspecs import Parameters, json_key
 
 def describe(kind: type) -> str:
     """Return Markdown. A column that would be empty is left out. Raises ``ValueError`` for an empty meaning."""
-    paragraphs, meanings = _split(kind)
-    for base in kind.__mro__[1:]:
-        if dataclasses.is_dataclass(base):
-            inherited = f"see [`{base.__name__}`](#{base.__name__.lower()})"
-            meanings = {field.name: inherited for field in dataclasses.fields(base)} | meanings
     fields = dataclasses.fields(kind)
-    if kind is Parameters:
-        meanings |= {each.name: f"[`{json_key(each.name)}`](parameters.md)" for each in fields if each.name != "own"}
-    missing = [field.name for field in fields if field.name not in meanings]
+    meanings = _meanings(kind)
+    missing = [field.name for field in fields if not meanings.get(field.name)]
     if meanings and missing:
-        raise ValueError(
-            f"the docstring of {kind.__name__} gives no meaning for {', '.join(missing)}: "
-            f"add a sentence for each, such as '``{missing[0]}``: what it holds.'"
-        )
+        raise ValueError(f"{kind.__name__} gives no meaning for {', '.join(missing)}: add a docstring below each field")
+
     columns = {
         "field": [f"`{field.name}`" for field in fields],
         "type": [f"`{field.type}`" for field in fields],
@@ -39,19 +30,42 @@ def describe(kind: type) -> str:
     }
     rows = zip(*([heading, "---", *cells] for heading, cells in columns.items() if any(cells)), strict=True)
     table = "\n".join("| " + " | ".join(cell.replace("|", r"\|") for cell in row) + " |" for row in rows)
-    return "\n\n".join([*paragraphs[:1], table, *paragraphs[1:]]) + "\n"
+
+    summary, *details = map(one_line, (inspect.getdoc(kind) or "").split("\n\n"))
+    return "\n\n".join([summary, table, *details]) + "\n"
 
 
-def _split(kind: type) -> tuple[list[str], dict[str, str]]:
-    """Return the docstring's general paragraphs, and the meanings by field."""
-    names = "|".join(field.name for field in dataclasses.fields(kind))
-    paragraphs: list[str] = []
-    meanings: dict[str, str] = {}
-    for paragraph in (inspect.getdoc(kind) or "").replace("``", "`").split("\n\n"):
-        general, *rest = re.split(rf"(?:^|(?<=\.) )`({names})`: ", " ".join(paragraph.split()))
-        paragraphs += [general] if general else []
-        meanings |= zip(rest[::2], rest[1::2], strict=True)
-    return paragraphs, meanings
+def field_docstrings(kind: type) -> dict[str, str]:
+    """Return the docstrings of a dataclass's own and inherited fields by name, each as one line of Markdown."""
+    docstrings = {}
+    for base in filter(dataclasses.is_dataclass, reversed(kind.__mro__)):
+        # Python discards these strings when it compiles the class, so they are read from the source.
+        (definition,) = ast.parse(inspect.getsource(base)).body
+        assert isinstance(definition, ast.ClassDef)
+        for statements in itertools.pairwise(definition.body):
+            match statements:
+                case ast.AnnAssign(target=ast.Name(id=name)), ast.Expr(value=ast.Constant(value=str(text))):
+                    docstrings[name] = one_line(text)
+    return docstrings
+
+
+def one_line(text: str) -> str:
+    """Join the lines of a docstring; reST literals become Markdown code."""
+    return " ".join(text.split()).replace("``", "`")
+
+
+def _meanings(kind: type) -> dict[str, str]:
+    """Return the table's last column by field. A field that is described elsewhere gets a link to that place."""
+    meanings = field_docstrings(kind)
+
+    for base in filter(dataclasses.is_dataclass, kind.__mro__[1:]):
+        for field in dataclasses.fields(base):
+            meanings[field.name] = f"see [`{base.__name__}`](#{base.__name__.lower()})"
+
+    if kind is Parameters:
+        for field in dataclasses.fields(kind):
+            meanings.setdefault(field.name, f"[`{json_key(field.name)}`](parameters.md)")
+    return meanings
 
 
 def _default(field: dataclasses.Field[Any]) -> str:

@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-import ast
 import dataclasses
 import enum
 import functools
-import inspect
-import itertools
 import json
 from collections.abc import Iterator, Mapping
 from importlib.metadata import entry_points
 from pathlib import Path, PurePath
 from typing import Any, Literal, get_args, get_origin
+
+from field_tables import field_docstrings, one_line
 
 from dragoman.cli import descriptors
 from dragoman.config import Settings
@@ -100,7 +99,7 @@ def _scalar(cls: type) -> str:
 
 def _object(cls: Any) -> JsonObject:
     properties: JsonObject = {}
-    required, descriptions = [], _field_docstrings(cls)
+    required, descriptions = [], field_docstrings(cls)
     for field in dataclasses.fields(cls):
         key = json_key(field.name)
         entry = properties[key] = schema_of(field_types(cls)[key])
@@ -112,24 +111,8 @@ def _object(cls: Any) -> JsonObject:
             required.append(key)
         if key in host_only_keys(cls):
             entry[HOST_ONLY] = True
-    described = {"type": "object", "description": _one_line(cls.__doc__), "additionalProperties": False}
+    described = {"type": "object", "description": one_line(cls.__doc__), "additionalProperties": False}
     return described | ({"required": required} if required else {}) | {"properties": properties}
-
-
-def _field_docstrings(cls: type) -> dict[str, str]:
-    found = {}
-    for base in filter(dataclasses.is_dataclass, reversed(cls.__mro__)):
-        (definition,) = ast.parse(inspect.getsource(base)).body
-        assert isinstance(definition, ast.ClassDef)
-        for pair in itertools.pairwise(definition.body):
-            match pair:
-                case ast.AnnAssign(target=ast.Name(id=name)), ast.Expr(value=ast.Constant(value=str(text))):
-                    found[name] = _one_line(text)
-    return found
-
-
-def _one_line(text: str) -> str:
-    return " ".join(text.split()).replace("``", "`")
 
 
 def editor_schema() -> str:

@@ -2,7 +2,8 @@
 
 A plugin is a distribution whose entry point in the group ``dragoman.plugins`` names a descriptor: ``DeviceManager``,
 ``LinkPlugin``, ``AddressProvider``, ``Writer``, ``NodeService``, ``Controller`` or ``Commands``.
-Import all types from this package. The hooks are specified in ``dragoman_hookspecs.hooks``.
+Import all types from this package. The hooks are specified in ``dragoman_hookspecs.hooks``. Where a docstring says
+"core", it means Dragoman itself, as opposed to its plugins.
 """
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector

@@ -11,15 +11,15 @@ from dragoman_hookspecs.allocations import AddressLease, Allocation, Netns
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecoverAddresses:
-    """All leases of this provider on this node. ``cluster`` has the agent's rights; None without an API server.
-
-    ``unrecorded()`` returns the IP addresses that pods on this node have although the ledger does not know them, as
-    after a loss of state. They are in use, and leave the result when their pod ends. Any thread may call it.
-    """
+    """The leases that an address provider must treat as in use after a start."""
 
     leases: Sequence[AddressLease]
+    """All leases of this provider on this node."""
     cluster: Cluster | None = None
+    """The API server, with the agent's rights; None if there is none."""
     unrecorded: Callable[[], Collection[str]] = tuple
+    """Returns the IP addresses that pods on this node have although the ledger does not know them, as after a loss of
+    state. They are in use, and leave the result when their pod ends. Any thread may call it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,24 +27,22 @@ class AssignAddresses:
     """The lease to fill, and who it is for.
 
     The last three fields name addresses that are not free, with or without a prefix length.
-
-    ``lease``: names the source of the addresses, and identifies them in later hooks.
-    ``allocation``: the device, with its claim and parameters.
-    ``pod_name``: the first pod that the claim is reserved for; empty if there is none.
-    ``pod_uid``: that pod's UID, or empty.
-    ``in_use``: the addresses that the node's devices have from any source but this provider.
-    ``gateways``: the gateways in these devices' ``routes``.
-    ``host_addresses``: reads the node's own addresses and default gateways in canonical form, or raises
-    ``DeviceError``.
     """
 
     lease: AddressLease
+    """Names the source of the addresses, and identifies them in later hooks."""
     allocation: Allocation
+    """The device, with its claim and parameters."""
     pod_name: str = ""
+    """The first pod that the claim is reserved for; empty if there is none."""
     pod_uid: str = ""
+    """That pod's UID, or empty."""
     in_use: Sequence[str] = ()
+    """The addresses that the node's devices have from any source but this provider."""
     gateways: Sequence[str] = ()
+    """The gateways in these devices' ``routes``."""
     host_addresses: Callable[[], Sequence[str]] = tuple
+    """Reads the node's own addresses and default gateways in canonical form, or raises ``DeviceError``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,19 +54,24 @@ class ReleaseAddresses:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttachAddresses:
-    """The lease, the pod's network namespace, and the name of the interface there."""
+    """A link in a pod, over which the provider is to obtain addresses."""
 
     lease: AddressLease
+    """The lease that the addresses are for."""
     netns: Netns
+    """The pod's network namespace."""
     interface: str
+    """The link's name in the pod."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DetachAddresses:
-    """The lease, and the pod's network namespace, or None once it is gone."""
+    """A link that leaves its pod, and whose addresses the provider is to return."""
 
     lease: AddressLease
+    """The lease that the addresses were obtained for."""
     netns: Netns | None
+    """The pod's network namespace, or None once it is gone."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,4 +1,4 @@
-"""Builds API paths and selectors, so that a name is never read as part of the URL's syntax."""
+"""Builds paths and selectors for the Kubernetes API, so that a name is never read as part of the URL's syntax."""
 
 from __future__ import annotations
 
@@ -44,6 +44,7 @@ def label_selector(labels: Mapping[str, str]) -> str:
 
 
 def _segment(name: str) -> str:
+    """Return an object's name as one segment of a path. Raises ``ApiRefused``."""
     # Escaping would not do for these: the API server decodes a path before it splits it.
     if name in ("", ".", "..") or "/" in name or "%" in name or not name.isprintable():
         rule = "a name is printable text without '/' and '%', and is not empty, '.' or '..'"

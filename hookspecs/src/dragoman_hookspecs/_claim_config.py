@@ -1,4 +1,8 @@
-"""Selects and merges the opaque parameters of a claim, for the agent and for controllers that read claims."""
+"""Selects and merges the parameters of a claim, for the agent and for controllers that read claims.
+
+When the scheduler allocates a claim, it copies the "opaque" config entries of the classes and of the claim into the
+claim's status. Each entry is for one driver, and for some or all of the claim's requests.
+"""
 
 from __future__ import annotations
 
@@ -15,12 +19,12 @@ def select_parameters(
     ``request`` is that of an allocation result. An entry for a request covers its sub-requests, and one that names
     none covers all (resource.k8s.io, DeviceAllocationConfiguration).
     """
-    names = {request, request.partition("/")[0]}
+    request_names = {request, request.partition("/")[0]}
     of_class: list[JsonObject] = []
     of_claim: list[JsonObject] = []
     for entry in config:
         opaque = entry.get("opaque") or {}
-        if opaque.get("driver") == driver and names.intersection(entry.get("requests") or names):
+        if opaque.get("driver") == driver and request_names.intersection(entry.get("requests") or request_names):
             (of_class if entry["source"] == "FromClass" else of_claim).append(opaque["parameters"])
     return of_class, of_claim
 
@@ -31,11 +35,11 @@ def merge_parameters(parameters: Iterable[JsonObject]) -> JsonObject:
     A later value replaces an earlier one. Objects merge key by key, except ``addressFrom``, which names one provider.
     """
     merged: JsonObject = {}
-    for each in parameters:
-        pending = [(merged, each)]  # no recursion: a tenant chooses the depth
+    for layer in parameters:
+        pending = [(merged, layer)]  # no recursion: a tenant chooses the depth
         while pending:
-            base, top = pending.pop()
-            for key, value in top.items():
+            base, overlay = pending.pop()
+            for key, value in overlay.items():
                 if isinstance(base.get(key), dict) and isinstance(value, dict) and key != "addressFrom":
                     base[key] = dict(base[key])
                     pending.append((base[key], value))

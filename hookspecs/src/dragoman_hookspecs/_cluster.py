@@ -1,4 +1,4 @@
-"""Access to the API server, and the argument of the controllers' hook."""
+"""The interface through which plugins reach the Kubernetes API server, and the argument of ``run_controller``."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ class Cluster(Protocol):
 
 
 class Connection(Cluster, Protocol):
-    """The ``Cluster`` of a command."""
+    """The ``Cluster`` that a command gets, which also knows the user's default namespace."""
 
     @property
     def namespace(self) -> str:
@@ -71,19 +71,18 @@ class Connect(Protocol):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RunController:
-    """Access to the cluster. Return soon after ``stopped`` is set.
-
-    ``metrics(function)`` registers a function that returns Prometheus text. It is called, from any thread, for each
-    request to ``/metrics``, and replaces an earlier one.
-
-    ``ready(function)`` does the same for ``/readyz``: the function returns why the controller is not ready, or "" once
-    it is. Without one, a controller is ready as soon as it runs.
-
-    ``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig or ClusterConfig.
-    """
+    """What a controller gets to do its work: access to the cluster, and the signal to stop."""
 
     cluster: Cluster
+    """The API server."""
     stopped: threading.Event
+    """Return soon after it is set."""
     metrics: Callable[[Callable[[], str]], None] = lambda _: None
+    """``metrics(function)`` registers a function that returns Prometheus text. It is called, from any thread, for each
+    request to ``/metrics``, and replaces an earlier one."""
     ready: Callable[[Callable[[], str]], None] = lambda _: None
+    """``ready(function)`` does the same for ``/readyz``: the function returns why the controller is not ready, or ""
+    once it is. Without one, a controller is ready as soon as it runs."""
     check_settings: Callable[[JsonObject], Sequence[Fault]] = lambda _: ()
+    """``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig or
+    ClusterConfig."""

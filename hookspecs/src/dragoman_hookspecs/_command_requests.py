@@ -19,6 +19,7 @@ from dragoman_hookspecs.results import ParameterFindings
 def _nowhere(
     kubeconfig: Path | None, context: str | None, /, request_timeout: float | None = None
 ) -> AbstractContextManager[Connection]:
+    """Refuse to connect. This is the default of ``RegisterCommands.connect``."""
     raise DragomanError("this program connects to no API server")
 
 
@@ -37,22 +38,21 @@ class CheckParameters(Protocol):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegisterCommands:
-    """``add(command)`` adds one ``click.Command`` to the ``dragoman`` program.
-
-    ``connect(kubeconfig, context)`` is a context manager that yields a ``Connection``. If both are None, it uses the
-    settings, the environment or the pod's service account, and raises ``DragomanError`` if none is usable.
-    ``request_timeout`` limits each request, in seconds. One that takes more than five is reported on standard error.
-
-    ``check_parameters(claim, classes, driver=, managers=)`` returns ``ParameterFindings``; see ``CheckParameters``.
-    ``explainers()`` returns what all plugins add in ``register_explainers``.
-    ``managers()`` returns the descriptors of the device managers that are installed where the command runs.
-    """
+    """The function with which a plugin adds commands, and the services that these commands can use."""
 
     add: Callable[[Any], None]
+    """``add(command)`` adds one ``click.Command`` to the ``dragoman`` program."""
     connect: Connect = _nowhere
+    """``connect(kubeconfig, context)`` is a context manager that yields a ``Connection``. If both are None, it uses the
+    settings, the environment or the pod's service account, and raises ``DragomanError`` if none is usable.
+    ``request_timeout`` limits each request, in seconds. One that takes more than five is reported on standard error."""
     check_parameters: CheckParameters = lambda *_, **__: ParameterFindings()
+    """``check_parameters(claim, classes, driver=, managers=)`` returns ``ParameterFindings``; see
+    ``CheckParameters``."""
     explainers: Callable[[], Sequence[Explainer]] = tuple
+    """Returns what all plugins add in ``register_explainers``."""
     managers: Callable[[], Sequence[DeviceManager]] = tuple
+    """Returns the descriptors of the device managers that are installed where the command runs."""
 
 
 CheckObjects = Callable[[Sequence[JsonObject]], Iterable[Iterable[Fault]]]
@@ -64,60 +64,57 @@ class Reference:
     """A name in an object, which ``dragoman config check`` looks for in its input. Since 0.1.5.
 
     The command warns if the input has the name only nearly, in another namespace, or as another kind.
-
-    ``path``: where the name stands in the object.
-    ``name``: the name. An empty one is ignored.
-    ``kinds``: what may have that name: a kind of object, ``container port``, or ``KEY label`` for a label of pods.
-    ``namespace``: where the target must be; empty for anywhere.
-    ``mistaken_for``: kinds that users name here by mistake, each with advice that continues "to use that,".
-    ``effect``: what happens without the target, if users would not notice it.
     """
 
     path: str
+    """Where the name stands in the object."""
     name: str
+    """The name. An empty one is ignored."""
     kinds: tuple[str, ...]
+    """What may have that name: a kind of object, ``container port``, or ``KEY label`` for a label of pods."""
     namespace: str = ""
+    """Where the target must be; empty for anywhere."""
     mistaken_for: tuple[tuple[str, str], ...] = ()
+    """Kinds that users name here by mistake, each with advice that continues "to use that,"."""
     effect: str = ""
+    """What happens without the target, if users would not notice it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegisterChecks:
-    """``add(api_version, kind, check)`` registers a check; call it once for each version of the kind.
+    """The functions with which a plugin adds checks to ``dragoman config check``.
 
-    ``check(objects)`` gets all such objects in the given files, unvalidated, and returns a list of ``Fault`` for each,
-    in the same order. Objects that differ may share a name, as in overlays. The command itself reports other versions.
-    A ``ConfigWarning`` in the list is shown, but does not fail the command. A plugin's checks run in the order in
-    which it added them, so a later one can use the objects of an earlier one.
-
-    ``add("*", "*", check)`` registers a check of pods and of workloads of any kind.
-    ``add_matching(pattern, check)`` registers a check of the documents in whose text a regular expression is found.
-    They may be of any kind or of none, as a chart's values are. The pattern must match both the file and the JSON.
-
-    ``add_references(find)``, since 0.1.5, has names followed. After the checks, ``find(object)`` gets each object of
-    any kind, unvalidated, and returns a ``Reference`` for each name in it.
-
-    ``add_settings(key, receive)``, since 0.1.6: before the checks, ``receive(sections)`` gets the section ``key`` of
-    ``pluginConfigs`` from each valid set of settings that has one, such as the chart's values of each cluster.
-
-    ``add_addresses(type, assign)``, since 0.1.6, has routes checked against an address provider's subnets. After the
-    checks, ``assign(source, namespace)`` returns an ``AssignedAddresses`` for each given version of the source, with an
-    address of each of its subnets. It raises ``DragomanError`` to refuse the namespace, which is "" if unknown.
+    ``check(objects)`` gets all its objects in the given files, unvalidated, and returns a list of ``Fault`` for each,
+    in the same order. Objects that differ may share a name, as in overlays. A ``ConfigWarning`` in the list is shown,
+    but does not fail the command. A plugin's checks run in the order in which it added them, so a later one can use
+    the objects of an earlier one.
     """
 
     add: Callable[[str, str, CheckObjects], None]
+    """``add(api_version, kind, check)`` registers a check; call it once for each version of the kind. The command
+    itself reports other versions. ``add("*", "*", check)`` registers a check of pods and of workloads of any kind."""
     add_matching: Callable[[str, CheckObjects], None] = lambda *_: None
+    """``add_matching(pattern, check)`` registers a check of the documents in whose text a regular expression is found.
+    They may be of any kind or of none, as a chart's values are. The pattern must match both the file and the JSON."""
     add_references: Callable[[Callable[[JsonObject], Iterable[Reference]]], None] = lambda _: None
+    """``add_references(find)``, since 0.1.5, makes the command look up the names in objects. After the checks,
+    ``find(object)`` gets each object of any kind, unvalidated, and returns a ``Reference`` for each name in it."""
     add_settings: Callable[[str, Callable[[Sequence[JsonObject]], None]], None] = lambda *_: None
+    """``add_settings(key, receive)``, since 0.1.6: before the checks, ``receive(sections)`` gets the section ``key`` of
+    ``pluginConfigs`` from each valid set of settings that has one, such as the chart's values of each cluster."""
     add_addresses: Callable[[str, Callable[[str, str], Sequence[AssignedAddresses]]], None] = lambda *_: None
+    """``add_addresses(type, assign)``, since 0.1.6, has routes checked against an address provider's subnets. After the
+    checks, ``assign(source, namespace)`` returns an ``AssignedAddresses`` for each given version of the source, with an
+    address of each of its subnets. It raises ``DragomanError`` to refuse the namespace, which is "" if unknown."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegisterBundle:
-    """``add(name, collect)`` adds the file ``name.json`` to the support bundle of a cluster. The name is a DNS label.
+    """The function with which a plugin adds files to the support bundle of a cluster.
 
-    ``collect(cluster, driver)`` returns the objects for that file, each with its ``apiVersion`` and ``kind``, so that
+    ``collect(cluster, driver)`` returns the objects for a file, each with its ``apiVersion`` and ``kind``, so that
     commands can read it with ``-f``. It has the rights of the user. Values that look like secrets are replaced.
     """
 
     add: Callable[[str, Callable[[Cluster, str], Sequence[JsonObject]]], None]
+    """``add(name, collect)`` adds the file ``name.json``. The name is a DNS label."""

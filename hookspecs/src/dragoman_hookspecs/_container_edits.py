@@ -1,4 +1,4 @@
-"""What a device adds to a container, in the terms of CDI."""
+"""What a device adds to a container besides a link: device nodes, mounts and variables, in the terms of CDI."""
 
 from __future__ import annotations
 
@@ -25,6 +25,7 @@ class DeviceNode:
     def __post_init__(self) -> None:
         if self.type not in ("c", "b", None):
             raise ValueError(f"the type of device node {self.path} must be c or b, not {self.type!r}")
+
         # A runtime takes a missing number for 0, which is another device.
         numbers = (self.major, self.minor)
         is_complete = self.type and all(type(number) is int and number >= 0 for number in numbers)

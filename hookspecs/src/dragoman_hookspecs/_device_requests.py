@@ -14,116 +14,127 @@ from dragoman_hookspecs.results import HealthReport
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Start:
-    """``records``: everything the ledger holds for this manager, finished or not. Empty for other plugin kinds.
+    """What a plugin learns when it starts.
 
-    After a lost ledger they are incomplete, so delete nothing before ``recover_devices`` is called with ``complete``.
+    After a lost ledger the records are incomplete, so delete nothing before ``recover_devices`` is called with
+    ``complete``.
     """
 
     records: Sequence[Record] = ()
+    """Everything the ledger holds for this manager, finished or not. Empty for other plugin kinds."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ApplySettings:
-    """Old and new settings, both of the descriptor's settings class, and the ``records`` as in ``Start``."""
+    """A change of the plugin's settings."""
 
     old: Any
+    """The settings in force, an instance of the descriptor's settings class."""
     new: Any
+    """The settings to switch to, of the same class."""
     records: Sequence[Record] = ()
+    """As in ``Start``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WatchDevices:
-    """Call ``changed()`` from any thread to request a scan. Return soon after ``stopped`` is set."""
+    """How a manager's watch asks for a scan, and learns when to stop."""
 
     changed: Callable[[], None]
+    """Call it from any thread to request a scan."""
     stopped: threading.Event
+    """Return soon after it is set."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckConfig:
-    """The allocation to check.
-
-    ``device``: the allocated device.
-    ``allocation``: its ``parameters`` are the configuration to check.
-    ``siblings``: the claim's other devices of this driver, whichever manager they have, except for admin access.
-    """
+    """The allocation to check."""
 
     device: Device
+    """The allocated device."""
     allocation: Allocation
+    """Its ``parameters`` are the configuration to check."""
     siblings: Sequence[Allocation] = ()
+    """The claim's other devices of this driver, whichever manager they have, except for admin access."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlanDevice:
-    """The allocation to plan for.
-
-    ``allocation``: the device, with its claim and parameters.
-    ``others``: this manager's other allocations, held or only planned so far (then ``prepared`` is None). A manager
-    plans one allocation at a time, so a resource that is in none of their plans is free.
-    """
+    """The allocation to plan for."""
 
     allocation: Allocation
+    """The device, with its claim and parameters."""
     others: Sequence[Record] = ()
+    """This manager's other allocations, held or only planned so far (then ``prepared`` is None). A manager plans one
+    allocation at a time, so a resource that is in none of their plans is free."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetupDevice:
-    """The allocation, and the result of ``plan_device`` (empty without that hook)."""
+    """The allocation to set up."""
 
     allocation: Allocation
+    """The device, with its claim and parameters."""
     plan: JsonObject
+    """The result of ``plan_device``; empty without that hook."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttachDevice:
-    """A device and the pod that gets it. To wait for one of ``record.siblings``, raise ``AttachPending``.
-
-    ``record``: the device, with the snapshot of the link's host side.
-    ``netns``: the pod's network namespace.
-    ``pod_name``: the pod's name. Since 0.1.6.
-    """
+    """A device and the pod that gets it. To wait for one of ``record.siblings``, raise ``AttachPending``."""
 
     record: Record
+    """The device, with the snapshot of the link's host side."""
     netns: Netns
+    """The pod's network namespace."""
     pod_name: str = ""
+    """The pod's name. Since 0.1.6."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DetachDevice:
-    """The record, and the network namespace, or None once it is gone."""
+    """A device and the pod that it leaves."""
 
     record: Record
+    """The device, as the ledger has it."""
     netns: Netns | None
+    """The pod's network namespace, or None once it is gone."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FreeDevice:
-    """The record; ``record.prepared`` is None if setup did not finish."""
+    """The device to free."""
 
     record: Record
+    """The device, as the ledger has it. ``record.prepared`` is None if setup did not finish."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecoverDevices:
-    """Prepared records of this manager. If ``complete``, there are no others, and leftovers may be deleted."""
+    """The devices to check, and to recreate if needed."""
 
     records: Sequence[Record]
+    """Prepared records of this manager."""
     complete: bool = False
+    """Whether these are all its records. Only then may leftovers be deleted."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VerifyDevices:
-    """Prepared records of this manager, attached or not."""
+    """The devices to compare with the host."""
 
     records: Sequence[Record]
+    """Prepared records of this manager, attached or not."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WatchHealth:
-    """``report`` takes the health of one or more devices and may be called from any thread."""
+    """How a manager's watch reports health, and learns when to stop."""
 
     report: Callable[[Sequence[HealthReport]], None]
+    """Takes the health of one or more devices. Any thread may call it."""
     stopped: threading.Event
+    """Return soon after it is set."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

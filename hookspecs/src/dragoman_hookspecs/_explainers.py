@@ -1,4 +1,8 @@
-"""What plugins add to ``dragoman explain`` and ``dragoman status``."""
+"""The types with which plugins add to ``dragoman explain`` and ``dragoman status``.
+
+A plugin registers functions, called explainers, in the hook ``register_explainers``. A command passes each of them its
+question (``ExplainSubject`` or ``ExplainStatus``), and shows the causes and facts that they return.
+"""
 
 from __future__ import annotations
 
@@ -34,28 +38,26 @@ class ObjectReader(Protocol):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExplainSubject:
-    """What ``dragoman explain`` is asked about.
-
-    ``subject``: a Pod, ResourceClaim or ResourceClaimTemplate.
-    ``objects``: reads the other objects that the command can see.
-    ``driver``: Dragoman's driver name.
-    ``claims``: its ResourceClaims as ``resource.k8s.io/v1``, also those that a template has yet to generate.
-    ``workload``: what created a pod, such as ``Deployment web``, or empty.
-    ``stuck``: the command has found that the subject cannot get or use its devices.
-    ``unmatched``: by DeviceClass, the nodes on which a stuck subject finds no device of that class at all.
-    ``is_sandbox``: the cluster is ``dragoman sandbox``, so advise neither kubectl nor a command that needs real nodes.
-    ``nearby_objects``: since 0.1.4, the reader behind ``nearby``; None stands for ``objects``.
-    """
+    """What ``dragoman explain`` is asked about."""
 
     subject: JsonObject
+    """A Pod, ResourceClaim or ResourceClaimTemplate."""
     objects: ObjectReader
+    """Reads the other objects that the command can see."""
     driver: str
+    """Dragoman's driver name."""
     claims: Sequence[JsonObject] = ()
+    """The subject's ResourceClaims as ``resource.k8s.io/v1``, also those that a template has yet to generate."""
     workload: str = ""
+    """What created a pod, such as ``Deployment web``, or empty."""
     stuck: bool = False
+    """Whether the command has found that the subject cannot get or use its devices."""
     unmatched: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """By DeviceClass, the nodes on which a stuck subject finds no device of that class at all."""
     is_sandbox: bool = False
+    """The cluster is ``dragoman sandbox``, so advise neither kubectl nor a command that needs real nodes."""
     nearby_objects: ObjectReader | None = None
+    """The reader behind ``nearby``; None stands for ``objects``. Since 0.1.4."""
 
     @property
     def nearby(self) -> ObjectReader:
@@ -70,29 +72,34 @@ class ExplainSubject:
 class Cause:
     """What is wrong, in terms of what the user wrote, and what this user can do about it.
 
-    ``text`` is a clause that can follow "stuck because". It explains the named ``nodes``, or all if there are none.
     For a subject that is not stuck, it is shown as a warning.
-    ``reason`` (since 0.1.4) is that of a node's problem or event which it explains, and which is then not shown again.
     """
 
     text: str
+    """A clause that can follow "stuck because"."""
     advice: str = ""
+    """What the user can do."""
     nodes: Sequence[str] = ()
+    """The nodes that it explains; empty for all."""
     reason: str = ""
+    """The reason of a node's problem or event which it explains, and which is then not shown again. Since 0.1.4."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Origin:
-    """``text``, such as ``network default/storage``, is what the user wrote that an object was generated from.
+    """What the user wrote that an object was generated from.
 
     ``explain`` shows it instead of the object's name, and never advises changing the object.
-    ``how_to_enable`` (since 0.1.4) has, by boolean parameter of a class, the advice that replaces "set it to true".
     """
 
     kind: str
+    """The generated object's kind."""
     name: str
+    """The generated object's name."""
     text: str
+    """What the user wrote, such as ``network default/storage``."""
     how_to_enable: Mapping[str, str] = field(default_factory=dict, hash=False)
+    """By boolean parameter of a class, the advice that replaces "set it to true". Since 0.1.4."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,25 +116,23 @@ Explainer = Callable[[ExplainSubject], Iterable[Cause | Origin | Fact]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExplainStatus:
-    """What ``dragoman status`` is asked about.
-
-    ``objects``: reads the cluster's objects.
-    ``driver``: Dragoman's driver name.
-    ``node``: the name of one node, or empty for the whole cluster.
-    ``is_local``: the command runs beside the node's agent and may share its memory limit, so list no pods or claims.
-    ``pod_events``: returns the controller's Events about the pods that have devices now, and none if ``is_local``.
-    ``running_pods``: since 0.1.4, returns the running pods of the node or cluster that match a label selector, also if
-    ``is_local``. It returns None if the user may not list pods.
-    ``nearby_objects``: since 0.1.4, the reader behind ``nearby``; None stands for ``objects``.
-    """
+    """What ``dragoman status`` is asked about."""
 
     objects: ObjectReader
+    """Reads the cluster's objects."""
     driver: str
+    """Dragoman's driver name."""
     node: str = ""
+    """The name of one node, or empty for the whole cluster."""
     is_local: bool = False
+    """The command runs beside the node's agent and may share its memory limit, so list no pods or claims."""
     pod_events: Callable[[], Sequence[JsonObject]] = tuple
+    """Returns the controller's Events about the pods that have devices now, and none if ``is_local``."""
     running_pods: Callable[[str], Sequence[JsonObject] | None] = lambda _: None
+    """Returns the running pods of the node or cluster that match a label selector, also if ``is_local``. It returns
+    None if the user may not list pods. Since 0.1.4."""
     nearby_objects: ObjectReader | None = None
+    """The reader behind ``nearby``; None stands for ``objects``. Since 0.1.4."""
 
     @property
     def nearby(self) -> ObjectReader:
@@ -137,15 +142,16 @@ class ExplainStatus:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NetworkSummary:
-    """A network that users know by ``name``. ``status`` counts the free links of its ``devices``.
-
-    Each device is a pair of its node and its name. The counts of addresses are None if no pool counts them.
-    """
+    """A network for ``dragoman status`` to list."""
 
     name: str
+    """The name that users know it by."""
     devices: Sequence[tuple[str, str]]
+    """The devices whose free links ``status`` counts, each as a pair of its node and its name."""
     addresses: int | None = None
+    """How many addresses it has; None if no pool counts them."""
     free_addresses: int | None = None
+    """How many of them are free; None if no pool counts them."""
 
 
 StatusExplainer = Callable[[ExplainStatus], Iterable[NetworkSummary | Problem | Cause]]
@@ -157,13 +163,13 @@ A ``Problem`` makes ``status`` exit with 3. It is left out if an agent or the co
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegisterExplainers:
-    """``add(explainer)`` registers a function that takes an ``ExplainSubject``, and is called for each subject.
+    """The functions with which a plugin registers its explainers.
 
-    It returns or yields any number of ``Cause``, ``Origin`` and ``Fact``. It gets the subjects of every DRA driver,
-    and pods without claims, so it should read ``objects`` only once it knows that a subject concerns it.
-
-    ``add_status(explainer)`` registers a ``StatusExplainer``, which ``dragoman status`` calls.
+    An explainer returns or yields any number of ``Cause``, ``Origin`` and ``Fact``. It gets the subjects of every DRA
+    driver, and pods without claims, so it should read ``objects`` only once it knows that a subject concerns it.
     """
 
     add: Callable[[Explainer], None]
+    """``add(explainer)`` registers a function that takes an ``ExplainSubject``, and is called for each subject."""
     add_status: Callable[[StatusExplainer], None] = lambda _: None
+    """``add_status(explainer)`` registers a ``StatusExplainer``, which ``dragoman status`` calls."""

@@ -22,26 +22,24 @@ class Pod:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attachment:
-    """One link in one pod, or on its way in or out, as one link plugin sees it.
-
-    ``id``: 32 hexadecimal digits. It is the same in all hooks and after a restart, and differs for each sandbox.
-    ``pod``: the pod that the link is for.
-    ``netns``: the pod's network namespace.
-    ``interface``: the link's name in the pod.
-    ``manager``: the type of the link's device manager.
-    ``record``: what that manager knows.
-    ``parameters``: an instance of the descriptor's ``parameters`` class, or None if the claim does not name the plugin.
-    ``plan``: the result of ``plan_link``.
-    """
+    """One link in one pod, or on its way in or out, as one link plugin sees it."""
 
     id: str
+    """32 hexadecimal digits. It is the same in all hooks and after a restart, and differs for each sandbox."""
     pod: Pod
+    """The pod that the link is for."""
     netns: Netns
+    """The pod's network namespace."""
     interface: str
+    """The link's name in the pod."""
     manager: str
+    """The type of the link's device manager."""
     record: Record
+    """What that manager knows."""
     parameters: Any = None
+    """An instance of the descriptor's ``parameters`` class, or None if the claim does not name the plugin."""
     plan: JsonObject = field(default_factory=dict)
+    """The result of ``plan_link``."""
 
     @property
     def network(self) -> str:
@@ -67,19 +65,24 @@ class Attachment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckLink:
-    """The allocation, the type of its manager, and ``parameters`` as in ``Attachment``."""
+    """The device for which a link plugin is to check its parameters."""
 
     allocation: Allocation
+    """The device, with its claim and common parameters."""
     manager: str
+    """The type of the device's manager."""
     parameters: Any = None
+    """The plugin's own parameters, as in ``Attachment``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AdmitDevice:
-    """A device that has been set up, and the type of its manager. ``record.prepared.target`` shows if it has a link."""
+    """A device that has been set up, which a link plugin may refuse."""
 
     record: Record
+    """The device. ``record.prepared.target`` shows if it has a link."""
     manager: str
+    """The type of the device's manager."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,10 +94,12 @@ class AttachLink:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DetachLink:
-    """The link that leaves, and the pod's network namespace, or None once that is gone."""
+    """A link and the pod that it leaves."""
 
     link: Attachment
+    """The link that leaves."""
     netns: Netns | None
+    """The pod's network namespace, or None once that is gone."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -120,11 +125,14 @@ class CheckTakeover:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClaimDevice:
-    """A device with or without a link, the type of its manager, and ``parameters`` as in ``Attachment``."""
+    """One device of a claim, with or without a link."""
 
     record: Record
+    """The device, as the ledger has it."""
     manager: str
+    """The type of the device's manager."""
     parameters: Any = None
+    """The link plugin's own parameters, as in ``Attachment``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -136,11 +144,9 @@ class DescribeClaim:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceDescription:
-    """Result of ``describe_claim`` for one device. Where a name is taken, the value of the device's manager stays.
-
-    ``attributes``: added to the device's metadata, while that has fewer than 32.
-    ``env``: variables for the containers that have the device. They replace a container's own of the same name.
-    """
+    """Result of ``describe_claim`` for one device. Where a name is taken, the value of the device's manager stays."""
 
     attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
+    """Added to the device's metadata, while that has fewer than 32."""
     env: Mapping[str, str] = field(default_factory=dict)
+    """Variables for the containers that have the device. They replace a container's own of the same name."""

@@ -1,4 +1,4 @@
-"""The arguments of the hooks that write metadata and report pods."""
+"""The arguments of the hooks of writers: plugins that write a claim's metadata files, or report a pod's networks."""
 
 from __future__ import annotations
 
@@ -43,24 +43,23 @@ class MetadataDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WriteMetadata:
-    """What a writer is to describe.
-
-    ``claim``: the claim's identity.
-    ``devices``: all its devices, in the order of the allocation. Attribute values are in API form.
-    ``accepts_edits``: the writer may return ``edits`` instead of writing a CDI spec. It is the same at every call for a
-    prepared claim.
-    """
+    """What a writer is to describe."""
 
     claim: MetadataClaim
+    """The claim's identity."""
     devices: Sequence[MetadataDevice]
+    """All its devices, in the order of the allocation. Attribute values are in API form."""
     accepts_edits: bool = False
+    """Whether the writer may return ``edits`` instead of writing a CDI spec. It is the same at every call for a
+    prepared claim."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PruneMetadata:
-    """``keep`` has the UIDs of all claims on this node."""
+    """The claims whose files are to stay."""
 
     keep: frozenset[str]
+    """The UIDs of all claims on this node."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,14 +79,17 @@ class PodDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReportPod:
-    """A pod and those of its devices that have the parameter ``reportAs``, by claim name and then as allocated.
-
-    ``netns`` is None if the runtime reports none. ``cluster`` has the agent's rights.
-    """
+    """A pod whose networks are to be reported."""
 
     namespace: str
+    """The pod's namespace."""
     name: str
+    """The pod's name."""
     uid: str
+    """The pod's UID."""
     netns: Netns | None
+    """The pod's network namespace, or None if the runtime reports none."""
     devices: Sequence[PodDevice]
+    """Those of its devices that have the parameter ``reportAs``, by claim name and then as allocated."""
     cluster: Cluster
+    """The API server, with the agent's rights."""

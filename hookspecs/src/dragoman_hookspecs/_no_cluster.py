@@ -1,4 +1,4 @@
-"""The default of ``Context.cluster``."""
+"""The default of ``Context.cluster``, for plugins that run outside the agent: every call raises an error."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What controllers add to ``dragoman config diff``."""
+"""The types of ``Controller.preview``, with which ``dragoman config diff`` asks a controller what a change would do."""
 
 from __future__ import annotations
 
@@ -13,47 +13,41 @@ from dragoman_hookspecs.errors import Fault
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PreviewChange:
-    """A change that ``dragoman config diff`` asks a controller's ``preview`` about. Since 0.1.4.
-
-    ``driver``: Dragoman's driver name.
-    ``objects_before``: reads the cluster.
-    ``objects_after``: reads it as it would be with the given objects applied.
-    ``settings_before``: the controller's settings, or None if it is disabled or blocked.
-    ``settings_after``: the same after the change.
-    ``check_settings``: returns the errors of a NodeConfig or ClusterConfig.
-    """
+    """A change that ``dragoman config diff`` asks a controller's ``preview`` about. Since 0.1.4."""
 
     driver: str
+    """Dragoman's driver name."""
     objects_before: ObjectReader
+    """Reads the cluster."""
     objects_after: ObjectReader
+    """Reads the cluster as it would be with the given objects applied."""
     settings_before: Any
+    """The controller's settings, or None if it is disabled or blocked."""
     settings_after: Any
+    """The same after the change."""
     check_settings: Callable[[JsonObject], Sequence[Fault]]
+    """Returns the errors of a NodeConfig or ClusterConfig."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlannedNodeConfig:
-    """The NodeConfig that a controller would keep for a node. Since 0.1.4.
-
-    ``node``: the node's name.
-    ``spec``: its settings, or None if the controller would delete the object.
-    ``origin``: what the user wrote, such as ``ClusterConfig workers``.
-    """
+    """The NodeConfig that a controller would keep for a node. Since 0.1.4."""
 
     node: str
+    """The node's name."""
     spec: JsonObject | None
+    """Its settings, or None if the controller would delete the object."""
     origin: str = ""
+    """What the user wrote, such as ``ClusterConfig workers``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Consequence:
-    """Something that a controller would do differently after a change. Since 0.1.4.
-
-    ``text``: one line for the user.
-    ``device_class``: a class that new pods could no longer use. The command names the pods that use it now.
-    ``except_namespaces``: the namespaces that could still use that class.
-    """
+    """Something that a controller would do differently after a change. Since 0.1.4."""
 
     text: str
+    """One line for the user."""
     device_class: str = ""
+    """A class that new pods could no longer use. The command names the pods that use it now."""
     except_namespaces: Sequence[str] = ()
+    """The namespaces that could still use that class."""

@@ -1,4 +1,4 @@
-"""A cause as data: a reason and facts for programs, and sentences for people."""
+"""``Problem``, with which plugins report what an operator should fix. ``dragoman status`` and events show it."""
 
 from __future__ import annotations
 
@@ -10,39 +10,40 @@ from dataclasses import dataclass
 class Problem:
     """Something that an operator should fix. Programs decide by its reason and facts, and only show its sentences.
 
-    ``reason``: a CamelCase constant of up to 63 characters. It may become a metric label and the reason of an event, so
-    it never holds a name.
-    ``message``: what is wrong and where.
-    ``advice``: what to do.
-    ``links``: the host links that are at fault.
-    ``entries``: the named entries of the manager's settings that lack a device because of it.
-    ``device``: the device that is not offered, if the message names one.
-    ``evidence``: what was found, as a clause without the device or entry, such as ``link br0 is not a bridge``. Others
-    put it into sentences about what the user wrote.
-    ``pod_uids``: the pods that a node's problem concerns. ``dragoman explain`` shows it for those pods.
-    ``addresses``: names such pods by their IP addresses, without a prefix length.
-
     Raises ``ValueError``.
     """
 
     reason: str
+    """A CamelCase constant of up to 63 characters. It may become a metric label and the reason of an event, so it never
+    holds a name."""
     message: str
+    """What is wrong and where."""
     advice: str = ""
+    """What to do."""
     links: tuple[str, ...] = ()
+    """The host links that are at fault."""
     entries: tuple[str, ...] = ()
+    """The named entries of the manager's settings that lack a device because of it."""
     device: str = ""
+    """The device that is not offered, if the message names one."""
     evidence: str = ""
+    """What was found, as a clause without the device or entry, such as ``link br0 is not a bridge``. Others put it into
+    sentences about what the user wrote."""
     pod_uids: tuple[str, ...] = ()
+    """The pods that a node's problem concerns. ``dragoman explain`` shows it for those pods."""
     addresses: tuple[str, ...] = ()
+    """Names such pods by their IP addresses, without a prefix length."""
 
     def __post_init__(self) -> None:
-        if not all(isinstance(each, str) for each in (self.reason, self.message, self.advice)) or not self.message:
+        if not all(isinstance(text, str) for text in (self.reason, self.message, self.advice)) or not self.message:
             raise ValueError("the reason, message and advice of a problem must be text, and the message not empty")
-        if not all(isinstance(each, tuple) for each in (self.links, self.entries, self.pod_uids, self.addresses)):
+        if not all(isinstance(names, tuple) for names in (self.links, self.entries, self.pod_uids, self.addresses)):
             raise ValueError("the links, entries, pod UIDs and addresses of a problem must be tuples")
+
         facts = (*self.links, *self.entries, *self.pod_uids, *self.addresses, self.device, self.evidence)
-        if not all(isinstance(each, str) for each in facts):
+        if not all(isinstance(fact, str) for fact in facts):
             raise ValueError("the facts of a problem must be text")
         "".join((self.message, self.advice, *facts)).encode()  # a lone surrogate could not be sent to the API server
+
         if not re.fullmatch(r"[A-Z][A-Za-z0-9]{0,62}", self.reason):
             raise ValueError(f"the reason of a problem must be one CamelCase word such as LinkDown: {self.reason!r}")

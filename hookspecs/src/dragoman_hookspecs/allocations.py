@@ -1,4 +1,9 @@
-"""The life of an allocated device: parameters, allocation, prepared state and attachment."""
+"""The values that describe a device from its allocation until it is freed.
+
+An ``Allocation`` is what the scheduler chose, with the ``Parameters`` of the class and the claim. A manager's hooks add
+``Prepared`` and then ``Attached``, and an address provider adds ``AssignedAddresses``. A ``Record`` holds them all: the
+agent stores it in the ledger, and passes it to later hooks.
+"""
 
 from __future__ import annotations
 
@@ -34,26 +39,24 @@ _MAIN_TABLE, _IPV6_METRIC = 254, 1024
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Route:
-    """A route of the device inside the pod.
-
-    ``destination``: a CIDR or ``default``.
-    ``gateway``: None means on-link.
-    ``source``: the preferred source address.
-    ``metric``: the kernel's priority.
-    ``table``: the number of the routing table; by default the main table, or that of the link's VRF.
-    ``scope``: ``global``, ``link`` or ``host``; by default ``link`` without a gateway and ``global`` with one.
-    ``mtu``: in bytes.
-    ``advmss``: TCP's maximum segment size, in bytes.
-    """
+    """A route of the device inside the pod."""
 
     destination: RouteDestination
+    """A CIDR or ``default``."""
     gateway: IpAddress | None = None
+    """None means on-link."""
     source: IpAddress | None = None
+    """The preferred source address."""
     metric: int | None = None
+    """The kernel's priority."""
     table: int | None = None
+    """The number of the routing table; by default the main table, or that of the link's VRF."""
     scope: Annotated[str, SCOPES] | None = None
+    """``global``, ``link`` or ``host``; by default ``link`` without a gateway and ``global`` with one."""
     mtu: int | None = None
+    """The largest packet, in bytes."""
     advmss: int | None = None
+    """TCP's maximum segment size, in bytes."""
 
     @property
     def network(self) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
@@ -82,7 +85,7 @@ class Route:
 
 
 def _specified(text: str | None) -> str | None:
-    """To the kernel, 0.0.0.0 and :: mean that there is no such address."""
+    """Return an address in its normal form, or None for 0.0.0.0 and ``::``, which mean "no address" to the kernel."""
     address = ipaddress.ip_address(text) if text else None
     return None if address is None or address.is_unspecified else str(address)
 
@@ -102,8 +105,6 @@ class IpamClaim:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Parameters:
     """The validated parameters of one device, merged key by key from its class and then its claim.
-
-    ``own``: an instance of the descriptor's ``parameters`` class, or None if it has none.
 
     JSON names are camelCase (``podIfName``, ``interfaceSysctlIPv4``). Values have their normal form (see ``values``).
 
@@ -135,11 +136,11 @@ class Parameters:
     gso_ipv4_max_size: int | None = None
     gro_ipv4_max_size: int | None = None
     tx_queue_length: int | None = None
-    # A stacked link passes it on to its parent.
+    # Only a class may turn it on: a stacked link passes it on to its parent.
     promiscuous: bool | None = field(default=None, metadata={"class_only": (True,)})
     all_multicast: bool | None = None
     rate_limit: RateLimit | None = None
-    # They pass by the kubelet's list of safe sysctls.
+    # Only a class may set them: they bypass the kubelet's list of safe sysctls.
     pod_sysctls: Mapping[str, SysctlValue] = field(default_factory=dict, metadata={"class_only": ("*",)})
     forwarding: bool | None = None
     dhcp: bool = False
@@ -153,6 +154,7 @@ class Parameters:
     ipam_claim: IpamClaim | None = None
     report_as: ReportAs | None = None
     own: Any = None
+    """An instance of the descriptor's ``parameters`` class, or None if it has none."""
 
     def enables(self, feature: Literal["parent_rdma", "vlan_trunk", "need_vhost_net"]) -> bool:
         """Return whether ``own`` turns on a feature that other plugins must know of.
@@ -168,33 +170,31 @@ class Parameters:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Allocation:
-    """One device of one claim, as the scheduler allocated it.
-
-    ``claim_uid``: the UID of the ResourceClaim.
-    ``claim_namespace``: its namespace.
-    ``claim_name``: its name.
-    ``request``: ``request`` or ``request/subrequest``.
-    ``pool``: the device's pool, as the ResourceSlice and the claim's status name it.
-    ``device``: the device as it was at prepare.
-    ``share_id``: set for a share. Use it to recognise one, because the device's sharing flag may have changed since.
-    ``consumed_capacity``: qualified names to quantities.
-    ``parameters``: those of the class and the claim, merged.
-    ``admin_access``: the request has ``adminAccess``, so another claim may be using the device.
-    ``device_class``: the class that the request names. If an older agent has not recorded it, it is empty until this
-    agent has read the claim again, soon after its start.
-    """
+    """One device of one claim, as the scheduler allocated it."""
 
     claim_uid: str
+    """The UID of the ResourceClaim."""
     claim_namespace: str
+    """The claim's namespace."""
     claim_name: str
+    """The claim's name."""
     request: str
+    """The request's name: ``request`` or ``request/subrequest``."""
     pool: str
+    """The device's pool, as the ResourceSlice and the claim's status name it."""
     device: Device
+    """The device as it was at prepare."""
     share_id: str | None = None
+    """Set for a share. Use it to recognise one, because the device's sharing flag may have changed since."""
     consumed_capacity: Mapping[str, str] = field(default_factory=dict)
+    """What the share consumes, as qualified names to quantities."""
     parameters: Parameters = field(default_factory=Parameters)
+    """The parameters of the class and the claim, merged."""
     admin_access: bool = False
+    """The request has ``adminAccess``, so another claim may be using the device."""
     device_class: str = ""
+    """The class that the request names. If an older agent has not recorded it, it is empty until this agent has read
+    the claim again, soon after its start."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -209,23 +209,22 @@ class Companion:
 class Link:
     """The prepared device is a link for the pod, normally a host interface that will be moved there.
 
-    ``name``: its name on the host now.
-    ``identity``: compared with the kernel before every move.
-    ``companions``: they enter the pod after the link and return before it; for IPoIB the order is the reverse.
-    ``created_in_pod``: the link is never on the host. ``attach_device`` creates it inside the pod with this
-    ``identity``, and ``detach_device`` deletes it.
-    ``redundant_ports``: requests of the claim, of whose devices a link that is created in the pod needs only one. While
-    the link and one of them are in the pod, containers can start without the others.
-
     A link that is created in the pod has no snapshot, and is attached after the claim's other devices and detached
     before them. Whenever one of those is attached again, core verifies this link.
     """
 
     name: str
+    """The link's name on the host now."""
     identity: str
+    """Compared with the kernel before every move."""
     companions: tuple[Companion, ...] = ()
+    """They enter the pod after the link and return before it; for IPoIB the order is the reverse."""
     created_in_pod: bool = False
+    """The link is never on the host. ``attach_device`` creates it inside the pod with this ``identity``, and
+    ``detach_device`` deletes it."""
     redundant_ports: tuple[str, ...] = ()
+    """Requests of the claim, of whose devices a link that is created in the pod needs only one. While the link and one
+    of them are in the pod, containers can start without the others."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -244,74 +243,76 @@ Target = Link | InPlace | None
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Prepared:
-    """Result of ``setup_device``: JSON state that is passed to later hooks, and the target to attach."""
+    """Result of ``setup_device``."""
 
     state: JsonObject = field(default_factory=dict)
+    """The manager's own JSON, which is passed to later hooks."""
     target: Target = None
+    """What to attach."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Netns:
-    """A network namespace: a path that this process can open, and its identity.
-
-    ``cookie`` is ``"<device>:<inode>"`` and detects a path that was reused for another namespace.
-    """
+    """A network namespace."""
 
     path: str
+    """A path that this process can open."""
     cookie: str
+    """The namespace's identity, ``"<device>:<inode>"``. It detects a path that was reused for another namespace."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attached:
-    """Result of ``attach_device``: what the pod sees. ``ips`` are in canonical CIDR form.
-
-    ``autoconfigured`` are up to 16 further IPv6 addresses from router advertisements, which ``verify_devices`` reports.
-    Any host on the link can cause those, so they are not published like ``ips``. Network policy lets them in.
-    """
+    """Result of ``attach_device``: what the pod sees."""
 
     interface: str
+    """The link's name in the pod."""
     mac: str | None = None
+    """The link's MAC address."""
     ips: tuple[str, ...] = ()
+    """The link's addresses, in canonical CIDR form."""
     state: JsonObject = field(default_factory=dict)
+    """The manager's own JSON about the attachment."""
     autoconfigured: tuple[str, ...] = ()
+    """Up to 16 further IPv6 addresses from router advertisements, which ``verify_devices`` reports. Any host on the
+    link can cause those, so they are not published like ``ips``. Network policy lets them in."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AssignedAddresses:
-    """An address provider's answer. It is stored with the allocation and added to the device's parameters.
-
-    ``addresses``: each with a prefix length (``192.0.2.17/24``).
-    ``routes``: added to the parameter ``routes``, which wins for the same destination and table.
-    ``detect_conflicts``: turns the parameter ``detectConflicts`` on.
-    ``needs_link``: the addresses can only be obtained over the link in the pod, so core calls ``attach_addresses``.
-    ``state``: the provider's own JSON; it also appears in the claim's status, so it must hold no secret.
-    ``mac``: for a link that has a MAC of its own (``DeviceManager.own_mac``) and no parameter ``mac``.
-    ``gateways``: the routers of the addresses' subnets. They add no route, except in the table of ``sourceRouting``.
-    ``shared``: another link has the addresses on purpose, so this one neither probes nor announces them.
-    """
+    """An address provider's answer. It is stored with the allocation and added to the device's parameters."""
 
     addresses: tuple[str, ...] = ()
+    """Each with a prefix length (``192.0.2.17/24``)."""
     routes: tuple[Route, ...] = ()
+    """Added to the parameter ``routes``, which wins for the same destination and table."""
     detect_conflicts: bool = False
+    """Turns the parameter ``detectConflicts`` on."""
     needs_link: bool = False
+    """The addresses can only be obtained over the link in the pod, so core calls ``attach_addresses``."""
     gateways: tuple[IpAddress, ...] = ()
+    """The routers of the addresses' subnets. They add no route, except in the table of ``sourceRouting``."""
     state: JsonObject = field(default_factory=dict)
+    """The provider's own JSON; it also appears in the claim's status, so it must hold no secret."""
     mac: str | None = None
+    """A MAC address for a link that has one of its own (``DeviceManager.own_mac``) and no parameter ``mac``."""
     shared: bool = False
+    """Another link has the addresses on purpose, so this one neither probes nor announces them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddressLease:
-    """One allocation's hold on addresses. ``addressFrom: {pool: storage}`` has provider ``pool``, source ``storage``.
-
-    ``id`` is 32 hexadecimal digits, unique in the cluster and the same after a restart. ``assigned`` is None while no
-    answer is stored: ``assign_addresses`` may then have run completely, partly or not at all.
-    """
+    """One allocation's hold on addresses."""
 
     id: str
+    """32 hexadecimal digits, unique in the cluster and the same after a restart."""
     provider: str
+    """The provider's type: ``pool`` for ``addressFrom: {pool: storage}``."""
     source: str
+    """Where the provider is to take the addresses from: ``storage`` in that example."""
     assigned: AssignedAddresses | None = None
+    """The provider's answer. None while no answer is stored: ``assign_addresses`` may then have run completely, partly
+    or not at all."""
 
     @classmethod
     def of(cls, allocation: Allocation, assigned: AssignedAddresses | None = None) -> AddressLease:
@@ -326,30 +327,29 @@ class AddressLease:
 class Record:
     """A device in the ledger, with everything that its manager needs, also after a restart.
 
-    ``allocation``: the device, with its claim and parameters.
-    ``plan``: the result of ``plan_device``.
-    ``prepared``: None until setup has returned, so free must work from the plan alone.
-    ``state_version``: the version of the distribution that wrote the state.
-    ``snapshot``: the link's state on the host before the move; None while the device is detached.
-    ``attached``: the result of attach; None while the device is detached.
-    ``addresses``: the address provider's answer, if there is one. ``allocation.parameters`` already includes it.
-    ``netns``: the network namespace of the device's pod, which may have ended.
-    ``siblings``: the claim's other devices as in ``CheckConfig``, each with its own manager's ``parameters.own``. Those
-    in a pod have ``attached`` set. It is filled for ``attach_device``, ``verify_devices`` and ``recover_devices``.
-
     A snapshot without ``attached`` means that an attach is unfinished or could not be undone, so the device may be in a
     pod. A link that is ``created_in_pod`` never has a snapshot, and may be in a pod whenever ``netns`` is set.
     """
 
     allocation: Allocation
+    """The device, with its claim and parameters."""
     plan: JsonObject = field(default_factory=dict)
+    """The result of ``plan_device``."""
     prepared: Prepared | None = None
+    """The result of ``setup_device``. None until setup has returned, so free must work from the plan alone."""
     state_version: str = ""
+    """The version of the distribution that wrote the state."""
     snapshot: JsonObject | None = None
+    """The link's state on the host before the move; None while the device is detached."""
     attached: Attached | None = None
+    """The result of attach; None while the device is detached."""
     addresses: AssignedAddresses | None = None
+    """The address provider's answer, if there is one. ``allocation.parameters`` already includes it."""
     netns: Netns | None = None
+    """The network namespace of the device's pod, which may have ended."""
     siblings: Sequence[Record] = field(default=(), compare=False, repr=False)
+    """The claim's other devices as in ``CheckConfig``, each with its own manager's ``parameters.own``. Those in a pod
+    have ``attached`` set. It is filled for ``attach_device``, ``verify_devices`` and ``recover_devices``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

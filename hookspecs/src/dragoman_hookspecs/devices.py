@@ -1,4 +1,4 @@
-"""The results of a scan: devices, counter sets, and values for pool filters.
+"""What a manager's ``discover_devices`` returns from a scan: devices, counter sets, and values for pool filters.
 
 Field names and limits follow the ResourceSlice of resource.k8s.io/v1. When it publishes, the agent truncates or drops a
 value that the API would reject, with a warning, so that other devices are not affected.
@@ -41,20 +41,18 @@ FilterValue = str | frozenset[str] | Match
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RequestPolicy:
-    """How much of a capacity one request may consume (``capacity[].requestPolicy``). Quantities are strings.
-
-    ``default``: what a request consumes if it names no amount.
-    ``valid_values``: the amounts that a request may consume, as a list.
-    ``minimum``: the smallest amount of a range, in place of that list.
-    ``maximum``: the largest amount of the range.
-    ``step``: the distance between the amounts of the range.
-    """
+    """How much of a capacity one request may consume (``capacity[].requestPolicy``). Quantities are strings."""
 
     default: str | None = None
+    """What a request consumes if it names no amount."""
     valid_values: tuple[str, ...] = ()
+    """The amounts that a request may consume, as a list."""
     minimum: str | None = None
+    """The smallest amount of a range, in place of that list."""
     maximum: str | None = None
+    """The largest amount of the range."""
     step: str | None = None
+    """The distance between the amounts of the range."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -140,33 +138,6 @@ class LinkSource(enum.Enum):
 class Device:
     """A device as its manager advertises it.
 
-    ``name``: DNS label, unique on the node; it need not be a kernel name.
-    ``identity``: what survives rename and re-index (PCI address, permanent MAC, or the tag of a link that Dragoman
-    makes). It is verified before every move and restore.
-    ``attributes``: what CEL selectors see.
-    ``capacity``: named amounts, from which each allocation of a shared device consumes.
-    ``allow_multiple_allocations``: the device is shared, so several claims can have it at once.
-    ``counters``: what it takes from the inventory's counter sets while it is allocated.
-    ``taints``: published with the device, to keep away claims that do not tolerate them.
-    ``binding_conditions``: conditions in the claim's device status that must all be true before a pod is bound.
-    ``binding_failure_conditions``: conditions there, any of which makes the scheduler give up that binding.
-    ``link``: the existing host interface that is moved into the pod, if any.
-    ``link_source``: defaults to ``HOST`` if ``link`` is set, otherwise to ``CREATED``.
-    ``takes_over``: host links besides ``link`` that nobody else can use while the device is in use, such as the parent
-    of a passthru macvlan.
-    ``depends_on``: host links that must stay on the host, such as a PF or a parent.
-    ``selected_by_name``: the settings give the exact name or PCI address of the link that the device takes. Only then
-    may it take a link with a default route that the node does not depend on.
-    ``unhealthy``: why the device cannot work now; empty if it can. An unhealthy device is published with a taint.
-    ``cause``: the reason, facts and advice behind ``unhealthy``. Set both through ``with_cause``: a cause counts only
-    while its message is ``unhealthy``.
-    ``private``: a JSON object for the manager's own hooks, which get it back in ``allocation.device``. It is in no
-    ResourceSlice or metadata file, but is part of the recovery data in the claim's status, so keep secrets out of it.
-    ``filter_values``: answers to the pool filter fields ``ifNames``, ``pfNames``, ``parentIfNames``, ``pciAddrs``,
-    ``vendorIDs``, ``deviceIDs`` and ``drivers``; a field that is absent here never matches.
-    ``node_allocatable``: node resource name (``cpu``, ``memory``, ...) to mapping and overhead.
-    ``pool_attributes``: the names of the attributes that come from the pool's settings. Managers leave it empty.
-
     Core never hands out a device that would take a link that the host uses, or a link that a device in use depends on.
 
     Core adds the attributes ``pool`` and ``deviceManager`` and owns these two names. It also adds those that the
@@ -174,25 +145,51 @@ class Device:
     """
 
     name: str
+    """A DNS label, unique on the node; it need not be a kernel name."""
     identity: str
+    """What survives rename and re-index (PCI address, permanent MAC, or the tag of a link that Dragoman creates). It is
+    verified before every move and restore."""
     attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
+    """What CEL selectors see."""
     capacity: Mapping[str, Capacity] = field(default_factory=dict)
+    """Named amounts, from which each allocation of a shared device consumes."""
     allow_multiple_allocations: bool = False
+    """The device is shared, so several claims can have it at once."""
     counters: tuple[CounterConsumption, ...] = ()
+    """What it takes from the inventory's counter sets while it is allocated."""
     taints: tuple[Taint, ...] = ()
+    """Published with the device, to keep away claims that do not tolerate them."""
     node_allocatable: Mapping[str, NodeAllocatable] = field(default_factory=dict)
+    """Node resource name (``cpu``, ``memory``, ...) to mapping and overhead."""
     binding_conditions: tuple[str, ...] = ()
+    """Conditions in the claim's device status that must all be true before a pod is bound."""
     binding_failure_conditions: tuple[str, ...] = ()
+    """Conditions there, any of which makes the scheduler give up that binding."""
     filter_values: Mapping[str, FilterValue] = field(default_factory=dict)
+    """Answers to the pool filter fields ``ifNames``, ``pfNames``, ``parentIfNames``, ``pciAddrs``, ``vendorIDs``,
+    ``deviceIDs`` and ``drivers``; a field that is absent here never matches."""
     link: str | None = None
+    """The existing host interface that is moved into the pod, if any."""
     link_source: LinkSource | None = None
+    """Defaults to ``HOST`` if ``link`` is set, otherwise to ``CREATED``."""
     takes_over: tuple[str, ...] = ()
+    """Host links besides ``link`` that nobody else can use while the device is in use, such as the parent of a passthru
+    macvlan."""
     depends_on: tuple[str, ...] = ()
+    """Host links that must stay on the host, such as a PF or a parent."""
     unhealthy: str = ""
+    """Why the device cannot work now; empty if it can. An unhealthy device is published with a taint."""
     private: Mapping[str, Any] = field(default_factory=dict)
+    """A JSON object for the manager's own hooks, which get it back in ``allocation.device``. It is in no ResourceSlice
+    or metadata file, but is part of the recovery data in the claim's status, so keep secrets out of it."""
     selected_by_name: bool = False
+    """The settings give the exact name or PCI address of the link that the device takes. Only then may it take a link
+    with a default route that the node does not depend on."""
     pool_attributes: tuple[str, ...] = ()
+    """The names of the attributes that come from the pool's settings. Managers leave it empty."""
     cause: Problem | None = None
+    """The reason, facts and advice behind ``unhealthy``. Set both through ``with_cause``: a cause counts only while its
+    message is ``unhealthy``."""
 
     def with_cause(self, cause: Problem | None) -> Device:
         """Return the device as unhealthy for this cause, or unchanged for None."""
@@ -206,24 +203,22 @@ class Device:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Inventory:
-    """The complete list of what a manager sees now.
-
-    ``devices``: also the unhealthy ones. Core keeps publishing those that are in pods and cannot be seen.
-    ``counter_sets``: published in slices of their own.
-    ``partition_type_attribute``: the string attribute that has the partition type of this manager's devices
-    (``spec.partitionTypeAttribute``, Kubernetes 1.37).
-    ``warnings``: what is configured and cannot be offered, such as a missing link; ``dragoman status`` shows them.
-    ``causes``: such warnings with their reason, facts and advice. ``with_causes`` adds to both fields.
-    """
+    """The complete list of what a manager sees now."""
 
     devices: tuple[Device, ...]
+    """All devices, also the unhealthy ones. Core keeps publishing those that are in pods and cannot be seen."""
     counter_sets: tuple[CounterSet, ...] = ()
+    """Published in slices of their own."""
     partition_type_attribute: str | None = None
+    """The string attribute that has the partition type of this manager's devices (``spec.partitionTypeAttribute``,
+    Kubernetes 1.37)."""
     warnings: tuple[str, ...] = ()
+    """What is configured and cannot be offered, such as a missing link; ``dragoman status`` shows them."""
     causes: tuple[Problem, ...] = ()
+    """Such warnings with their reason, facts and advice. ``with_causes`` adds to both fields."""
 
     def with_causes(self, causes: Iterable[Problem]) -> Inventory:
         """Return the inventory with these further causes, and with their messages among its warnings."""
         added = tuple(causes)
-        messages = (each.message for each in added)
+        messages = (cause.message for cause in added)
         return replace(self, warnings=(*self.warnings, *messages), causes=(*self.causes, *added))

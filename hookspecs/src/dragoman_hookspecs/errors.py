@@ -12,15 +12,15 @@ class DragomanError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """One configuration error: its ``path``, such as ``routes[0].gateway`` (empty for the root), and a message.
-
-    Commands find its line in a file by ``location``, or else by ``path``. A location is a path that may go on into JSON
-    within a string (``spec.config.mtu``), or end with the offset of a character in a string (``spec.config@17``).
-    """
+    """One configuration error. Commands find its line in a file by ``location``, or else by ``path``."""
 
     path: str
+    """Where the error is, such as ``routes[0].gateway``; empty for the root."""
     message: str
+    """What is wrong there."""
     location: str = field(default="", kw_only=True, compare=False, repr=False)
+    """A path that may go on into JSON within a string (``spec.config.mtu``), or end with the offset of a character in a
+    string (``spec.config@17``)."""
 
     def __str__(self) -> str:
         return f"{self.path}: {self.message}" if self.path else self.message

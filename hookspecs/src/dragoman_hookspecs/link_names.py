@@ -1,4 +1,8 @@
-"""Numbered names for several links of a pod that have the same ``podIfName``."""
+"""Chooses the names of a pod's links when several have the same ``podIfName``.
+
+The links of one request count up: three named ``net1`` become ``net1``, ``net2`` and ``net3``. A name with ``{n}``
+takes the lowest number that is free in the pod.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +22,7 @@ def series(name: str, count: int) -> list[str]:
     """
     if count == 1 or NUMBER in name:
         return [name] * count
+
     stem = name.rstrip("0123456789")
     first = name.removeprefix(stem) or "1"
     return [f"{stem}{int(first) + offset:0{len(first)}}" for offset in range(count)]
@@ -25,12 +30,13 @@ def series(name: str, count: int) -> list[str]:
 
 def resolve(links: Sequence[tuple[str, str]], taken: Iterable[str]) -> list[str]:
     """Return the final name for each pair of request and ``podIfName``. ``taken``: the pod's other links."""
-    of_request = {link: iter(series(link[1], count)) for link, count in Counter(links).items()}
-    names = [next(of_request[link]) for link in links]
+    series_by_link = {link: iter(series(link[1], count)) for link, count in Counter(links).items()}
+    names = [next(series_by_link[link]) for link in links]
+
     used = {*taken, *names}
     for index, name in enumerate(names):
         if NUMBER in name:
-            names[index] = next(each for each in _numbered(name) if each not in used)
+            names[index] = next(candidate for candidate in _numbered(name) if candidate not in used)
             used.add(names[index])
     return names
 

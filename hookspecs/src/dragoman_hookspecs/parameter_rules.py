@@ -1,4 +1,8 @@
-"""Every check of the common parameters that needs only their text. Prepare and ``config check`` both run them."""
+"""Checks the common parameters, such as ``mtu`` and ``routes``, as far as that is possible without a node.
+
+The agent runs these checks when it prepares a claim, and ``dragoman config check`` runs them on files. Each value is
+checked by itself first, and only valid values are checked against each other.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +22,7 @@ from dragoman_hookspecs.sysctl_rules import check_pod_sysctl, check_sysctl
 
 T = TypeVar("T")
 _Findings = Iterator[tuple[str, str | None]]
+"""Pairs of a parameter's path and its error message, which is None if the value passed."""
 
 MAX_ADDRESSES = 16
 """Addresses of one link: the limit of ``networkData.ips`` in a claim's status."""
@@ -64,7 +69,7 @@ def _between(value: int | None, low: int, high: int) -> str | None:
 
 
 def _normal(value: str | None, format_: values.Format[str]) -> str | None:
-    """Decoded parameters have the normal form, but a program may have built these."""
+    """Return an error unless the value has its normal form. Decoded parameters do, but a program may build others."""
     if value is None:
         return None
     normal = format_.normalise(value)
@@ -78,10 +83,12 @@ def _lengths(parameters: Parameters) -> _Findings:
 
 
 def _values(parameters: Parameters) -> _Findings:
+    """Check each value by itself."""
     yield "podIfName", _optional(parameters.pod_if_name, rules.interface_name)
     yield "vlan", _optional(parameters.vlan, rules.vlan_id)
     yield "mtu", _optional(parameters.mtu, rules.mtu)
     yield "mac", _optional(parameters.mac, rules.mac_address)
+
     for index, address in enumerate(parameters.addresses):
         yield f"addresses[{index}]", rules.interface_address(address) or _unicast(address.partition("/")[0])
     if len(parameters.address_from) > 1 or not all(parameters.address_from.values()):
@@ -89,11 +96,12 @@ def _values(parameters: Parameters) -> _Findings:
     for index, address in enumerate(parameters.requested_addresses):
         yield f"requestedAddresses[{index}]", _unicast(address)
     yield from _routing_values(parameters)
+
     for family, sysctls in (("IPv4", parameters.interface_sysctl_ipv4), ("IPv6", parameters.interface_sysctl_ipv6)):
         for name, value in sysctls.items():
             yield f"interfaceSysctl{family}.{name}", check_sysctl(family, name, value)
-    for index, what in enumerate(parameters.inherit):
-        yield f"inherit[{index}]", _normal(what, INHERITED)
+    for index, inherited in enumerate(parameters.inherit):
+        yield f"inherit[{index}]", _normal(inherited, INHERITED)
     for name in ("gso_max_size", "gro_max_size", "gso_ipv4_max_size", "gro_ipv4_max_size"):
         yield json_key(name), _between(getattr(parameters, name), 1, _MAX_OFFLOAD_BYTES)
     yield "txQueueLength", _between(parameters.tx_queue_length, 0, 1_000_000)
@@ -114,17 +122,21 @@ def _routing_values(parameters: Parameters) -> _Findings:
         yield f"routes[{index}].scope", _normal(route.scope, SCOPES)
         yield f"routes[{index}].mtu", _optional(route.mtu or None, rules.mtu)
         yield f"routes[{index}].advmss", _between(route.advmss, 0, rules.MTU_MAX)
+
     for index, network in enumerate(parameters.cluster_networks):
         yield f"clusterNetworks[{index}]", _network(network)
+
     for index, rule in enumerate(parameters.rules):
         yield f"rules[{index}].source", _optional(rule.source, _network)
         yield f"rules[{index}].destination", _optional(rule.destination, _network)
         yield f"rules[{index}].table", _between(rule.table, 1, _U32)
         yield f"rules[{index}].priority", _between(rule.priority, 0, _U32)
+
     for index, neighbour in enumerate(parameters.neighbours):
         yield f"neighbours[{index}].address", _unicast(neighbour.address)
         # A neighbour may have a multicast MAC, as some load balancers do.
         yield f"neighbours[{index}].mac", _normal(neighbour.mac.lower(), values.LINK_ADDRESS)
+
     if vrf := parameters.vrf:
         yield "vrf.name", rules.interface_name(vrf.name)
         yield "vrf.table", _between(vrf.table, 1, _U32)
@@ -147,6 +159,7 @@ def _ethtool_values(ethtool: Ethtool) -> _Findings:
         for name in names:
             if not _ETHTOOL_NAME.fullmatch(name):
                 yield f"ethtool.{key}", f"{name!r} is not an ethtool name: 1–32 ASCII characters"
+
     for key, counts in (("rings", ethtool.rings), ("channels", ethtool.channels)):
         for name, count in dataclasses.asdict(counts).items() if counts else ():
             yield f"ethtool.{key}.{json_key(name)}", _between(count, 0, _U32)
@@ -167,12 +180,14 @@ def _unicast(text: str) -> str | None:
 
 
 def _requests(parameters: Parameters, *, complete: bool) -> _Findings:
+    """Check the parameters that ask for something which only works together with another parameter."""
     if parameters.confine_routes and complete and not parameters.source_routing:
         yield "confineRoutes", "needs sourceRouting: true"
     if parameters.dhcp_default_route and complete and not parameters.dhcp:
         yield "dhcpDefaultRoute", "needs dhcp: true"
     if parameters.dhcp_send_hostname and complete and not parameters.dhcp:
         yield "dhcpSendHostname", "needs dhcp: true"
+
     if len(requested := parameters.requested_addresses) > len(_versions(requested)):
         yield "requestedAddresses", "takes at most one address of each IP family"
     if requested and complete and not parameters.address_from:
@@ -184,18 +199,22 @@ def _requests(parameters: Parameters, *, complete: bool) -> _Findings:
 
 
 def _combinations(parameters: Parameters) -> _Findings:
+    """Check for values that contradict each other, except among the routes."""
     if (count := len(set(parameters.addresses)) + parameters.dhcp) > MAX_ADDRESSES:
         yield "addresses", f"a link has at most {MAX_ADDRESSES} addresses (the limit of a claim's status), not {count}"
     if parameters.dhcp and 4 in _versions(parameters.addresses):
         yield "dhcp", "cannot be combined with IPv4 addresses; remove one of them"
+
     yield from _vrf_conflicts(parameters)
     for index, rule in enumerate(parameters.rules):
         if len(_versions((rule.source, rule.destination))) > 1:
             yield f"rules[{index}]", "mixes IPv4 and IPv6"
+
     macs: dict[object, str] = {}
     for index, neighbour in enumerate(parameters.neighbours):
         if macs.setdefault(ip_address(neighbour.address), neighbour.mac.lower()) != neighbour.mac.lower():
             yield f"neighbours[{index}]", f"{neighbour.address} is listed before with another MAC"
+
     yield from _sysctl_conflicts(parameters)
 
 
@@ -210,27 +229,32 @@ def _vrf_conflicts(parameters: Parameters) -> _Findings:
 
 
 def _versions(texts: Iterable[str | None]) -> set[int]:
+    """Return the IP versions, 4 and 6, that occur among these addresses and networks."""
     return {6 if ":" in text else 4 for text in texts if text and text != "default"}
 
 
 def _sysctl_conflicts(parameters: Parameters) -> _Findings:
     ipv6 = parameters.interface_sysctl_ipv6
     in_routes = (text for route in parameters.routes for text in (route.destination, route.gateway, route.source))
-    uses_ipv6 = 6 in _versions((*parameters.addresses, *in_routes, *(each.address for each in parameters.neighbours)))
+    uses_ipv6 = 6 in _versions((*parameters.addresses, *in_routes, *(entry.address for entry in parameters.neighbours)))
+
     if (uses_ipv6 or ipv6) and parameters.mtu is not None and parameters.mtu < rules.MTU_MIN_IPV6:
         yield "mtu", f"IPv6 needs {rules.MTU_MIN_IPV6} or more, not {parameters.mtu}"
     if uses_ipv6 and ipv6.get("disable_ipv6", "0").strip() != "0":
         yield "interfaceSysctlIPv6.disable_ipv6", "turns IPv6 off, but addresses, routes or neighbours use it"
     if ipv6.get("mtu", "").isdecimal():
         yield "interfaceSysctlIPv6.mtu", _between(int(ipv6["mtu"]), rules.MTU_MIN_IPV6, parameters.mtu or rules.MTU_MAX)
+
     for family, sysctls in (("IPv4", parameters.interface_sysctl_ipv4), ("IPv6", ipv6)):
         if "forwarding" in sysctls and parameters.forwarding == (sysctls["forwarding"].strip() == "0"):
             yield "forwarding", f"contradicts interfaceSysctl{family}.forwarding"
 
 
 def _route_conflicts(parameters: Parameters, *, complete: bool) -> Iterator[Fault]:
+    """Check the routes against each other and against the link's addresses."""
     if not parameters.routes:
         return
+
     subnets = [ip_interface(address).network for address in parameters.addresses]
     routes = [route.normalised() for route in parameters.routes]
     on_link = subnets + [route.network for route in routes if route.gateway is None]
@@ -240,15 +264,18 @@ def _route_conflicts(parameters: Parameters, *, complete: bool) -> Iterator[Faul
     gateways: dict[object, str | None] = {
         (net, None, None if net.version == 4 else 256): None for net in subnets if net.num_addresses > 1
     }
+
     for index, (written, route) in enumerate(zip(parameters.routes, routes, strict=True)):
         path = f"routes[{index}]"
         if message := _route_error(written, route.gateway, parameters):
             yield Fault(path, message)
             continue
+
         if gateways.setdefault((route.network, route.table, route.metric), route.gateway) != route.gateway:
             yield Fault(path, f"the link already has another route to {route.network}; set a different metric")
         elif (route.mtu or route.advmss) and not route.table and route.network in subnets:
             yield Fault(path, f"the kernel's route to {route.network} comes first; set the link's mtu instead")
+
         if not subnets_known or route.gateway is None:
             continue
         gateway = ip_address(route.gateway)
@@ -266,6 +293,6 @@ def _route_error(route: Route, gateway: str | None, parameters: Parameters) -> s
     if parameters.vrf and route.table not in (None, 0, _MAIN_TABLE, parameters.vrf.table):
         return "routes of a link in a VRF go into the VRF's table; remove table"
     if gateway and ":" in gateway:
-        own = (ip_interface(address).ip for address in parameters.addresses)
-        return "the gateway is the link's own address" if ip_address(gateway) in own else _unicast(gateway)
+        own_addresses = (ip_interface(address).ip for address in parameters.addresses)
+        return "the gateway is the link's own address" if ip_address(gateway) in own_addresses else _unicast(gateway)
     return None

@@ -1,4 +1,4 @@
-"""The frozen argument of each hook. Later versions may add fields."""
+"""The requests: each hook takes one frozen dataclass as its argument. Later versions may add fields."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Checks of sysctls that need no kernel."""
+"""Checks the sysctls in a device's parameters by their names and values alone, without a kernel."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import re
 
 from dragoman_hookspecs import rules
 
-# Those of Linux 7.3. A name that resembles none of them passes, because a newer kernel may have it.
+# The interface sysctls of Linux 7.3. A name that resembles none of them passes, because a newer kernel may have it.
 _NAMES = {
     "IPv4": """
         accept_local accept_redirects accept_source_route arp_accept arp_announce arp_evict_nocarrier arp_filter
@@ -68,8 +68,10 @@ def check_sysctl_name(family: str, name: str) -> str | None:
 
 
 def _mistaken_name(family: str, name: str) -> str | None:
-    for other, known in KNOWN_SYSCTLS.items():
-        if name in known:
-            return f"is a sysctl of {other}; move it to interfaceSysctl{other}"
-    close = difflib.get_close_matches(name, KNOWN_SYSCTLS[family], n=1, cutoff=0.88)
-    return f"is not a sysctl; did you mean {close[0]}?" if close else None
+    """Return an error if an unknown name belongs to the other IP family or looks like a typo, else None."""
+    for other_family, known_names in KNOWN_SYSCTLS.items():
+        if name in known_names:
+            return f"is a sysctl of {other_family}; move it to interfaceSysctl{other_family}"
+
+    similar = difflib.get_close_matches(name, KNOWN_SYSCTLS[family], n=1, cutoff=0.88)
+    return f"is not a sysctl; did you mean {similar[0]}?" if similar else None

@@ -1,4 +1,4 @@
-"""The kinds of values that people type: how each may be spelt, and its one normal form.
+"""Parses the values that people type, such as MAC addresses, rates and durations, each into one normal form.
 
 Annotate a field of settings or parameters with one of the types at the end, such as ``mac: MacAddress | None``, and it
 arrives normalised. Fields of type ``int``, ``float``, ``bool``, ``Literal`` and ``Enum`` need no annotation.
@@ -23,21 +23,21 @@ _SHOWN = 60
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Format(Generic[T]):
-    """One kind of value.
-
-    ``expected`` completes "must be ...". ``pattern`` matches all of each spelling as text; it has only syntax that
-    Python, JavaScript and RE2 share, because schemas and admission policies use it too. ``convert`` returns the normal
-    form of such a text, or raises ``ValueError``. ``types`` are the JSON types besides ``string`` that are read like
-    their text. ``advice`` returns what to write instead of a refused value, or "". ``choices`` lists the normal forms
-    if they are a few names.
-    """
+    """One kind of value: the spellings that are accepted, and how they become the normal form."""
 
     expected: str
+    """Completes the error message "must be ..."."""
     pattern: str
+    """Matches the whole of each spelling as text. It has only syntax that Python, JavaScript and RE2 share, because
+    schemas and admission policies use it too."""
     convert: Callable[[str], T]
+    """Returns the normal form of such a text, or raises ``ValueError``."""
     types: tuple[str, ...] = ()
+    """The JSON types besides ``string`` that are read like their text."""
     advice: Callable[[object], str] = lambda _: ""
+    """Returns what to write instead of a refused value, or the empty string."""
     choices: tuple[str, ...] = ()
+    """The normal forms, if they are a few names."""
 
     def parse(self, value: object) -> T:
         """Return the normal form of a JSON value. Raises ``ValueError`` with a message to print after its path."""
@@ -45,6 +45,7 @@ class Format(Generic[T]):
         if text is not None and re.fullmatch(self.pattern, text):
             with contextlib.suppress(ValueError):
                 return self.convert(text)
+
         advice = self.advice(value) or (quote_advice(value) if text is None and not self.types else "")
         raise ValueError(f"must be {self.expected}, not {_shown(value)}{advice and '; '}{advice}")
 
@@ -69,6 +70,7 @@ class Format(Generic[T]):
         return {"type": "function-before", "function": function, "schema": handler(source)}
 
     def _text(self, value: object) -> str | None:
+        """Return a JSON value as the text to match, or None if this format does not take its type."""
         match value:
             case str():
                 return value
@@ -106,6 +108,7 @@ def one_of(*names: str) -> Format[str]:
 
 
 def _shown(value: object) -> str:
+    """Return a refused value as an error message shows it."""
     if isinstance(value, dict | list):
         return "an object" if isinstance(value, dict) else "a list"
     text = json.dumps(value, default=repr)  # escapes what cannot be seen, such as a no-break space
@@ -113,6 +116,7 @@ def _shown(value: object) -> str:
 
 
 def _plain(number: Decimal) -> float:
+    """Return a whole number as an ``int``, and any other as a ``float``."""
     rounded = float(number)
     return int(rounded) if rounded.is_integer() else rounded
 
@@ -165,6 +169,7 @@ _HEX = "[0-9a-fA-F]"
 
 
 def _hardware_address(expected: str, *lengths: int) -> Format[str]:
+    """Return the format of addresses of these lengths in bytes: hex digits in pairs, in fours or without separators."""
     forms = "{h}{{2}}([:-]{h}{{2}}){{{pairs}}}|{h}{{4}}([.:-]{h}{{4}}){{{quads}}}|(0x)?{h}{{{digits}}}"
     return Format(
         expected=expected,
@@ -179,7 +184,7 @@ def _pci_address(text: str) -> str:
 
 
 def _pci_id_advice(value: object) -> str:
-    """``0x1017`` and ``4119`` are the same number to YAML, and two IDs to us."""
+    """Return how to quote a PCI ID. ``0x1017`` and ``4119`` are the same number to YAML, and two IDs to us."""
     if type(value) is not int:
         return ""
     if 1000 <= value <= 9999:
@@ -264,7 +269,7 @@ ROUTE_DESTINATION = Format(
 
 
 def _vlans(text: str) -> range:
-    ids = [int(each) for each in text.split("-")]
+    ids = [int(bound) for bound in text.split("-")]
     if not ids[0] <= ids[-1] <= 4094:
         raise ValueError(text)
     return range(ids[0], ids[-1] + 1)
@@ -298,6 +303,7 @@ def bits_per_second(quantity: str) -> int:
 
 
 def _bits(text: str) -> int:
+    """Return a rate in bits per second."""
     quantity = re.sub(f" |{_BITS}$", "", text)
     # Kubernetes reads m as milli. Before a unit, as in tc's 100mbit, it is mega.
     if not text.endswith("m"):
@@ -308,6 +314,7 @@ def _bits(text: str) -> int:
 
 
 def _rate(text: str) -> str:
+    """Return a rate as a Kubernetes quantity, with the largest suffix that leaves a whole number."""
     bits = _bits(text)
     suffixes = _BINARY_SUFFIXES if bits % 1000 else _DECIMAL_SUFFIXES
     exact = [(bits // int(size), name) for name, size in suffixes.items() if 1 <= size <= bits and not bits % int(size)]
