@@ -1,6 +1,7 @@
-"""The MAC of a bond with ``failOverMac: follow``.
+"""Restores and checks the MAC address of a bond that has the parameters ``mac`` and ``failOverMac: follow``.
 
-The kernel takes it when the bond is created, ignores later changes, and forgets it when the last member leaves.
+In that mode the kernel takes the MAC when the bond is created, ignores later changes, and forgets it when the last
+member leaves. To set it again, the bond has to leave the mode for a moment.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ def restore(record: Record) -> None:
     mac, target = _wanted(record.allocation.parameters), record.prepared.target if record.prepared else None
     if not (mac and record.attached and record.netns and isinstance(target, Link)):
         return
+
     with (
         step(f"restore the MAC of bond {record.attached.interface}"),
         netns.opened(record.netns) as handle,
@@ -26,8 +28,9 @@ def restore(record: Record) -> None:
     ):
         links = netlink.links()
         bond = identity.find(links, target.identity)
-        if bond is None or any(each.master == bond.index for each in links):
+        if bond is None or any(link.master == bond.index for link in links):
             return
+
         _set_policy(netlink, bond, "none")
         try:
             netlink.set_link(bond.index, address=mac)
@@ -46,6 +49,7 @@ def problems(parameters: Parameters, bond: LinkInfo) -> Iterator[Problem]:
 
 
 def _wanted(parameters: Parameters) -> str:
+    """Return the MAC that the parameters ask for with ``failOverMac: follow``, else ""."""
     return (parameters.mac or "").lower() if own(parameters).fail_over_mac == "follow" else ""
 
 

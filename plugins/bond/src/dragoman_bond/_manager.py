@@ -1,4 +1,8 @@
-"""The hooks of the bond manager. The kernel fails over by itself, so nothing here is on the path of a failure."""
+"""The bond manager, which creates a bond inside a pod and adds the links of the claim's other requests as members.
+
+The kit's ``InPodManager`` implements the hooks, and calls the members "ports". The kernel fails over by itself, so
+nothing here is on the path of a failure.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,7 @@ _SETTLE_SECONDS = 10.0
 
 
 class Bonds(InPodManager[BondSettings]):
-    """The devices are fixed by the settings. Each claim of one gets a new bond in its pod."""
+    """Offers bonds. The devices are fixed by the settings, and each claim of one gets a new bond in its pod."""
 
     type = "bond"
     redundant = True
@@ -43,7 +47,7 @@ class Bonds(InPodManager[BondSettings]):
         super().__init__(context, settings)
         self._kernel_has_bonds = False
         self._settling: dict[str, float] = {}
-        """When the recent bonds were created, by claim."""
+        """When the recent bonds were created, in monotonic seconds by claim UID."""
 
     def inventory(self) -> Inventory:
         """Return the devices, which are unhealthy if the kernel cannot create bonds."""
@@ -52,26 +56,28 @@ class Bonds(InPodManager[BondSettings]):
         return Inventory(devices=tuple(device for entry in offered for device in _devices(entry, problem)))
 
     def port_requests(self, allocation: Allocation) -> Sequence[str]:
-        """Return the members."""
+        """Return the requests that the parameter ``members`` names."""
         return own(allocation.parameters).members
 
     def check_ports(self, allocation: Allocation, ports: Sequence[Port]) -> Iterator[Fault]:
-        """Refuse what cannot work."""
+        """Yield the errors in the bond's parameters and in its choice of members."""
         yield from check(allocation.parameters)
-        yield from _members.faults(allocation, [each.allocation for each in ports])
+        yield from _members.faults(allocation, [port.allocation for port in ports])
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation, ports: Sequence[Port]) -> None:
-        """Create the bond. It forces its MTU on the members, past the checks of their managers, so it is no larger."""
-        limit, request = min((each.link.mtu, each.allocation.request) for each in ports if each.link)
+        """Create the bond."""
+        # A bond forces its MTU on the members, past the checks of their managers, so it must not be larger than theirs.
+        limit, request = min((port.link.mtu, port.allocation.request) for port in ports if port.link)
         if (mtu := allocation.parameters.mtu or limit) > limit:
             raise DeviceError(f"the bond's mtu {mtu} exceeds the {limit} of request {request}; set mtu for that, too")
+
         # Once the bond exists, some modes ignore a new MAC, and balance-tlb would give it to every member.
         address = {"address": mac} if (mac := allocation.parameters.mac) else {}
         netlink.add_link(name, "bond", mtu=mtu, **address, **own(allocation.parameters).kernel_options())
         self._settling[allocation.claim_uid] = time.monotonic()
 
     def add_port(self, netlink: Netlink, link: LinkInfo, port: LinkInfo) -> None:
-        """The kernel takes only a member that is down, and brings it up itself."""
+        """Add a member to the bond. The kernel takes only a member that is down, and brings it up itself."""
         netlink.set_link(port.index, up=False)
         netlink.set_link(port.index, master=link.index)
 
@@ -81,12 +87,14 @@ class Bonds(InPodManager[BondSettings]):
 
     def problems(self, record: Record, link: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
         """Warn of members that fail together or have failed, and of parameters that are not in force."""
-        yield from _members.shared_uplinks([each.allocation for each in ports])
-        for claim, created in list(self._settling.items()):
-            if time.monotonic() > created + _SETTLE_SECONDS:
-                self._settling.pop(claim, None)
+        yield from _members.shared_uplinks([port.allocation for port in ports])
+
+        for claim_uid, created_at in list(self._settling.items()):
+            if time.monotonic() > created_at + _SETTLE_SECONDS:
+                self._settling.pop(claim_uid, None)
         if record.allocation.claim_uid not in self._settling:
             yield from _members.unusable(link, ports)
+
         yield from ineffective(own(record.allocation.parameters)).values()
         yield from _members.overridden(link, ports)
         yield from _followed_mac.problems(record.allocation.parameters, link)
@@ -102,7 +110,7 @@ class Bonds(InPodManager[BondSettings]):
         return super().recover_devices(request)
 
     def _probe(self) -> str:
-        """A failure is tried again at each scan: the module may get installed."""
+        """Return why the kernel cannot create bonds, or "". Each scan tries again: the module may get installed."""
         try:
             created_links.probe_kind("bond")
         except OSError as error:

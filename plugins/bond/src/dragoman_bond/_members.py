@@ -1,4 +1,4 @@
-"""Which devices can be members of a bond, and what makes a bond less redundant than it looks.
+"""Checks which devices can be members of a bond, and warns of what makes a bond less redundant than it looks.
 
 A plugin cannot import another, so members are known by their attributes and by the names of their parameters.
 """
@@ -23,13 +23,15 @@ def faults(bond: Allocation, members: Sequence[Allocation]) -> Iterator[Fault]:
     for member in members:
         if reason := _why_unfit(bond.parameters, member):
             yield Fault("members", f"{_label(member)} {reason}")
+
     if own(bond.parameters).sets_macs:
-        for uplink, names in _sharing([each for each in members if _is_kind(each, "macvlan")]):
+        for uplink, names in _sharing([member for member in members if _is_kind(member, "macvlan")]):
             reason = f"{names} would get the same MAC, which {uplink} allows only once"
             yield Fault("members", f"{reason}; use two parents, or {_KEEP_MACS}")
 
 
 def _why_unfit(bond: Parameters, member: Allocation) -> str:
+    """Return why a device cannot be a member, as a clause that follows its name, or ""."""
     parameters = member.parameters
     if _is_kind(member, "ipvlan"):
         return "is an ipvlan link, which receives only for addresses of its own; use macvlan"
@@ -41,16 +43,18 @@ def _why_unfit(bond: Parameters, member: Allocation) -> str:
 
 
 def _why_mac_is_fixed(member: Allocation) -> str:
-    attributes, of_vf = member.device.attributes, member.parameters.own
+    """Return why the bond could not change a member's MAC, or ""."""
+    attributes, vf = member.device.attributes, member.parameters.own
     if attributes.get("linkLayer") == "InfiniBand":
         return f"is an InfiniBand link, whose address this mode would have to change; {_KEEP_MACS}"
-    if "pfPciBusID" in attributes and hasattr(of_vf, "trust") and not (of_vf.trust or of_vf.spoof_check is False):
+    if "pfPciBusID" in attributes and hasattr(vf, "trust") and not (vf.trust or vf.spoof_check is False):
         return f"is a VF without trust, whose MAC this mode changes; set trust: true in its class, or {_KEEP_MACS}"
     return ""
 
 
 def _shares_subnet(bond: Parameters, member: Parameters) -> bool:
-    ours, theirs = ({ip_interface(address).network for address in each.addresses} for each in (bond, member))
+    """Return whether the two have static addresses in one subnet, or take addresses from the same source."""
+    ours, theirs = ({ip_interface(address).network for address in link.addresses} for link in (bond, member))
     return bool(ours & theirs or (bond.address_from and bond.address_from == member.address_from))
 
 
@@ -69,6 +73,7 @@ def overridden(bond: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
     for port in ports:
         if port.link is None or port.link.master != bond.index:
             continue
+
         wanted, member = port.allocation.parameters, _label(port.allocation)
         if wanted.mtu and wanted.mtu != port.link.mtu:
             yield Problem(
@@ -86,11 +91,11 @@ def overridden(bond: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
 
 def unusable(bond: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
     """Yield a warning if members carry no traffic."""
-    if reasons := [f"{_label(each.allocation)} {why}" for each in ports if (why := _why_unusable(bond, each.link))]:
-        left = len(ports) - len(reasons)
+    if reasons := [f"{_label(port.allocation)} {why}" for port in ports if (why := _why_unusable(bond, port.link))]:
+        working = len(ports) - len(reasons)
         yield Problem(
             reason="BondDegraded",
-            message=f"{bond.name} has {left} of {len(ports)} members: {', and '.join(reasons)}",
+            message=f"{bond.name} has {working} of {len(ports)} members: {', and '.join(reasons)}",
             advice="check the port and its cable; a member is used again when it returns",
         )
 

@@ -1,4 +1,4 @@
-"""What a claim can ask of a bond, and the kernel's options for that."""
+"""The parameters of a bond, their checks, and their translation into the kernel's bonding options."""
 
 from __future__ import annotations
 
@@ -23,6 +23,7 @@ _MODES_OF: dict[str, tuple[Mode, ...]] = {
     "lacp_rate": ("802.3ad",),
     "tlb_dynamic_lb": ("balance-tlb", "balance-alb"),
 }
+"""The parameters that apply only in some bonding modes, with those modes."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -101,23 +102,24 @@ def check(common: Parameters) -> Iterator[Fault]:
 
 
 def ineffective(bond: BondParameters) -> dict[str, Problem]:
-    """Return what the kernel accepts but does not follow, by parameter."""
-    found = {}
+    """Return a problem for each parameter that the kernel accepts but does not follow, by the parameter's key."""
+    problems = {}
     for key, delay in (("upDelay", bond.up_delay), ("downDelay", bond.down_delay)):
         if delay and (rest := delay % bond.miimon):
             lower = delay - rest
-            found[key] = Problem(
+            problems[key] = Problem(
                 reason=NOT_IN_FORCE,
                 message=f"the kernel rounds {key} {delay} down to {lower}, a multiple of miimon {bond.miimon}",
                 advice=f"set it to {lower} or {lower + bond.miimon}",
             )
+
     if bond.bond_mode == "balance-alb" and bond.xmit_hash_policy and bond.tlb_dynamic_lb is not False:
-        found["xmitHashPolicy"] = Problem(
+        problems["xmitHashPolicy"] = Problem(
             reason=NOT_IN_FORCE,
             message="balance-alb ignores xmitHashPolicy while it moves flows by load",
             advice="remove it, or turn tlbDynamicLb off",
         )
-    return found
+    return problems
 
 
 def check_with_warnings(common: Parameters) -> Iterator[Fault]:

@@ -35,7 +35,7 @@ class DummySettings:
 
 
 class Dummy(NetdevManager[DummySettings]):
-    """The devices are fixed by the settings; only their links come and go."""
+    """The dummy manager. Its devices are fixed by the settings; only their links come and go."""
 
     type = "dummy"
     _kind_works = False
@@ -50,7 +50,10 @@ class Dummy(NetdevManager[DummySettings]):
         netlink.add_link(name, self.settings.link_kind)
 
     def _probe(self) -> str:
-        """Create a link in a throwaway namespace. A failure is tried again at each scan: a module may get loaded."""
+        """Return why the kernel cannot create the links, or "". It tries to create one in a throwaway namespace.
+
+        A failure is tried again at each scan: a module may get loaded.
+        """
         kind = self.settings.link_kind
         try:
             created_links.probe_kind(kind)

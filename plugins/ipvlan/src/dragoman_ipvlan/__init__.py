@@ -30,6 +30,7 @@ from dragoman_kit.managers import (
 from dragoman_kit.netlink import LinkInfo
 
 _MODES = {"l2": 0, "l3": 1, "l3s": 2}
+"""The kernel's number for each mode."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,7 +68,7 @@ class IpvlanSettings:
 
 
 class Ipvlan(StackedManager[Iface]):
-    """All links share the parent's MAC, and the kernel delivers packets by IP address."""
+    """Offers ipvlan links, which all share the parent's MAC. The kernel delivers their packets by IP address."""
 
     type = "ipvlan"
 
@@ -105,6 +106,7 @@ class Ipvlan(StackedManager[Iface]):
 
 
 def _lower_link(allocation: Allocation) -> tuple[object, int]:
+    """Return what the allocation's link is created on: the parent, and the VLAN on it or 0."""
     device = allocation.device
     return device.depends_on or device.attributes["parentIfName"], allocation.parameters.vlan or 0
 

@@ -1,4 +1,4 @@
-"""The macvlan manager."""
+"""The macvlan manager. The kit's ``StackedManager`` creates the links; this module adds their devices and mode."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ CAPACITY = LINKS
 
 
 class Macvlan(StackedManager[Iface]):
-    """Each link has a MAC of its own on the parent's network."""
+    """Offers macvlan links, each of which has a MAC of its own on the parent's network."""
 
     type = "macvlan"
 

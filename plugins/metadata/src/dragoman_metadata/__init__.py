@@ -1,6 +1,6 @@
-"""Device metadata in containers (KEP-5304).
+"""Writes and reads the files that tell a container about its devices, such as their interface names (KEP-5304).
 
-What a workload uses is importable from here and needs nothing but the standard library; ``dragoman_metadata.writer`` is
+Workloads import the reader from here, which needs nothing but the standard library. ``dragoman_metadata.writer`` is
 the plugin that the node agent loads.
 """
 

@@ -1,4 +1,4 @@
-"""``dragoman-metadata``: device metadata for shell scripts in a container."""
+"""The command ``dragoman-metadata``, which prints a container's device metadata for shell scripts."""
 
 from __future__ import annotations
 
@@ -38,37 +38,47 @@ def _show(arguments: Sequence[str] | None) -> int:
     options = parser.parse_args(arguments)
     if options.request is not None and options.claim is None and options.pod_claim is None:
         parser.error("--request needs --claim or --pod-claim")
+
     try:
         metadata = _read(options)
-        shown = _render(metadata, options)
+        output = _render(metadata, options)
     except (MetadataError, ValueError) as error:
         sys.stderr.write(f"dragoman-metadata: {error}\n")
         return 1
+
     for fault in validate(metadata):
         sys.stderr.write(f"dragoman-metadata: {fault}\n")
-    sys.stdout.write(shown)
+    sys.stdout.write(output)
     return 0
 
 
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(prog="dragoman-metadata", description="Device metadata of this container")
     show = parser.add_subparsers(required=True, metavar="show").add_parser("show", help="show the devices of a claim")
-    which = show.add_mutually_exclusive_group()
-    which.add_argument("--claim", help="a ResourceClaim that the pod names directly")
-    which.add_argument("--pod-claim", help="a claim made from a template, by its name in pod.spec.resourceClaims")
+
+    claim_options = show.add_mutually_exclusive_group()
+    claim_options.add_argument("--claim", help="a ResourceClaim that the pod names directly")
+    claim_options.add_argument(
+        "--pod-claim", help="a claim made from a template, by its name in pod.spec.resourceClaims"
+    )
     show.add_argument("--request", help="one request of the claim; default: all")
     show.add_argument("--base", default=BASE, help=argparse.SUPPRESS)
-    form = show.add_mutually_exclusive_group()
-    form.add_argument("-o", "--output", choices=["table", "json"], default="table")
-    form.add_argument("--get", metavar="WHAT", help="interface, mac, ips, device, driver, pool or an attribute's name")
+
+    output_options = show.add_mutually_exclusive_group()
+    output_options.add_argument("-o", "--output", choices=["table", "json"], default="table")
+    output_options.add_argument(
+        "--get", metavar="WHAT", help="interface, mac, ips, device, driver, pool or an attribute's name"
+    )
     return parser
 
 
 def _read(options: argparse.Namespace) -> DeviceMetadata:
+    """Read the claim that the options name, or else all claims of the container."""
     if options.claim is not None:
         return read_claim(options.claim, options.request, base=options.base)
     if options.pod_claim is not None:
         return read_template_claim(options.pod_claim, options.request, base=options.base)
+
     files = sorted(Path(options.base).glob("resourceclaim*/*/*/*-metadata.json"))
     if not files:
         raise NoMetadata(f"no device metadata in {options.base}; the container must name a claim in resources.claims")
@@ -81,9 +91,10 @@ def _render(metadata: DeviceMetadata, options: argparse.Namespace) -> str:
         return "".join(f"{value}\n" for device in metadata.devices() for value in _values(device, options.get))
     if options.output == "json":
         return encode(metadata, ["v1beta1"]).decode()
+
     rows: list[tuple[str, ...]] = [("REQUEST", "DEVICE", "DRIVER", "INTERFACE", "MAC", "IPS")]
     rows += [
-        (request.name, device.name, device.driver, *(" ".join(_values(device, what)) for what in _COLUMNS))
+        (request.name, device.name, device.driver, *(" ".join(_values(device, field)) for field in _COLUMNS))
         for request in metadata.requests
         for device in request.devices
     ]
@@ -97,8 +108,8 @@ def _check_known(metadata: DeviceMetadata, what: str) -> None:
     """Raise ``MetadataError`` for an unknown field, so that a script does not continue with an empty value."""
     attributes = sorted({name for device in metadata.devices() for name in device.attributes})
     if what not in _MEMBERS and what not in attributes:
-        there = f"there are {', '.join(attributes)}" if attributes else "there are none"
-        raise MetadataError(f"no device has an attribute {what}; {there}")
+        available = f"there are {', '.join(attributes)}" if attributes else "there are none"
+        raise MetadataError(f"no device has an attribute {what}; {available}")
 
 
 _MEMBERS = ("interface", "mac", "ips", "device", "driver", "pool")
@@ -106,6 +117,7 @@ _COLUMNS = ("interface", "mac", "ips")
 
 
 def _values(device: Device, what: str) -> list[str]:
+    """Return the values of one of ``_MEMBERS`` or of an attribute, as text."""
     network = device.network_data
     known: dict[str, list[str]] = {"device": [device.name], "driver": [device.driver], "pool": [device.pool]}
     known |= {"interface": [], "mac": [], "ips": []}
@@ -117,6 +129,7 @@ def _values(device: Device, what: str) -> list[str]:
         }
     if what in known:
         return known[what]
+
     attribute = device.attributes.get(what, {})
     return [
         _shell(value) for values in attribute.values() for value in (values if isinstance(values, list) else [values])

@@ -1,4 +1,7 @@
-"""DeviceMetadata of metadata.resource.k8s.io (KEP-5304); v1beta1 and v1alpha1 have the same members."""
+"""The content of a container's device metadata files as dataclasses, and the paths of those files.
+
+The kind is DeviceMetadata of metadata.resource.k8s.io (KEP-5304); v1beta1 and v1alpha1 have the same members.
+"""
 
 from __future__ import annotations
 

@@ -55,17 +55,19 @@ def merge(parts: list[DeviceMetadata]) -> DeviceMetadata:
     """
     if len(parts) == 1:
         return parts[0]
+
     requests: dict[str, Request] = {}
     for request in (request for part in parts for request in part.requests):
-        former = requests.get(request.name, Request(name=request.name))
-        requests[request.name] = Request(name=request.name, devices=former.devices + request.devices)
+        earlier = requests.get(request.name, Request(name=request.name))
+        requests[request.name] = Request(name=request.name, devices=earlier.devices + request.devices)
     pod_claim = next((part.pod_claim_name for part in parts if part.pod_claim_name), "")
     return DeviceMetadata(pod_claim_name=pod_claim, requests=tuple(requests.values()))
 
 
 def _read(folder: Path, request: str | None) -> DeviceMetadata:
+    """Read all drivers' files in a request's folder. Without a request, read the claim's other folders too."""
     folders = [folder] if request else sorted(path for path in folder.parent.glob("*") if path.is_dir())
-    files = [path for each in folders for path in sorted(each.glob(f"*{SUFFIX}"))]
+    files = [path for request_folder in folders for path in sorted(request_folder.glob(f"*{SUFFIX}"))]
     if not files:
         what = f"request {request}" if request else "the claim"
         where = folder if request else folder.parent

@@ -1,4 +1,4 @@
-"""The file format: concatenated JSON documents with the same content, one for each API version.
+"""Encodes and decodes a metadata file: concatenated JSON documents with the same content, one for each API version.
 
 As the protocol requires, the first document of a known version is used and the rest is not read. Unknown versions are
 skipped whatever their shape, and a malformed document of a known version is an error. Values are checked separately, in
@@ -51,16 +51,19 @@ def decode(content: bytes, where: str = "metadata", known: Sequence[str] = VERSI
         if kind != KIND:
             raise MalformedMetadata(f"{where}: a document of {version} is a {kind!r}, expected {KIND}")
         return _metadata(document, where)
+
     if skipped:
         raise UnknownVersions(f"{where} has only versions that are not known here: {', '.join(skipped)}")
     raise MalformedMetadata(f"{where} is empty")
 
 
 def _documents(content: bytes, where: str) -> Iterator[Mapping[str, Any]]:
+    """Yield the JSON objects of a file one by one, so that those after the wanted one are never parsed."""
     try:
         text = content.decode()
     except UnicodeDecodeError as error:
         raise MalformedMetadata(f"{where} is not UTF-8: {error}") from None
+
     decoder, position = json.JSONDecoder(), 0
     while text[position:].strip():
         position += len(text[position:]) - len(text[position:].lstrip())
@@ -79,8 +82,8 @@ def _whole(value: Any) -> Any:
     if isinstance(value, str):
         return value.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
     if isinstance(value, dict):
-        return {_whole(key): _whole(each) for key, each in value.items()}
-    return [_whole(each) for each in value] if isinstance(value, list) else value
+        return {_whole(key): _whole(member) for key, member in value.items()}
+    return [_whole(item) for item in value] if isinstance(value, list) else value
 
 
 def _text(document: Mapping[str, Any], key: str, where: str) -> str:
@@ -91,6 +94,7 @@ def _text(document: Mapping[str, Any], key: str, where: str) -> str:
 
 
 def _document(metadata: DeviceMetadata) -> dict[str, Any]:
+    """Return the JSON object. Its ``apiVersion`` has only the group, to which ``encode`` adds each version."""
     identity = {
         "name": metadata.name,
         "namespace": metadata.namespace,
@@ -127,6 +131,7 @@ def _device(device: Device) -> dict[str, Any]:
 
 
 def _present(values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the members that are not empty."""
     return {key: value for key, value in values.items() if value}
 
 

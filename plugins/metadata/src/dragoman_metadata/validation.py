@@ -1,4 +1,4 @@
-"""Check values against the API's rules. This is separate from decoding, which accepts invalid values."""
+"""Checks device metadata against the API's rules. This is separate from decoding, which accepts invalid values."""
 
 from __future__ import annotations
 
@@ -49,14 +49,15 @@ def _attribute(path: str, attribute: Attribute) -> Iterator[str]:
     if len(attribute) != 1:
         yield f"{path}: must have exactly one value"
         return
+
     ((kind, value),) = attribute.items()
     type_, is_list = _KINDS.get(kind.removesuffix("s")), kind.endswith("s")
     values = value if is_list else [value]
     if type_ is None:
         yield f"{path}: {kind} is not an attribute type"
-    elif not isinstance(values, list) or not values or not all(type(each) is type_ for each in values):
+    elif not isinstance(values, list) or not values or not all(type(item) is type_ for item in values):
         yield f"{path}.{kind}: is of the wrong type"
-    elif type_ is str and is_list and any(len(each.encode()) > 64 for each in values):
+    elif type_ is str and is_list and any(len(text.encode()) > 64 for text in values):
         yield f"{path}.{kind}: has a member of more than 64 bytes"
 
 

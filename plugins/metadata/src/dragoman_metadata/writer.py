@@ -1,4 +1,4 @@
-"""The writer plugin: one metadata file per request, mounted read-only through CDI."""
+"""The agent's plugin that writes device metadata: one file for each request of a claim, mounted read-only by CDI."""
 
 from __future__ import annotations
 
@@ -68,7 +68,9 @@ class InvalidMetadata(DragomanError):
 
 
 class MetadataWriter:
-    """Files live in the plugin's own folder by claim UID, so that a new claim of the same name has other ones.
+    """Writes and removes the metadata files of claims.
+
+    They live in the plugin's own folder by claim UID, so that a new claim of the same name has other ones.
 
     Nothing is synced to disk: after a power loss the agent rewrites and prunes all files from its ledger.
     """
@@ -85,19 +87,20 @@ class MetadataWriter:
 
     @hookimpl
     def write_metadata(self, request: WriteMetadata) -> WrittenMetadata:
-        """Write the files, then the spec that exposes them, unless the agent takes the mounts into its own."""
-        claim, groups = request.claim, _by_request(request.devices)
+        """Write the files, then the CDI spec that mounts them, unless the agent takes the mounts into its own."""
+        claim, devices_by_request = request.claim, _by_request(request.devices)
         edits: dict[str, ContainerEdits] = {}
-        for name, devices in groups.items():
-            container = f"{BASE}/{_folder(claim, name)}/{self._context.driver_name}{SUFFIX}"
+        for name, devices in devices_by_request.items():
+            container_path = f"{BASE}/{_folder(claim, name)}/{self._context.driver_name}{SUFFIX}"
             path = self._write(claim, name, devices)
-            edits[name] = ContainerEdits(mounts=(Mount(host_path=str(path), container_path=container),))
+            edits[name] = ContainerEdits(mounts=(Mount(host_path=str(path), container_path=container_path),))
         if request.accepts_edits or not edits:
             return WrittenMetadata(edits=edits)
-        cdi_devices = {_cdi_device(claim.uid, name): each for name, each in edits.items()}
+
+        cdi_devices = {_cdi_device(claim.uid, name): request_edits for name, request_edits in edits.items()}
         spec = cdi.spec(self._context.driver_name, "metadata", cdi_devices)
         files.write_atomic(self._spec(claim.uid), spec, durable=False)
-        return WrittenMetadata(cdi_devices={name: (self._cdi_id(claim.uid, name),) for name in groups})
+        return WrittenMetadata(cdi_devices={name: (self._cdi_id(claim.uid, name),) for name in devices_by_request})
 
     @hookimpl
     def remove_metadata(self, request: RemoveMetadata) -> None:
@@ -118,15 +121,18 @@ class MetadataWriter:
             self.remove_metadata(RemoveMetadata(claim_uid=uid))
 
     def _write(self, claim: MetadataClaim, request: str, devices: Sequence[MetadataDevice]) -> Path:
+        """Write the file of one request, and return its path on the host."""
         path = self._claims / claim.uid / f"{request}.json"
         metadata = _metadata(claim, devices)
         if faults := validate(metadata):
             raise InvalidMetadata(f"the metadata of request {request} is not valid: {'; '.join(faults)}")
+
         previous = _previous(path)
         # The generation counts changes of this file and never decreases, even if the claim is prepared again.
         if previous is not None:
             same = replace(previous, generation=0) == replace(metadata, generation=0)
             metadata = replace(metadata, generation=previous.generation + (0 if same else 1))
+
         content = encode(metadata, self._settings.versions)
         if previous is None:
             files.write_atomic(path, content, durable=False)
@@ -156,6 +162,7 @@ def _folder(claim: MetadataClaim, request: str) -> str:
 
 
 def _by_request(devices: Sequence[MetadataDevice]) -> Mapping[str, list[MetadataDevice]]:
+    """Group devices by their top-level request, without the subrequest."""
     groups: dict[str, list[MetadataDevice]] = {}
     for device in devices:
         groups.setdefault(device.request.partition("/")[0], []).append(device)
@@ -223,6 +230,7 @@ def _label(path: Path) -> None:
 
 
 def _previous(path: Path) -> DeviceMetadata | None:
+    """Return what a file holds now, or None if it is missing or damaged."""
     try:
         return decode(path.read_bytes(), str(path))
     except (FileNotFoundError, MetadataError):

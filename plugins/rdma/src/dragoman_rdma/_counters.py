@@ -1,4 +1,8 @@
-"""The metrics of the RDMA devices that claims hold."""
+"""Exports the port counters of the RDMA devices that claims hold, as Prometheus metrics.
+
+Each counter in sysfs is exported under its driver's name for it. A few totals are also derived from them, which have
+the same name for all drivers.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +34,7 @@ _BYTES = {
 A port can have several of these groups for the same traffic, so only the first counts.
 """
 _UNIT_BYTES = {"port_xmit_data": 4, "port_rcv_data": 4}
+"""The size of a unit, for the counters that do not count single bytes."""
 _RETRANSMISSIONS = (
     *("local_ack_timeout_err", "packet_seq_err", "implied_nak_seq_err", "roce_adp_retrans"),  # mlx5
     *("to_retransmits", "seq_err_naks_rcvd"),  # bnxt_re
@@ -64,6 +69,7 @@ class Scrape:
         raw = CounterMetricFamily(
             "dragoman_rdma_counter", "A counter of an RDMA port, as its driver names it.", labels=(*_LABELS, "counter")
         )
+
         for owner, names in self._by_owner().items():
             for (device, port), counters in self._read(names, owner.netns).items():
                 labels = (owner.namespace, owner.pod, device, port)
@@ -74,24 +80,25 @@ class Scrape:
         return [metric for metric in (*totals.values(), raw) if metric.samples]
 
     def _by_owner(self) -> dict[_Owner, set[str]]:
-        found: dict[_Owner, set[str]] = {}
+        """Return the names of the RDMA devices by the pod that has them."""
+        names_by_owner: dict[_Owner, set[str]] = {}
         accesses = rdma.access_of(self.sys, (device.record for device in self.devices))
         for device, access in zip(self.devices, accesses, strict=True):
             owner = _Owner()
             if len(device.pods) == 1 and not access.shared:
                 owner = _Owner(device.record.allocation.claim_namespace, device.pods[0], device.record.netns)
             if access.names:
-                found.setdefault(owner, set()).update(access.names)
-        return found
+                names_by_owner.setdefault(owner, set()).update(access.names)
+        return names_by_owner
 
     def _read(self, devices: Iterable[str], netns: Netns | None) -> dict[tuple[str, str], dict[str, int]]:
         """Return the counters by device and port; none if the pod has ended."""
-        found = {}
+        counters_by_port = {}
         with contextlib.suppress(FileNotFoundError), _sysfs.devices_folder(self.sys, netns) as folder:
             for device in sorted(devices):
                 for port in _sysfs.ports(folder / device):
-                    found[device, port.name] = _counters(port)
-        return found
+                    counters_by_port[device, port.name] = _counters(port)
+        return counters_by_port
 
 
 def _counters(port: Path) -> dict[str, int]:

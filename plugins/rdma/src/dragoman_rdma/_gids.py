@@ -1,4 +1,8 @@
-"""Finds the RoCE v2 GIDs of a link's addresses."""
+"""Finds the RoCE v2 GID indexes of a link's addresses, for the device's metadata.
+
+A GID is an RDMA port's address. The kernel derives one from each IP address of the port's link, and lists them in a
+table in sysfs. An application selects its source address by the index in that table.
+"""
 
 from __future__ import annotations
 
@@ -22,32 +26,36 @@ def attributes(ports: Sequence[Path], link: Attached, deadline: float) -> dict[s
     ports = [port for port in ports if read_attribute(port / "link_layer") == "Ethernet"]
     if not (wanted and ports):
         return {}
+
     while True:
         indexes = _indexes(ports, link.interface, wanted.values())
-        found = {name: indexes[gid] for name, gid in wanted.items() if gid in indexes}
-        if len(found) == len(wanted) or time.monotonic() >= deadline:
-            return found
+        index_by_attribute = {name: indexes[gid] for name, gid in wanted.items() if gid in indexes}
+        if len(index_by_attribute) == len(wanted) or time.monotonic() >= deadline:
+            return index_by_attribute
         time.sleep(_POLL_SECONDS)
 
 
 def _gids_of(link: Attached) -> dict[str, str]:
     """Return the GID of each attribute, as sysfs prints it."""
-    addresses = [ip_interface(each).ip for each in (*link.ips, *link.autoconfigured)]
-    ipv4 = [IPv6Address(f"::ffff:{each}") for each in addresses if each.version == 4]
-    ipv6 = [each for each in addresses if each.version == 6 and not each.is_link_local]
+    addresses = [ip_interface(cidr).ip for cidr in (*link.ips, *link.autoconfigured)]
+    ipv4 = [IPv6Address(f"::ffff:{address}") for address in addresses if address.version == 4]
+    ipv6 = [address for address in addresses if address.version == 6 and not address.is_link_local]
     candidates = {"rdmaGidIndex": ipv4 or ipv6, "rdmaGidIndexIPv6": ipv6}
-    return {name: each[0].packed.hex(":", 2) for name, each in candidates.items() if each}
+    return {name: gids[0].packed.hex(":", 2) for name, gids in candidates.items() if gids}
 
 
 def _indexes(ports: Sequence[Path], interface: str, gids: Collection[str]) -> dict[str, int]:
-    """Leave out a GID with several entries: another pod has the same address and interface name, in another VLAN."""
-    found: dict[str, list[int]] = {gid: [] for gid in gids}
+    """Return the index of each GID that the ports have for this interface.
+
+    A GID with several entries is left out: another pod has the same address and interface name, in another VLAN.
+    """
+    indexes_by_gid: dict[str, list[int]] = {gid: [] for gid in gids}
     for port in ports:
         for entry in list_folder(port / "gids"):
             if (
-                (gid := read_attribute(entry)) in found
+                (gid := read_attribute(entry)) in indexes_by_gid
                 and read_attribute(port / "gid_attrs/types" / entry.name) == "RoCE v2"
                 and read_attribute(port / "gid_attrs/ndevs" / entry.name) == interface
             ):
-                found[gid].append(int(entry.name))
-    return {gid: indexes[0] for gid, indexes in found.items() if len(indexes) == 1}
+                indexes_by_gid[gid].append(int(entry.name))
+    return {gid: indexes[0] for gid, indexes in indexes_by_gid.items() if len(indexes) == 1}

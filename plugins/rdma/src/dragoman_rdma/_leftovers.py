@@ -1,6 +1,7 @@
-"""Restores a traffic class whose link ended without its steps, as it does while the plugin is not loaded.
+"""Restores an RDMA device's traffic class if its pod ended without ``after_detach``, as while the plugin is not loaded.
 
-The link's plan is gone by then, so each device in a pod also has a file with the node's values.
+The link's stored plan is gone by then. So each device in a pod also has a file in the plugin's state folder with the
+node's own values, which a later sweep writes back.
 """
 
 from __future__ import annotations
@@ -19,17 +20,24 @@ from dragoman_rdma._plan import Plan
 
 
 class _Change(msgspec.Struct, frozen=True, kw_only=True):
-    """``parent`` is the hardware of the RDMA device that had this ``name``."""
+    """The content of a device's file: what the plugin changed for a pod."""
 
     boot_id: str
     parent: str
+    """The hardware of the RDMA device, by which it is found after a rename."""
     name: str
+    """The RDMA device's name at the time."""
     before: dict[str, int]
+    """The node's values, by the key of their parameter."""
     written: dict[str, int]
+    """The values that the plugin set for the pod."""
 
 
 class Leftovers:
-    """``device`` is the current name of a link's own RDMA device. Methods raise ``OSError``."""
+    """Keeps the files with the node's traffic classes, and restores devices from them.
+
+    ``device`` is the current name of a link's own RDMA device. Methods raise ``OSError``.
+    """
 
     def __init__(self, context: Context, classes: TrafficClasses) -> None:
         self._sys = context.host.sys
@@ -40,7 +48,7 @@ class Leftovers:
     def record(self, link: Attachment, device: str) -> None:
         """Note what a link is about to change. The kernel's values end with the boot, so this needs no fsync."""
         plan = Plan.of(link)
-        parent = next((each.parent for each in rdma.instances(self._sys) if each.name == device), None)
+        parent = next((instance.parent for instance in rdma.instances(self._sys) if instance.name == device), None)
         if parent and plan.before:
             written = plan.wanted(link.parameters)
             change = _Change(boot_id=self._boot_id, parent=parent, name=device, before=plan.before, written=written)
@@ -66,14 +74,14 @@ class Leftovers:
             files.remove(path, durable=False)
 
     def _to_restore(self, change: _Change, device: str) -> dict[str, int]:
-        """Leave out a setting that someone has changed since, or that the agent may no longer write."""
-        found = {}
+        """Return the node's values, except those that someone has changed since or the agent may no longer write."""
+        to_restore = {}
         for key, value in change.before.items():
-            now = None if self._classes.is_read_only(device, key) else self._classes.read(device, key)
-            is_reset_by_move = key == TOS and now == 0 and rdma.is_exclusive(self._sys)
-            if now == change.written[key] or is_reset_by_move:
-                found[key] = value
-        return found
+            current = None if self._classes.is_read_only(device, key) else self._classes.read(device, key)
+            is_reset_by_move = key == TOS and current == 0 and rdma.is_exclusive(self._sys)
+            if current == change.written[key] or is_reset_by_move:
+                to_restore[key] = value
+        return to_restore
 
     def _current_name(self, change: _Change) -> str | None:
         names = rdma.names_of(self._sys, change.parent)

@@ -1,4 +1,4 @@
-"""The plugin's parameters and settings."""
+"""The parameters and settings of the RDMA link plugin."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""What a link's traffic class was before, and which parameters this node cannot honour."""
+"""Plans the change of a link's RDMA traffic class, and reports the parameters that this node cannot apply.
+
+The agent stores the plan before the link enters its pod, so that the node's values can be restored afterwards.
+"""
 
 from __future__ import annotations
 
@@ -45,10 +48,12 @@ _IF_MISSING = {TOS: Obstacle.NO_CONFIGFS, TRAFFIC_CLASS: Obstacle.NO_DRIVER}
 
 
 class Plan(msgspec.Struct, frozen=True, omit_defaults=True):
-    """``before`` has the host's value of each setting that the plugin looks after, by the key of its parameter."""
+    """The result of ``plan_link``."""
 
     before: dict[str, int] = {}
+    """The host's value of each setting that the plugin looks after, by the key of its parameter."""
     obstacles: tuple[Obstacle, ...] = ()
+    """Why some of the parameters cannot be applied."""
 
     @classmethod
     def of(cls, link: Attachment) -> Plan:
@@ -64,6 +69,7 @@ def create(kernel: TrafficClasses, device: str | None, parameters: RdmaParameter
     """Plan for a link's own RDMA device, which is on the host. Raises ``OSError``."""
     if device is None:
         return Plan(obstacles=(Obstacle.NO_DEVICE,) if parameters.classes else ())
+
     before, obstacles = {}, []
     # A move resets tos, so the host's value is carried along even without the parameter.
     for key in sorted({TOS, *parameters.classes}):
@@ -77,11 +83,12 @@ def create(kernel: TrafficClasses, device: str | None, parameters: RdmaParameter
 
 def problems(links: Iterable[Attachment]) -> Iterator[Problem]:
     """Yield one problem for each obstacle that these links have met."""
-    pods: dict[Obstacle, dict[str, str]] = {}
+    pods_by_obstacle: dict[Obstacle, dict[str, str]] = {}
     for link in links:
         for obstacle in Plan.of(link).obstacles:
-            pods.setdefault(obstacle, {})[link.pod.uid] = f"{link.pod.namespace}/{link.pod.name}"
-    for obstacle, names in pods.items():
+            pods_by_obstacle.setdefault(obstacle, {})[link.pod.uid] = f"{link.pod.namespace}/{link.pod.name}"
+
+    for obstacle, names in pods_by_obstacle.items():
         cause, advice = _CAUSE_AND_ADVICE[obstacle]
         yield Problem(
             reason="TrafficClassNotSet",

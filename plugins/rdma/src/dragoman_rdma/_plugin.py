@@ -1,4 +1,8 @@
-"""The hooks."""
+"""The hooks of the RDMA link plugin.
+
+They set the traffic class of a link's RDMA device while the link is in a pod, and restore it afterwards. They also tell
+containers which RDMA devices they have, and export those devices' counters.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,7 @@ from dragoman_rdma._plan import Plan
 
 
 class Rdma:
-    """The steps set the traffic class. RDMA devices are looked up by their hardware each time, as names change."""
+    """The RDMA link plugin. It looks up RDMA devices by their hardware each time, because their names change."""
 
     def __init__(self, context: Context, settings: RdmaSettings) -> None:
         self._context = context
@@ -42,7 +46,7 @@ class Rdma:
         self._classes = TrafficClasses(self._sys)
         self._leftovers = Leftovers(context, self._classes)
         self._links: dict[str, Attachment] = {}
-        """By id, for the report of problems."""
+        """The links in pods by id, for the report of problems."""
         self._links_lock = threading.Lock()
         if settings.counters:
             context.device_metrics(self._metrics)
@@ -85,6 +89,7 @@ class Rdma:
             with step(f"record the traffic class of RDMA device {device}"):
                 self._leftovers.record(link, device)
             self._write(device, Plan.of(link).wanted(link.parameters))
+
         with self._links_lock:
             self._links[link.id] = link
             self._report()
@@ -98,6 +103,7 @@ class Rdma:
         with self._links_lock:
             self._links.pop(link.id, None)
             self._report()
+
         [device] = self._own_devices([link])
         if device and (before := Plan.of(link).before):
             if not rdma.RdmaMover(self._sys).is_on_host(device):
@@ -124,7 +130,7 @@ class Rdma:
     def _own_devices(self, links: Sequence[Attachment]) -> list[str | None]:
         """Return the RDMA device that each link has to itself."""
         accesses = rdma.access_of(self._sys, (link.record for link in links))
-        return [None if each.shared else min(each.names, default=None) for each in accesses]
+        return [None if access.shared else min(access.names, default=None) for access in accesses]
 
     def _write(self, device: str, values: dict[str, int]) -> None:
         for key, value in values.items():
@@ -132,11 +138,12 @@ class Rdma:
                 self._classes.write(device, key, value)
 
     def _difference(self, link: Attachment, device: str) -> str:
-        asked = link.parameters.classes
-        for key in sorted(asked.keys() & Plan.of(link).before.keys()):
+        """Return how the device's traffic class differs from the link's parameters, or ""."""
+        requested = link.parameters.classes
+        for key in sorted(requested.keys() & Plan.of(link).before.keys()):
             try:
-                if self._classes.read(device, key) not in (None, asked[key]):
-                    return f"{key} of RDMA device {device} is no longer {asked[key]}"
+                if self._classes.read(device, key) not in (None, requested[key]):
+                    return f"{key} of RDMA device {device} is no longer {requested[key]}"
             except OSError as error:
                 return f"{key} of RDMA device {device} cannot be read: {error}"
         return ""

@@ -1,4 +1,4 @@
-"""What a container learns of its RDMA devices: the libraries' variables, and metadata."""
+"""Describes a claim's RDMA devices to its containers: in variables such as ``NCCL_IB_HCA``, and in metadata."""
 
 from __future__ import annotations
 
@@ -14,31 +14,35 @@ from dragoman_rdma import _gids, _sysfs
 _VARIABLES = {"nccl": ("NCCL_IB_HCA", "="), "ucx": ("UCX_NET_DEVICES", ""), "nvshmem": ("NVSHMEM_HCA_LIST", "")}
 """Each library's variable, and how its value starts. Without "=", NCCL takes mlx5_1 to mean mlx5_10 too."""
 _GID_SECONDS = 0.5
+"""How long a claim waits for the kernel to add its GIDs."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Facts:
-    """``ports`` have the form ``mlx5_0:1``."""
+    """What sysfs shows about the RDMA side of one allocated device."""
 
     ports: Sequence[str] = ()
+    """The ports that it can use, in the form ``mlx5_0:1``."""
     gid_indexes: Mapping[str, int] = field(default_factory=dict)
+    """The indexes of its GIDs, by the name of their metadata attribute."""
 
 
 def describe(sys: Path, devices: Sequence[ClaimDevice]) -> list[DeviceDescription]:
-    """Describe a claim's devices. Each has the whole lists, because the last value wins. Raises ``OSError``."""
-    records, deadline = [each.record for each in devices], time.monotonic() + _GID_SECONDS
+    """Describe a claim's devices. Raises ``OSError``."""
+    records, deadline = [device.record for device in devices], time.monotonic() + _GID_SECONDS
     accesses = rdma.access_of(sys, records)
-    facts = [_read(sys, record, access, deadline) for record, access in zip(records, accesses, strict=True)]
+    all_facts = [_read(sys, record, access, deadline) for record, access in zip(records, accesses, strict=True)]
 
-    lists: dict[str, list[str]] = {}
-    for device, found in zip(devices, facts, strict=True):
-        for library in _libraries(device, found):
-            lists.setdefault(library, []).extend(found.ports)
+    ports_by_library: dict[str, list[str]] = {}
+    for device, facts in zip(devices, all_facts, strict=True):
+        for library in _libraries(device, facts):
+            ports_by_library.setdefault(library, []).extend(facts.ports)
 
+    # Each device's variable lists the ports of all devices, because a container gets only the last value.
     descriptions = []
-    for device, found in zip(devices, facts, strict=True):
-        env = dict(_variable(library, lists[library]) for library in _libraries(device, found))
-        descriptions.append(DeviceDescription(attributes=found.gid_indexes, env=env))
+    for device, facts in zip(devices, all_facts, strict=True):
+        env = dict(_variable(library, ports_by_library[library]) for library in _libraries(device, facts))
+        descriptions.append(DeviceDescription(attributes=facts.gid_indexes, env=env))
     return descriptions
 
 
@@ -54,6 +58,7 @@ def _variable(library: str, ports: Sequence[str]) -> tuple[str, str]:
 def _read(sys: Path, record: Record, access: rdma.Access, deadline: float) -> _Facts:
     if not access.names:
         return _Facts()
+
     try:
         with _sysfs.devices_folder(sys, record.netns) as folder:
             ports = {name: _ports(sys, folder / name, record) for name in access.names}
@@ -68,6 +73,7 @@ def _ports(sys: Path, device: Path, record: Record) -> list[Path]:
     """Return a device's ports. A link on a parent uses only the parent's."""
     ports, parent = _sysfs.ports(device), record.allocation.device.attributes.get("parentIfName")
     named = [port for port in ports if read_attribute(port / "gid_attrs/ndevs/0") == parent]
+
     # The link of another port can have the same name in its pod. Links count their ports from 0, RDMA devices from 1.
     number = read_attribute(sys / f"class/net/{parent}/dev_port")
     numbered = [port for port in named if str(int(port.name) - 1) == number]

@@ -55,7 +55,10 @@ class VlanSettings:
 
 
 class Vlan(StackedManager[Iface]):
-    """The kernel allows one link for each VLAN of a parent, so a VLAN serves one claim of the node at a time."""
+    """Offers VLAN links.
+
+    The kernel allows one link for each VLAN of a parent, so a VLAN serves one claim of the node at a time.
+    """
 
     type = "vlan"
 
@@ -64,6 +67,7 @@ class Vlan(StackedManager[Iface]):
         if iface.shared:
             yield self.device(iface, "-vlan")
             return
+
         taken = {
             link.vlan_id: f"VLAN {link.vlan_id} on {parent.name} is in use by the host's link {link.name}"
             for link in links
@@ -84,12 +88,12 @@ class Vlan(StackedManager[Iface]):
     @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
         """Require the parameter ``vlan`` for a shared device, and refuse a different one for any other."""
-        device, wanted = request.device, request.allocation.parameters.vlan
-        fixed = device.attributes.get("vlan")
-        if fixed is None and not wanted:
+        device, requested_vlan = request.device, request.allocation.parameters.vlan
+        device_vlan = device.attributes.get("vlan")
+        if device_vlan is None and not requested_vlan:
             return InvalidConfig.at("vlan", f"is required for the shared device {device.name}")
-        if fixed is not None and wanted not in (None, fixed):
-            return InvalidConfig.at("vlan", f"device {device.name} is VLAN {fixed}; select by the attribute vlan")
+        if device_vlan is not None and requested_vlan not in (None, device_vlan):
+            return InvalidConfig.at("vlan", f"device {device.name} is VLAN {device_vlan}; select by the attribute vlan")
         return super().check_config(request)
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
