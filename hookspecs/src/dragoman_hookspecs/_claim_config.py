@@ -25,7 +25,10 @@ def select_parameters(
     for entry in config:
         opaque = entry.get("opaque") or {}
         if opaque.get("driver") == driver and request_names.intersection(entry.get("requests") or request_names):
-            (of_class if entry["source"] == "FromClass" else of_claim).append(opaque["parameters"])
+            if entry["source"] == "FromClass":
+                of_class.append(opaque["parameters"])
+            else:
+                of_claim.append(opaque["parameters"])
     return of_class, of_claim
 
 

@@ -30,7 +30,9 @@ def series(name: str, count: int) -> list[str]:
 
 def resolve(links: Sequence[tuple[str, str]], taken: Iterable[str]) -> list[str]:
     """Return the final name for each pair of request and ``podIfName``. ``taken``: the pod's other links."""
-    series_by_link = {link: iter(series(link[1], count)) for link, count in Counter(links).items()}
+    series_by_link = {}
+    for (request, name), count in Counter(links).items():
+        series_by_link[request, name] = iter(series(name, count))
     names = [next(series_by_link[link]) for link in links]
 
     used = {*taken, *names}

@@ -161,9 +161,12 @@ def _ethtool_values(ethtool: Ethtool) -> _Findings:
                 yield f"ethtool.{key}", f"{name!r} is not an ethtool name: 1–32 ASCII characters"
 
     for key, counts in (("rings", ethtool.rings), ("channels", ethtool.channels)):
-        for name, count in dataclasses.asdict(counts).items() if counts else ():
+        counts_by_name = dataclasses.asdict(counts) if counts else {}
+        for name, count in counts_by_name.items():
             yield f"ethtool.{key}.{json_key(name)}", _between(count, 0, _U32)
-    if (channels := ethtool.channels) and channels.combined == 0 and 0 in (channels.rx, channels.tx):
+
+    channels = ethtool.channels
+    if channels and channels.combined == 0 and 0 in (channels.rx, channels.tx):
         yield "ethtool.channels", "a link needs at least one channel in each direction"
 
 
@@ -188,19 +191,22 @@ def _requests(parameters: Parameters, *, complete: bool) -> _Findings:
     if parameters.dhcp_send_hostname and complete and not parameters.dhcp:
         yield "dhcpSendHostname", "needs dhcp: true"
 
-    if len(requested := parameters.requested_addresses) > len(_versions(requested)):
+    requested = parameters.requested_addresses
+    if len(requested) > len(_versions(requested)):
         yield "requestedAddresses", "takes at most one address of each IP family"
     if requested and complete and not parameters.address_from:
         yield "requestedAddresses", "needs addressFrom to name a pool; for static addresses, use addresses"
-    if parameters.ipam_claim and (name := parameters.ipam_claim.name) is not None:
-        yield "ipamClaim.name", rules.dns_subdomain(name)
+
+    if parameters.ipam_claim and parameters.ipam_claim.name is not None:
+        yield "ipamClaim.name", rules.dns_subdomain(parameters.ipam_claim.name)
         if complete and not parameters.address_from:
             yield "ipamClaim", "needs addressFrom to name a pool"
 
 
 def _combinations(parameters: Parameters) -> _Findings:
     """Check for values that contradict each other, except among the routes."""
-    if (count := len(set(parameters.addresses)) + parameters.dhcp) > MAX_ADDRESSES:
+    count = len(set(parameters.addresses)) + parameters.dhcp
+    if count > MAX_ADDRESSES:
         yield "addresses", f"a link has at most {MAX_ADDRESSES} addresses (the limit of a claim's status), not {count}"
     if parameters.dhcp and 4 in _versions(parameters.addresses):
         yield "dhcp", "cannot be combined with IPv4 addresses; remove one of them"
@@ -236,7 +242,8 @@ def _versions(texts: Iterable[str | None]) -> set[int]:
 def _sysctl_conflicts(parameters: Parameters) -> _Findings:
     ipv6 = parameters.interface_sysctl_ipv6
     in_routes = (text for route in parameters.routes for text in (route.destination, route.gateway, route.source))
-    uses_ipv6 = 6 in _versions((*parameters.addresses, *in_routes, *(entry.address for entry in parameters.neighbours)))
+    in_neighbours = (neighbour.address for neighbour in parameters.neighbours)
+    uses_ipv6 = 6 in _versions((*parameters.addresses, *in_routes, *in_neighbours))
 
     if (uses_ipv6 or ipv6) and parameters.mtu is not None and parameters.mtu < rules.MTU_MIN_IPV6:
         yield "mtu", f"IPv6 needs {rules.MTU_MIN_IPV6} or more, not {parameters.mtu}"

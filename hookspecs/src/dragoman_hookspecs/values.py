@@ -92,7 +92,9 @@ def any_case(*words: str) -> str:
     def either(character: str) -> str:
         if character.isascii() and character.isalpha():
             return f"[{character.lower()}{character.upper()}]"
-        return "[.]" if character == "." else f"\\{character}" if character in r"\^$*+?()[]{}|" else character
+        if character == ".":
+            return "[.]"
+        return f"\\{character}" if character in r"\^$*+?()[]{}|" else character
 
     return "|".join("".join(map(either, word)) for word in words)
 
@@ -101,7 +103,9 @@ def one_of(*names: str) -> Format[str]:
     """Return the format of a few names, in any case. Names that differ only in case must be written exactly."""
 
     def convert(text: str) -> str:
-        (name,) = [text] if text in names else [name for name in names if name.lower() == text.lower()]
+        if text in names:
+            return text
+        (name,) = [name for name in names if name.lower() == text.lower()]
         return name
 
     return Format(expected=f"one of {', '.join(names)}", pattern=any_case(*names), convert=convert, choices=names)
@@ -318,7 +322,8 @@ def _rate(text: str) -> str:
     bits = _bits(text)
     suffixes = _BINARY_SUFFIXES if bits % 1000 else _DECIMAL_SUFFIXES
     exact = [(bits // int(size), name) for name, size in suffixes.items() if 1 <= size <= bits and not bits % int(size)]
-    return "{}{}".format(*min(exact, default=(bits, "")))
+    amount, suffix = min(exact, default=(bits, ""))
+    return f"{amount}{suffix}"
 
 
 def _megabits(text: str) -> int:

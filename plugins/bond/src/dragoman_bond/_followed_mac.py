@@ -17,7 +17,8 @@ from dragoman_kit.netlink import LinkInfo, Netlink, step
 
 def restore(record: Record) -> None:
     """Give a bond without members its MAC again. Only such a bond can leave ``follow``. Raises ``DeviceError``."""
-    mac, target = _wanted(record.allocation.parameters), record.prepared.target if record.prepared else None
+    mac = _wanted(record.allocation.parameters)
+    target = record.prepared.target if record.prepared else None
     if not (mac and record.attached and record.netns and isinstance(target, Link)):
         return
 
@@ -40,7 +41,8 @@ def restore(record: Record) -> None:
 
 def problems(parameters: Parameters, bond: LinkInfo) -> Iterator[Problem]:
     """Yield a warning if a working bond has another MAC, as one from an earlier release does."""
-    if (mac := _wanted(parameters)) and bond.carrier and bond.mac != mac:
+    mac = _wanted(parameters)
+    if mac and bond.carrier and bond.mac != mac:
         yield Problem(
             reason=NOT_IN_FORCE,
             message=f"{bond.name} has the MAC {bond.mac}, not {mac}, and failOverMac: follow allows no change",

@@ -68,11 +68,13 @@ class Bonds(InPodManager[BondSettings]):
         """Create the bond."""
         # A bond forces its MTU on the members, past the checks of their managers, so it must not be larger than theirs.
         limit, request = min((port.link.mtu, port.allocation.request) for port in ports if port.link)
-        if (mtu := allocation.parameters.mtu or limit) > limit:
+        mtu = allocation.parameters.mtu or limit
+        if mtu > limit:
             raise DeviceError(f"the bond's mtu {mtu} exceeds the {limit} of request {request}; set mtu for that, too")
 
         # Once the bond exists, some modes ignore a new MAC, and balance-tlb would give it to every member.
-        address = {"address": mac} if (mac := allocation.parameters.mac) else {}
+        mac = allocation.parameters.mac
+        address = {"address": mac} if mac else {}
         netlink.add_link(name, "bond", mtu=mtu, **address, **own(allocation.parameters).kernel_options())
         self._settling[allocation.claim_uid] = time.monotonic()
 
@@ -121,7 +123,12 @@ class Bonds(InPodManager[BondSettings]):
 
 def _devices(entry: BondEntry, problem: str) -> Iterator[Device]:
     one_each = RequestPolicy(default="1", valid_values=("1",))
-    for name in [entry.name] if entry.shared else [tags.device_name(entry.name, f"-{n}") for n in range(entry.count)]:
+    if entry.shared:
+        names = [entry.name]
+    else:
+        names = [tags.device_name(entry.name, f"-{index}") for index in range(entry.count)]
+
+    for name in names:
         yield Device(
             name=name,
             identity=f"tag:{Bonds.type}/{name}",

@@ -54,8 +54,9 @@ def _why_mac_is_fixed(member: Allocation) -> str:
 
 def _shares_subnet(bond: Parameters, member: Parameters) -> bool:
     """Return whether the two have static addresses in one subnet, or take addresses from the same source."""
-    ours, theirs = ({ip_interface(address).network for address in link.addresses} for link in (bond, member))
-    return bool(ours & theirs or (bond.address_from and bond.address_from == member.address_from))
+    bond_subnets = {ip_interface(address).network for address in bond.addresses}
+    member_subnets = {ip_interface(address).network for address in member.addresses}
+    return bool(bond_subnets & member_subnets or (bond.address_from and bond.address_from == member.address_from))
 
 
 def shared_uplinks(members: Sequence[Allocation]) -> Iterator[Problem]:
@@ -91,7 +92,12 @@ def overridden(bond: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
 
 def unusable(bond: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
     """Yield a warning if members carry no traffic."""
-    if reasons := [f"{_label(port.allocation)} {why}" for port in ports if (why := _why_unusable(bond, port.link))]:
+    reasons = []
+    for port in ports:
+        if reason := _why_unusable(bond, port.link):
+            reasons.append(f"{_label(port.allocation)} {reason}")
+
+    if reasons:
         working = len(ports) - len(reasons)
         yield Problem(
             reason="BondDegraded",
@@ -105,7 +111,9 @@ def _why_unusable(bond: LinkInfo, link: LinkInfo | None) -> str:
         return "is lost"
     if link.master != bond.index:
         return "has left the bond"
-    return "" if link.carrier else "has no carrier" if link.up else "is down"
+    if link.carrier:
+        return ""
+    return "has no carrier" if link.up else "is down"
 
 
 def _sharing(members: Sequence[Allocation]) -> Iterator[tuple[str, str]]:

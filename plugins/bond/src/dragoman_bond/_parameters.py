@@ -80,7 +80,8 @@ class BondParameters:
             if name in self.members[:index]:
                 yield Fault(f"members[{index}]", f"{name} is listed twice")
         for name in ("miimon", "up_delay", "down_delay"):
-            if not 0 <= (value := getattr(self, name)) <= _MAX_MILLISECONDS:
+            value = getattr(self, name)
+            if not 0 <= value <= _MAX_MILLISECONDS:
                 yield Fault(json_key(name), f"must be 0–{_MAX_MILLISECONDS} milliseconds, not {value}")
             elif value and not self.miimon:
                 yield Fault(json_key(name), "needs a miimon other than 0")
@@ -105,8 +106,8 @@ def ineffective(bond: BondParameters) -> dict[str, Problem]:
     """Return a problem for each parameter that the kernel accepts but does not follow, by the parameter's key."""
     problems = {}
     for key, delay in (("upDelay", bond.up_delay), ("downDelay", bond.down_delay)):
-        if delay and (rest := delay % bond.miimon):
-            lower = delay - rest
+        if delay and delay % bond.miimon:
+            lower = delay - delay % bond.miimon
             problems[key] = Problem(
                 reason=NOT_IN_FORCE,
                 message=f"the kernel rounds {key} {delay} down to {lower}, a multiple of miimon {bond.miimon}",

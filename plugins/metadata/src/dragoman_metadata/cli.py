@@ -93,15 +93,20 @@ def _render(metadata: DeviceMetadata, options: argparse.Namespace) -> str:
         return encode(metadata, ["v1beta1"]).decode()
 
     rows: list[tuple[str, ...]] = [("REQUEST", "DEVICE", "DRIVER", "INTERFACE", "MAC", "IPS")]
-    rows += [
-        (request.name, device.name, device.driver, *(" ".join(_values(device, field)) for field in _COLUMNS))
-        for request in metadata.requests
-        for device in request.devices
-    ]
-    widths = [max(len(row[column]) for row in rows) for column in range(len(rows[0]))]
-    return "".join(
-        "  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip() + "\n" for row in rows
-    )
+    for request in metadata.requests:
+        for device in request.devices:
+            network_cells = [" ".join(_values(device, field)) for field in _COLUMNS]
+            rows.append((request.name, device.name, device.driver, *network_cells))
+    return _table(rows)
+
+
+def _table(rows: Sequence[Sequence[str]]) -> str:
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    lines = []
+    for row in rows:
+        cells = [cell.ljust(width) for cell, width in zip(row, widths, strict=True)]
+        lines.append("  ".join(cells).rstrip() + "\n")
+    return "".join(lines)
 
 
 def _check_known(metadata: DeviceMetadata, what: str) -> None:
@@ -130,10 +135,11 @@ def _values(device: Device, what: str) -> list[str]:
     if what in known:
         return known[what]
 
-    attribute = device.attributes.get(what, {})
-    return [
-        _shell(value) for values in attribute.values() for value in (values if isinstance(values, list) else [values])
-    ]
+    texts: list[str] = []
+    for value in device.attributes.get(what, {}).values():
+        items = value if isinstance(value, list) else [value]
+        texts.extend(map(_shell, items))
+    return texts
 
 
 def _shell(value: Any) -> str:

@@ -39,8 +39,10 @@ def read_file(path: str | Path) -> DeviceMetadata:
     try:
         # The agent updates the file in place, so a read can overlap a write. Two equal reads rule that out.
         content = Path(path).read_bytes()
-        while content != (content := Path(path).read_bytes()):
-            pass
+        previous = None
+        while content != previous:
+            previous = content
+            content = Path(path).read_bytes()
     except FileNotFoundError:
         raise NoMetadata(f"{path} does not exist; does this container name the claim?") from None
     except OSError as error:
@@ -57,9 +59,11 @@ def merge(parts: list[DeviceMetadata]) -> DeviceMetadata:
         return parts[0]
 
     requests: dict[str, Request] = {}
-    for request in (request for part in parts for request in part.requests):
-        earlier = requests.get(request.name, Request(name=request.name))
-        requests[request.name] = Request(name=request.name, devices=earlier.devices + request.devices)
+    for part in parts:
+        for request in part.requests:
+            earlier = requests.get(request.name, Request(name=request.name))
+            requests[request.name] = Request(name=request.name, devices=earlier.devices + request.devices)
+
     pod_claim = next((part.pod_claim_name for part in parts if part.pod_claim_name), "")
     return DeviceMetadata(pod_claim_name=pod_claim, requests=tuple(requests.values()))
 

@@ -69,7 +69,7 @@ def _documents(content: bytes, where: str) -> Iterator[Mapping[str, Any]]:
         position += len(text[position:]) - len(text[position:].lstrip())
         try:
             document, position = decoder.raw_decode(text, position)
-            document = _whole(document) if "\\u" in text else document
+            document = _without_surrogates(document) if "\\u" in text else document
         except (ValueError, RecursionError) as error:
             raise MalformedMetadata(f"{where} is not JSON: {error}") from None
         if not isinstance(document, dict):
@@ -77,13 +77,13 @@ def _documents(content: bytes, where: str) -> Iterator[Mapping[str, Any]]:
         yield document
 
 
-def _whole(value: Any) -> Any:
+def _without_surrogates(value: Any) -> Any:
     """Replace lone surrogates with U+FFFD, as Go does. JSON can escape them, but UTF-8 cannot encode them."""
     if isinstance(value, str):
         return value.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
     if isinstance(value, dict):
-        return {_whole(key): _whole(member) for key, member in value.items()}
-    return [_whole(item) for item in value] if isinstance(value, list) else value
+        return {_without_surrogates(key): _without_surrogates(member) for key, member in value.items()}
+    return [_without_surrogates(item) for item in value] if isinstance(value, list) else value
 
 
 def _text(document: Mapping[str, Any], key: str, where: str) -> str:
@@ -114,19 +114,16 @@ def _document(metadata: DeviceMetadata) -> dict[str, Any]:
 
 
 def _device(device: Device) -> dict[str, Any]:
-    network = device.network_data
-    return {"driver": device.driver, "pool": device.pool, "name": device.name} | _present(
-        {
-            "attributes": {name: dict(device.attributes[name]) for name in sorted(device.attributes)},
-            "networkData": network
-            and _present(
-                {
-                    "interfaceName": network.interface_name,
-                    "ips": list(network.ips),
-                    "hardwareAddress": network.hardware_address,
-                }
-            ),
-        }
+    optional = {
+        "attributes": {name: dict(device.attributes[name]) for name in sorted(device.attributes)},
+        "networkData": _network(device.network_data) if device.network_data else None,
+    }
+    return {"driver": device.driver, "pool": device.pool, "name": device.name} | _present(optional)
+
+
+def _network(network: NetworkData) -> dict[str, Any]:
+    return _present(
+        {"interfaceName": network.interface_name, "ips": list(network.ips), "hardwareAddress": network.hardware_address}
     )
 
 

@@ -52,8 +52,9 @@ def _indexes(ports: Sequence[Path], interface: str, gids: Collection[str]) -> di
     indexes_by_gid: dict[str, list[int]] = {gid: [] for gid in gids}
     for port in ports:
         for entry in list_folder(port / "gids"):
+            gid = read_attribute(entry)
             if (
-                (gid := read_attribute(entry)) in indexes_by_gid
+                gid in indexes_by_gid
                 and read_attribute(port / "gid_attrs/types" / entry.name) == "RoCE v2"
                 and read_attribute(port / "gid_attrs/ndevs" / entry.name) == interface
             ):

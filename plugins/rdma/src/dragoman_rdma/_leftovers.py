@@ -66,7 +66,9 @@ class Leftovers:
     def sweep(self, links: Iterable[Attachment]) -> None:
         """Restore the devices of all other links. One that is hidden in a pod waits for a later sweep."""
         for path in set(self._folder.glob("*.json")) - set(map(self._path, links)):
-            if (change := self._read(path)) and (device := self._current_name(change)):
+            change = self._read(path)
+            device = self._current_name(change) if change else None
+            if change and device:
                 if not (self._sys / "class/infiniband" / device).exists():
                     continue
                 for key, value in self._to_restore(change, device).items():

@@ -74,7 +74,8 @@ def create(kernel: TrafficClasses, device: str | None, parameters: RdmaParameter
     # A move resets tos, so the host's value is carried along even without the parameter.
     for key in sorted({TOS, *parameters.classes}):
         is_read_only = kernel.is_read_only(device, key)
-        if not is_read_only and (value := kernel.read(device, key)) is not None:
+        value = None if is_read_only else kernel.read(device, key)
+        if value is not None:
             before[key] = value
         elif key in parameters.classes:
             obstacles.append(Obstacle.READ_ONLY if is_read_only else _IF_MISSING[key])

@@ -105,7 +105,8 @@ class Rdma:
             self._report()
 
         [device] = self._own_devices([link])
-        if device and (before := Plan.of(link).before):
+        before = Plan.of(link).before if device else {}
+        if device and before:
             if not rdma.RdmaMover(self._sys).is_on_host(device):
                 raise DeviceError(f"RDMA device {device} is not back on the host yet")
             self._write(device, before)
