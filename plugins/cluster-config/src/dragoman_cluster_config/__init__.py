@@ -17,7 +17,7 @@ from dragoman_hookspecs import (
 
 
 class ClusterConfigPlugin:
-    """Runs in ``dragoman controller``."""
+    """The plugin object, which runs the reconciler in ``dragoman controller``."""
 
     def __init__(self, context: Context, settings: NoSettings) -> None:
         self._logger = context.logger

@@ -1,4 +1,4 @@
-"""Runs the controller's planning on proposed objects, for ``dragoman config diff``."""
+"""Tells ``dragoman config diff`` which NodeConfigs proposed ClusterConfigs would yield, by the controller's plan."""
 
 from __future__ import annotations
 
@@ -19,20 +19,23 @@ def preview(request: PreviewChange) -> Iterator[PlannedNodeConfig | Consequence]
     """Yield the NodeConfig of each governed or released node, and the configs that would newly be without effect."""
     if request.settings_after is None:
         return
+
     labels = {node["metadata"]["name"]: labels_of(node) for node in request.objects_before.list(NODES) or ()}
     before, after = (_state(request, objects, labels) for objects in (request.objects_before, request.objects_after))
     plan, overwritten = after.plan(), []
     for node, owner in plan.owners.items():
         if not owner.faults:
             yield PlannedNodeConfig(node=node, spec=owner.settings, origin=f"ClusterConfig {owner.name}")
+
     for node, config in after.changes(plan):
-        stored, given = before.node_configs.get(node), after.node_configs.get(node)
+        stored, proposed = before.node_configs.get(node), after.node_configs.get(node)
         if config is None:
             yield PlannedNodeConfig(node=node, spec=None)
-        elif (given and given.source is None) or (given and given.spec) != (stored and stored.spec):
+        elif (proposed and proposed.source is None) or (proposed and proposed.spec) != (stored and stored.spec):
             overwritten.append(node)
     if overwritten:
         yield Consequence(text=f"a ClusterConfig overwrites the NodeConfig of {some(sorted(overwritten))}")
+
     known = set(_without_effect(before))
     yield from (Consequence(text=text) for text in _without_effect(after) if text not in known)
 
@@ -46,6 +49,7 @@ def _state(request: PreviewChange, objects: ObjectReader, labels: Mapping[str, M
 
 
 def _without_effect(state: ClusterState) -> Iterator[str]:
+    """Yield a sentence for each ClusterConfig that governs no node, because of a conflict or of its selector."""
     plan = state.plan()
     for name, config in state.configs.items():
         if plan.contested[name]:

@@ -1,4 +1,8 @@
-"""The controller: each change leads to a new plan, and what differs from the plan is queued for writing."""
+"""The controller that writes a NodeConfig for each node that a ClusterConfig selects, and the ClusterConfigs' status.
+
+It watches nodes and both kinds of config. Each change leads to a new plan for the whole cluster, and what differs from
+the plan is queued for writing.
+"""
 
 from __future__ import annotations
 
@@ -32,13 +36,15 @@ from dragoman_kit.timestamps import format_time
 
 _T = TypeVar("_T")
 _BATCH_SECONDS: Final = 0.5
-"""Over which changes are gathered into one plan."""
+"""How long changes are gathered into one plan."""
 _RECHECK_SECONDS: Final = 10.0
-"""After which a write is repeated if the plan still needs it, as when the object was deleted again at once."""
+"""How long until a write is repeated if the plan still needs it, as when the object was deleted again at once."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Key:
+    """An object in a work queue."""
+
     kind: str
     name: str
 
@@ -48,7 +54,7 @@ class _Key:
 
 @dataclass(frozen=True, slots=True)
 class _Write:
-    """Turns ``current`` into a NodeConfig with this source and spec, or deletes it if ``source`` is None."""
+    """A pending write: turn ``current`` into a NodeConfig with this source and spec. No source means delete it."""
 
     current: NodeConfig | None
     source: str | None = None
@@ -66,14 +72,21 @@ class Reconciler:
         self._configs = self._custom_resource(CLUSTER_CONFIGS, without_managed_fields)
         self._node_configs = self._custom_resource(NODE_CONFIGS, NodeConfig.of)
         self._nodes = Informer(self._cluster, NODES, transform=labels_of, on_change=self._replan)
+
         # Separate queues, so that an edit and its status do not wait behind the writes of a large rollout.
         self._plan_queue = WorkQueue(self._plan, logger)
         self._status_queue = WorkQueue(self._write_status, logger, workers=2)
         self._node_queue = WorkQueue(self._write_node_config, logger, workers=8)
+
         self._writes: dict[str, _Write] = {}
+        """The NodeConfigs that differ from the plan, by node."""
         self._statuses: dict[str, tuple[ClusterConfig, JsonObject]] = {}
+        """The ClusterConfigs whose status is outdated, each with its new status, by name."""
         self._refused: dict[str, str] = {}
+        """Why the API server refused a NodeConfig, by node."""
         self._reasons: set[str] = set()
+        """The labels that the gauge of problems has now."""
+
         registry = CollectorRegistry()
         self._gauge = Gauge("dragoman_cluster_configs", "ClusterConfigs by state.", ["state"], registry=registry)
         self._problems = Gauge(
@@ -108,16 +121,19 @@ class Reconciler:
         return "" if self._nodes.synced or self._is_idle() else "nodes and configs are being listed"
 
     def _is_idle(self) -> bool:
+        """Return whether the controller cannot read the configs, for lack of their CRDs or of the right to."""
         return bool(self._configs.refusal or self._node_configs.refusal)
 
     def _replan(self, *_: object) -> None:
         self._plan_queue.add("the plan", after=_BATCH_SECONDS)
 
     def _plan(self, key: str) -> None:
+        """Plan for the whole cluster, and queue the NodeConfigs and statuses that differ."""
         if self._is_idle():
             self._writes, self._statuses = {}, {}
             self._plan_queue.add(key, after=_RECHECK_SECONDS)
             return
+
         state, now = self._state, format_time(time.time())
         state.update(self._nodes.snapshot(), self._configs.snapshot(), self._node_configs.snapshot())
         plan, previous = state.plan(), self._writes
@@ -125,6 +141,7 @@ class Reconciler:
             node: _Write(state.node_configs.get(node), *((config.name, config.settings) if config else ()))
             for node, config in state.changes(plan)
         }
+
         # Until its event arrives, an object that was written looks as before. It must not be written twice.
         for node in [node for node, write in self._writes.items() if write != previous.get(node)]:
             self._node_queue.add(_Key("NodeConfig", node))
@@ -132,14 +149,19 @@ class Reconciler:
             self._logger.info("updating %d NodeConfigs", len(self._writes))
         for node in self._refused.copy().keys() - self._writes.keys():
             del self._refused[node]
-        statuses = [status_of(each, plan, state.node_configs, self._refused, now) for each in state.configs.values()]
+
+        statuses = [
+            status_of(config, plan, state.node_configs, self._refused, now) for config in state.configs.values()
+        ]
         self._count(statuses)
         self._queue_statuses(statuses)
 
     def _count(self, statuses: Sequence[JsonObject]) -> None:
+        """Update the gauges."""
         counts = Counter(status["conditions"][0]["reason"] for status in statuses)
         for state in STATES:
             self._gauge.labels(state.lower()).set(counts[state])
+
         problems = problem_counts(statuses, self._state.node_configs.values())
         for reason in self._reasons - problems.keys():
             self._problems.remove(reason)
@@ -149,7 +171,9 @@ class Reconciler:
 
     def _queue_statuses(self, statuses: Sequence[JsonObject]) -> None:
         previous, pairs = self._statuses, zip(self._state.configs.values(), statuses, strict=True)
-        self._statuses = {each.name: (each, status) for each, status in pairs if status != each.raw.get("status")}
+        self._statuses = {
+            config.name: (config, status) for config, status in pairs if status != config.raw.get("status")
+        }
         for name, (config, _) in self._statuses.items():
             # An unchanged object was queued before. Its write, or the retry, sends the newest status.
             if name not in previous or previous[name][0].raw != config.raw:
@@ -172,6 +196,7 @@ class Reconciler:
         if write.source is None:
             self._cluster.delete(api_path(NODE_CONFIGS, node), uid=metadata["uid"])
             return
+
         metadata = {**metadata, "annotations": {**metadata.get("annotations", {}), SOURCE: write.source}}
         body = {"apiVersion": API_VERSION, "kind": "NodeConfig", "metadata": metadata, "spec": write.spec}
         # Replaced, not applied: a server-side apply would keep the fields that someone else has added.
@@ -181,16 +206,20 @@ class Reconciler:
             self._cluster.create(NODE_CONFIGS, body)
 
     def _write_status(self, key: _Key) -> None:
+        """Write a ClusterConfig's status, and report a new failure in the log and as an event."""
         if (pending := self._statuses.get(key.name)) is None:
             return
         config, status = pending
+
         kind, applied = {"apiVersion": API_VERSION, "kind": "ClusterConfig"}, status["conditions"][0]
-        old = (config.raw.get("status") or {}).get("conditions", ())
-        announced = {(each["reason"], each.get("observedGeneration")) for each in old}
+        old_conditions = (config.raw.get("status") or {}).get("conditions", ())
+        announced = {(condition["reason"], condition.get("observedGeneration")) for condition in old_conditions}
         is_new = (applied["reason"], applied["observedGeneration"]) not in announced
+
         body = {**kind, "metadata": {"name": config.name}, "status": status}
         self._cluster.apply(api_path(CLUSTER_CONFIGS, config.name, "status"), body)
         self._status_queue.add(key, after=_RECHECK_SECONDS)
+
         if is_new and applied["reason"] not in {"Applied", "Progressing"}:
             self._logger.warning("ClusterConfig %s: %s", config.name, applied["message"])
             subject = {**kind, "name": config.name, "uid": config.raw["metadata"]["uid"]}

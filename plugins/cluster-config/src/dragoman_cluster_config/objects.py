@@ -1,4 +1,4 @@
-"""Paths and names in the API, and the parts of its objects that the controller keeps."""
+"""ClusterConfigs, NodeConfigs and nodes as the controller keeps them in memory, and their paths in the API."""
 
 from __future__ import annotations
 
@@ -65,20 +65,20 @@ class ClusterConfig:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeConfig:
-    """A NodeConfig. ``source`` is None for a hand-written one.
-
-    ``observed``: the node's agent has seen this spec. If so, ``rejection`` is why it did not apply it and ``problem``
-    what else is wrong on the node; "" for nothing. ``needs_restart``: the spec is valid, and the rejection is only
-    that a part of it waits for a restart of the agent.
-    """
+    """A NodeConfig, and what the node's agent reports about it."""
 
     metadata: JsonObject
     spec: JsonObject | None
     source: str | None
+    """The name of the ClusterConfig that it comes from; None for a hand-written one."""
     observed: bool
+    """Whether the node's agent has seen this spec. The following fields count only if it has."""
     rejection: str
+    """Why the agent did not apply the spec, or empty."""
     problem: str
+    """What else is wrong on the node, or empty."""
     needs_restart: bool
+    """The spec is valid, and the rejection is only that a part of it waits for a restart of the agent."""
 
     @classmethod
     def of(cls, raw: JsonObject) -> NodeConfig:

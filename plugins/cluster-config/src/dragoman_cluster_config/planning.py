@@ -13,11 +13,14 @@ from dragoman_kit.wording import some
 
 @dataclass(slots=True)
 class Plan:
-    """``owners``: the config of each governed node. By config name: its ``nodes``, and the ``contested`` ones."""
+    """The assignment of nodes to ClusterConfigs."""
 
     owners: dict[str, ClusterConfig] = field(default_factory=dict)
+    """The config of each governed node."""
     nodes: dict[str, set[str]] = field(default_factory=dict)
+    """The nodes that each config governs, by its name."""
     contested: dict[str, set[str]] = field(default_factory=dict)
+    """The nodes that each config selects although an older one governs them, by its name."""
 
     def conflict(self, name: str) -> str:
         """Return why a config with contested nodes has no effect."""
@@ -47,6 +50,7 @@ class ClusterState:
         }
         previous, self.configs = self.configs, {}
         self._labels, self.node_configs = labels, node_configs
+
         for name, raw in configs.items():
             if (old := previous.get(name)) and old.raw.get("spec") == raw.get("spec"):
                 config, candidates = (
@@ -67,8 +71,9 @@ class ClusterState:
         for node, node_config in self.node_configs.items():
             if node in self._labels:
                 held[node_config.source].add(node)
+
         plan = Plan()
-        for config in sorted(self.configs.values(), key=lambda each: each.priority):
+        for config in sorted(self.configs.values(), key=lambda config: config.priority):
             contested = {node for node in config.matched if node in plan.owners}
             if config.faults:
                 nodes = {node for node in held[config.name] if node not in plan.owners}
@@ -84,6 +89,7 @@ class ClusterState:
             current = self.node_configs.get(node)
             if not config.faults and not (current and current.mirrors(config)):
                 yield node, config
+
         for node, current in self.node_configs.items():
             if current.source is not None and node not in plan.owners and "deletionTimestamp" not in current.metadata:
                 yield node, None

@@ -1,4 +1,4 @@
-"""The status of a ClusterConfig: its own errors, and what the agents of its nodes report."""
+"""Computes the status of a ClusterConfig from its own errors, and from what the agents of its nodes report."""
 
 from __future__ import annotations
 
@@ -20,16 +20,20 @@ _MAX_MESSAGE: Final = 2048
 def status_of(
     config: ClusterConfig, plan: Plan, node_configs: Mapping[str, NodeConfig], refused: Mapping[str, str], now: str
 ) -> JsonObject:
-    """Compute it. ``refused``: why the API server refused a node's NodeConfig. ``now``: an RFC 3339 time."""
+    """Return a config's status.
+
+    ``refused`` has why the API server refused a NodeConfig, by node. ``now`` is an RFC 3339 time.
+    """
     nodes = plan.nodes[config.name]
+    # The NodeConfigs that have this config's spec, and whose agents have reported on it.
     answers = {
-        node: found
+        node: node_config
         for node in (() if config.faults else nodes)
-        if (found := node_configs.get(node)) and found.observed and found.mirrors(config)
+        if (node_config := node_configs.get(node)) and node_config.observed and node_config.mirrors(config)
     }
     rejections = {node: refused[node] for node in nodes if node in refused and node not in answers}
-    rejections |= {node: each.rejection for node, each in answers.items() if each.rejection}
-    problems = {node: each.problem for node, each in answers.items() if each.problem}
+    rejections |= {node: answer.rejection for node, answer in answers.items() if answer.rejection}
+    problems = {node: answer.problem for node, answer in answers.items() if answer.problem}
     state, message = _state(config, plan, rejections, waiting=nodes.difference(answers))
 
     conditions = [("Applied", state == "Applied", state, message)]
@@ -46,12 +50,12 @@ def status_of(
     elif refusals:
         conditions.append(("Stalled", True, state, _summary(refusals)))
 
-    generation, old = config.raw["metadata"]["generation"], config.raw.get("status") or {}
-    since = {(each["type"], each["status"]): each["lastTransitionTime"] for each in old.get("conditions", ())}
+    generation, old_status = config.raw["metadata"]["generation"], config.raw.get("status") or {}
+    since = {(old["type"], old["status"]): old["lastTransitionTime"] for old in old_status.get("conditions", ())}
     return {
         "observedGeneration": generation,
         "nodes": len(nodes),
-        "appliedNodes": sum(not each.rejection for each in answers.values()),
+        "appliedNodes": sum(not answer.rejection for answer in answers.values()),
         "conditions": [
             {
                 "type": type_,
@@ -68,12 +72,15 @@ def status_of(
 
 def problem_counts(statuses: Iterable[JsonObject], node_configs: Iterable[NodeConfig]) -> Counter[str]:
     """Count what ``dragoman status --cluster`` reports about configs, under its reasons."""
-    applied = (status["conditions"][0] for status in statuses)
-    reasons = [each["reason"] if each["status"] == "False" else "NoNodes" for each in applied if each["message"]]
-    return Counter(reasons + ["NotObserved" for each in node_configs if not each.observed])
+    conditions = (status["conditions"][0] for status in statuses)
+    reasons = [
+        applied["reason"] if applied["status"] == "False" else "NoNodes" for applied in conditions if applied["message"]
+    ]
+    return Counter(reasons + ["NotObserved" for node_config in node_configs if not node_config.observed])
 
 
 def _state(config: ClusterConfig, plan: Plan, rejections: Mapping[str, str], waiting: set[str]) -> tuple[str, str]:
+    """Return the reason and the message of the condition ``Applied``."""
     if config.faults:
         return "Invalid", "; ".join(map(str, config.faults))
     if plan.contested[config.name]:

@@ -1,4 +1,7 @@
-"""Checks annotated Services for ``dragoman config check``, by the controller's rules."""
+"""Checks the Services that ask for endpoints on an extra network, for ``dragoman config check``.
+
+They ask through the annotations ``dragoman.dev/network`` and ``dragoman.dev/selector``. The rules are the controller's.
+"""
 
 from __future__ import annotations
 
@@ -26,13 +29,15 @@ def references(body: JsonObject) -> Iterator[Reference]:
         yield Reference(path="spec.serviceName", name=service, kinds=("Service",), namespace=namespace)
     if body.get("kind") != "Service":
         return
-    of_network, _, name = text_at(body, "metadata", "annotations", NETWORK).strip().rpartition("/")
+
+    network_namespace, _, name = text_at(body, "metadata", "annotations", NETWORK).strip().rpartition("/")
     yield Reference(
         path=dotted(("metadata", "annotations", NETWORK)),
         name=name,
-        kinds=("NetworkAttachmentDefinition",) if of_network else ("DeviceClass", "NetworkAttachmentDefinition"),
-        namespace=of_network or namespace,
+        kinds=("NetworkAttachmentDefinition",) if network_namespace else ("DeviceClass", "NetworkAttachmentDefinition"),
+        namespace=network_namespace or namespace,
     )
+
     try:
         selector = _selector.parse(text_at(body, "metadata", "annotations", SELECTOR))
     except ValueError:
@@ -46,16 +51,18 @@ def references(body: JsonObject) -> Iterator[Reference]:
 def _faults(body: JsonObject) -> Iterator[Fault]:
     metadata = object_at(body, "metadata")
     annotations = object_at(metadata, "annotations")
+
     for key in annotations:
         if key not in _KEYS and "dragoman" in key.rpartition("/")[0].lower():
             yield ConfigWarning(dotted(("metadata", "annotations", key)), unknown_key(key, _KEYS))
     for key in _KEYS:
         if key in object_at(metadata, "labels") and key not in annotations:
             yield ConfigWarning(dotted(("metadata", "labels", key)), "has no effect as a label; move it to annotations")
+
     ours = {key: annotations[key] for key in _KEYS if key in annotations}
-    if wrong := [key for key, value in ours.items() if not isinstance(value, str)]:
+    if not_text := [key for key, value in ours.items() if not isinstance(value, str)]:
         examples = {NETWORK: "storage", SELECTOR: "app=db"}
-        for key in wrong:
+        for key in not_text:
             yield Fault(dotted(("metadata", "annotations", key)), f'must be text, such as "{examples[key]}"')
     elif ours:
         try:

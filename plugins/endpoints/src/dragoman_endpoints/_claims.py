@@ -1,4 +1,4 @@
-"""The links that claims report, and which of their addresses may be published.
+"""Reads pods' links from the status of their claims, and decides which addresses may be published as endpoints.
 
 Whoever can write an EndpointSlice can point an ingress or another client at any address (CVE-2021-25740). So nothing
 here trusts what a tenant can write: only the claim's status, with the class's config as the scheduler copied it.
@@ -19,13 +19,16 @@ Address = ipaddress.IPv4Address | ipaddress.IPv6Address
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Link:
-    """A device in a pod. ``definition`` is ``namespace/name`` or empty. ``refused``: static and not allowed."""
+    """A device in a pod, with its addresses."""
 
     pod_uid: str
     device_class: str
     definition: str
+    """The ``namespace/name`` of its Multus definition, or empty."""
     addresses: tuple[Address, ...]
+    """The addresses that may be published."""
     refused: tuple[Address, ...]
+    """The static addresses that may not, because no administrator has chosen or allowed them."""
 
     def is_on(self, network: str, namespace: str) -> bool:
         """Return whether a Service of the namespace means this link's network by that name."""
@@ -45,7 +48,7 @@ def read_links(claim: JsonObject, driver: str) -> tuple[Link, ...] | None:
 def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
     addresses, refused = _vetted(device)
     # A vfio device is attached to no pod: every pod of the claim can open it.
-    pods = [device.pod_uid] if device.pod_uid else [str(each["uid"]) for each in claim["status"]["reservedFor"]]
+    pods = [device.pod_uid] if device.pod_uid else [str(pod["uid"]) for pod in claim["status"]["reservedFor"]]
     return [
         Link(
             pod_uid=uid,
@@ -60,12 +63,13 @@ def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
 
 def _vetted(device: ReportedDevice) -> tuple[tuple[Address, ...], tuple[Address, ...]]:
     """Return the addresses that may be published, and the static ones that may not."""
-    present = [each for each in _hosts(device.ips) if _is_routable(each)]
+    present = [address for address in _hosts(device.ips) if _is_routable(address)]
     static = set(_hosts(device.parameters.get("addresses")))
     trusted = _allowed_by_class(device.class_parameters, static)
     if device.status.addresses:
         trusted.update(_hosts(device.status.addresses.addresses))
     dynamic_versions = _dynamic_ip_versions(device)
+
     published, refused = [], []
     for address in present:
         if address in trusted:
@@ -80,18 +84,19 @@ def _vetted(device: ReportedDevice) -> tuple[tuple[Address, ...], tuple[Address,
 def _allowed_by_class(of_class: Sequence[JsonObject], static: set[Address]) -> set[Address]:
     """Return the static addresses that an administrator has chosen or allowed."""
     defaults = merge_parameters(of_class)
-    rules = [each["allowed"]["addresses"] for each in of_class if "addresses" in (each.get("allowed") or ())]
+    rules = [config["allowed"]["addresses"] for config in of_class if "addresses" in (config.get("allowed") or ())]
     has_rule = bool(rules)
     if defaults.get("reportAs"):
         # A Multus definition's class allows any address because Multus does, not because an administrator chose to.
-        has_rule = any(each.keys() & {"within", "values"} for each in rules)
+        has_rule = any(rule.keys() & {"within", "values"} for rule in rules)
+
     # The node has refused the claim unless its addresses keep the class's rule.
     return set(static) if has_rule else set(_hosts(defaults.get("addresses")))
 
 
 def _dynamic_ip_versions(device: ReportedDevice) -> tuple[int, ...]:
     """Return the IP versions in which the link gets addresses in its pod: from the host, its provider or DHCP."""
-    inherited = [str(each).lower() for each in device.parameters.get("inherit") or ()]
+    inherited = [str(name).lower() for name in device.parameters.get("inherit") or ()]
     uses_dhcp = values.BOOLEAN.normalise(device.parameters.get("dhcp")) is True
     is_assigned_later = device.status.addresses and device.status.addresses.needs_link
     if "addresses" in inherited or is_assigned_later:
@@ -100,10 +105,10 @@ def _dynamic_ip_versions(device: ReportedDevice) -> tuple[int, ...]:
 
 
 def _hosts(addresses: Iterable[str] | None) -> list[Address]:
-    return [ipaddress.ip_interface(each).ip for each in addresses or ()]
+    return [ipaddress.ip_interface(address).ip for address in addresses or ()]
 
 
 def _is_routable(address: Address) -> bool:
-    """The API server refuses a whole EndpointSlice for one such address."""
+    """Return whether an endpoint may have the address. The API server refuses a whole slice for one that may not."""
     mapped = isinstance(address, ipaddress.IPv6Address) and address.ipv4_mapped
     return not (mapped or address.is_loopback or address.is_link_local or address.is_multicast or not int(address))

@@ -1,4 +1,8 @@
-"""Watches Services, and pods and claims only while a Service needs them. Writes only differences."""
+"""The controller that keeps the EndpointSlices of Services which ask for their pods' addresses on an extra network.
+
+It always watches Services and its own slices, but pods and claims only while there is such a Service or slice. A change
+queues the Services that it concerns. For each, ``_slices.plan`` computes the slices, and only differences are written.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +24,7 @@ _DISCOVERY = "/apis/discovery.k8s.io/v1"
 _SLICES = api_path(f"{_DISCOVERY}/endpointslices", labels=MANAGED)
 _CLAIMS = tuple(collection_paths(RESOURCE_CLAIMS).values())
 _BATCH_SECONDS = 0.1
+"""How long changes are gathered before a Service is reconciled."""
 
 
 def run(request: RunController, context: Context) -> None:
@@ -31,16 +36,20 @@ def run(request: RunController, context: Context) -> None:
 
 
 class _Reconciler:
+    """One phase of the controller, with watches of its own: either ``wait_for_work`` or ``run``."""
+
     def __init__(self, cluster: Cluster, context: Context) -> None:
         self._cluster = controllers.RepairLimiter(cluster)
         self._logger = logger = context.logger
         self._queue = WorkQueue(self._reconcile, logger, workers=4)
         self._notices = controllers.Notices[str](self._cluster)
+
         self._services = Index[str, Service](_namespace)
         self._slices = Index[str, JsonObject](_namespace)
         self._pods = Index[str, Pod](_namespace)
         self._claims = Index[str, tuple[Link, ...]](_namespace)
         self._claims.listeners.append(self._claim_changed)
+
         informer: Callable[..., Informer[Any]] = partial(
             Informer,
             cluster,
@@ -59,9 +68,11 @@ class _Reconciler:
         )
 
     def wait_for_work(self, request: RunController) -> None:
+        """Watch only Services and slices, and return once there is one of ours."""
         controllers.run(request.stopped, [self._service_informer, self._slice_informer], until=self._has_work)
 
     def run(self, request: RunController) -> None:
+        """Reconcile, and return once no Service or slice of ours is left."""
         informers = [self._service_informer, self._slice_informer, *self._member_informers]
         controllers.run(request.stopped, informers, [self._queue], until=lambda: not self._has_work())
 
@@ -86,6 +97,7 @@ class _Reconciler:
             self._enqueue(f"{namespace}/{service.name}")
 
     def _reconcile(self, key: str) -> None:
+        """Write and delete the slices of the Service ``namespace/name``, and report what is wrong with it."""
         namespace, _, name = key.partition("/")
         existing = {body["metadata"]["name"]: body for body in self._slices.get(namespace) if _service_of(body) == name}
         wanted = Plan({})
@@ -93,13 +105,14 @@ class _Reconciler:
             links = (link for claim in self._claims.get(namespace) for link in claim)
             wanted = plan(service, self._pods.get(namespace), links, existing)
         notices = list(wanted.notices)
+
         collection = api_path(f"{_DISCOVERY}/namespaces", namespace, "endpointslices")
         try:
-            for each, body in wanted.slices.items():
-                if body != existing.get(each):
-                    self._write(collection, body, exists=each in existing)
-            for each in existing.keys() - wanted.slices.keys():
-                self._cluster.delete(api_path(collection, each))
+            for slice_name, body in wanted.slices.items():
+                if body != existing.get(slice_name):
+                    self._write(collection, body, exists=slice_name in existing)
+            for slice_name in existing.keys() - wanted.slices.keys():
+                self._cluster.delete(api_path(collection, slice_name))
         except ApiRefused as error:
             if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):  # those are a cache that lags
                 notices.append(ServiceNotice("EndpointSliceRefused", f"an EndpointSlice cannot be written: {error}"))
@@ -108,7 +121,7 @@ class _Reconciler:
             self._warn(key, service, notices)
 
     def _write(self, collection: str, body: JsonObject, *, exists: bool) -> None:
-        """Nobody else should write these slices, so they are overwritten without a resourceVersion."""
+        """Create or replace a slice. Nobody else should write it, so it is overwritten without a resourceVersion."""
         if not exists:
             try:
                 self._cluster.create(collection, body)
@@ -120,9 +133,12 @@ class _Reconciler:
         self._cluster.update(api_path(collection, body["metadata"]["name"]), body)
 
     def _warn(self, key: str, service: Service | None, notices: list[ServiceNotice]) -> None:
-        about = [("v1", "Service", service.namespace, service.name, service.uid)] if service else []
-        found = [controllers.Notice(*subject, each.reason, each.message) for subject in about for each in notices]
-        if (delay := self._notices.report(key, found)) is not None:
+        """Report the notices as events of the Service."""
+        subjects = [("v1", "Service", service.namespace, service.name, service.uid)] if service else []
+        events = [
+            controllers.Notice(*subject, notice.reason, notice.message) for subject in subjects for notice in notices
+        ]
+        if (delay := self._notices.report(key, events)) is not None:
             self._queue.add(key, after=delay)
 
 

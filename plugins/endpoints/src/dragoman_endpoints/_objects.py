@@ -1,4 +1,4 @@
-"""What the controller keeps of Services and pods."""
+"""Reduces Services and pods to the fields that the endpoints controller needs, and checks a Service's annotations."""
 
 from __future__ import annotations
 
@@ -10,22 +10,25 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.labels import LabelSelector
 
 NETWORK = "dragoman.dev/network"
+"""Annotation of a Service: the DeviceClass or Multus definition on whose network the endpoints are."""
 SELECTOR = "dragoman.dev/selector"
+"""Annotation of a Service: the label selector of its pods."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Port:
-    """A port of a Service. ``target`` is the pods' port: a number, or the name of a container port."""
+    """A port of a Service."""
 
     name: str
     protocol: str
     app_protocol: str | None
     target: int | str
+    """The pods' port: a number, or the name of a container port."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Service:
-    """A Service with one of our annotations. With an ``error`` it has no selector, and gets no endpoints."""
+    """A Service with one of our annotations."""
 
     namespace: str
     name: str
@@ -33,15 +36,18 @@ class Service:
     labels: Mapping[str, str]
     network: str
     selector: LabelSelector | None
+    """None if the Service has an ``error``."""
     error: str
+    """Why the Service gets no endpoints, or empty."""
     families: tuple[str, ...]
+    """Its IP families: ``IPv4``, ``IPv6`` or both."""
     ports: tuple[Port, ...]
     publish_not_ready: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pod:
-    """A scheduled pod that has claims and has not ended. ``ports`` are by name and protocol."""
+    """A scheduled pod that has claims and has not ended."""
 
     name: str
     uid: str
@@ -51,14 +57,16 @@ class Pod:
     ready: bool
     terminating: bool
     ports: Mapping[tuple[str, str], int]
+    """The numbers of its container ports, by name and protocol."""
 
 
 def read_service(body: JsonObject) -> Service | None:
-    """Return None for a Service that does not ask for endpoints, or that is being deleted."""
+    """Read a Service. Return None for one that does not ask for endpoints, or that is being deleted."""
     metadata, spec = body["metadata"], body.get("spec") or {}
     annotations = metadata.get("annotations") or {}
     if (NETWORK not in annotations and SELECTOR not in annotations) or "deletionTimestamp" in metadata:
         return None
+
     try:
         selector, error = checked_selector(spec, annotations), ""
     except ValueError as reason:
@@ -101,20 +109,28 @@ def _port(entry: JsonObject) -> Port:
 
 
 def read_pod(body: JsonObject) -> Pod | None:
-    """Return None for a pod that cannot be an endpoint."""
+    """Read a pod. Return None for one that cannot be an endpoint."""
     metadata, spec, status = body["metadata"], body.get("spec") or {}, body.get("status") or {}
     has_claims = spec.get("resourceClaims") or status.get("extendedResourceClaimStatus")
     if not (has_claims and spec.get("nodeName")) or status.get("phase") in ("Succeeded", "Failed"):
         return None
-    sidecars = [each for each in spec.get("initContainers") or () if each.get("restartPolicy") == "Always"]
-    ports = [port for each in (*(spec.get("containers") or ()), *sidecars) for port in each.get("ports") or ()]
+
+    sidecars = [
+        container for container in spec.get("initContainers") or () if container.get("restartPolicy") == "Always"
+    ]
+    ports = [
+        port for container in (*(spec.get("containers") or ()), *sidecars) for port in container.get("ports") or ()
+    ]
     return Pod(
         name=metadata["name"],
         uid=metadata["uid"],
         labels=metadata.get("labels") or {},
         node=spec["nodeName"],
         hostname=spec.get("hostname", ""),
-        ready=any((each["type"], each["status"]) == ("Ready", "True") for each in status.get("conditions") or ()),
+        ready=any(
+            (condition["type"], condition["status"]) == ("Ready", "True")
+            for condition in status.get("conditions") or ()
+        ),
         terminating="deletionTimestamp" in metadata,
-        ports={(each.get("name", ""), each.get("protocol", "TCP")): each["containerPort"] for each in reversed(ports)},
+        ports={(port.get("name", ""), port.get("protocol", "TCP")): port["containerPort"] for port in reversed(ports)},
     )

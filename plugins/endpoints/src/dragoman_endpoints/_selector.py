@@ -1,4 +1,4 @@
-"""Label selectors as ``kubectl -l`` takes them."""
+"""Parses the label selector in a Service's annotation, which has the syntax of ``kubectl -l``."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ def parse(text: str) -> LabelSelector:
     """Parse a selector with at least one condition. Raises ``ValueError`` with a message to print after its name."""
     if len(text) > MAX_LENGTH:
         raise ValueError(f"must have at most {MAX_LENGTH} characters")
+
     requirements: list[LabelRequirement] = []
     position = 0
     while position < len(text) or not requirements:
@@ -47,4 +48,4 @@ def _requirement(term: re.Match[str]) -> LabelRequirement:
         return LabelRequirement(key=term["key"], operator="Exists")
     operator: Literal["In", "NotIn"] = "NotIn" if written in ("!=", "notin") else "In"
     values = [term["value"]] if term["sign"] else term["values"].split(",")
-    return LabelRequirement(key=term["key"], operator=operator, values=tuple(each.strip() for each in values))
+    return LabelRequirement(key=term["key"], operator=operator, values=tuple(value.strip() for value in values))

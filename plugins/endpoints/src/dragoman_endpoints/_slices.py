@@ -1,4 +1,4 @@
-"""The EndpointSlices that a Service should have. Pure."""
+"""Computes the EndpointSlices that a Service should have, from its pods' addresses on an extra network. No I/O."""
 
 from __future__ import annotations
 
@@ -29,10 +29,12 @@ class ServiceNotice:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """The slices by name, in the form of ``read_slice``, and what is wrong."""
+    """What a Service should have."""
 
     slices: Mapping[str, JsonObject]
+    """The slices by name, in the form of ``read_slice``."""
     notices: tuple[ServiceNotice, ...] = ()
+    """What is wrong."""
 
 
 def read_slice(body: JsonObject) -> JsonObject:
@@ -52,22 +54,25 @@ def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing:
     """Plan from the pods and links of the Service's namespace. An endpoint stays in its ``existing`` slice."""
     if service.selector is None:
         return Plan({}, (ServiceNotice("InvalidService", f"no endpoints are published: {service.error}"),))
+
     selected = {pod.uid: pod for pod in pods if service.selector.matches(pod.labels)}
     present = [(selected[link.pod_uid], link) for link in links if link.pod_uid in selected]
     members = [(pod, link) for pod, link in present if link.is_on(service.network, service.namespace)]
+
     # A slice has one IP family and one set of ports, and a named port can differ between pods.
     groups: defaultdict[tuple[str, str], dict[str, JsonObject]] = defaultdict(dict)
-    for pod, link in sorted(members, key=lambda each: (not each[0].terminating, each[0].name)):
+    for pod, link in sorted(members, key=lambda member: (not member[0].terminating, member[0].name)):
         ports = json.dumps(list(_ports(service, pod)))
         for address in link.addresses:
             if (family := f"IPv{address.version}") in service.families:
                 groups[family, ports][str(address)] = _endpoint(service, pod, str(address))
+
     slices: dict[str, JsonObject] = {}
     for (family, ports), endpoints in groups.items():
         prefix = f"{service.name}-{hashlib.sha256(f'{service.uid} {family} {ports}'.encode()).hexdigest()[:8]}-"
         for name, addresses in _distribute(prefix, endpoints, existing).items():
             content = {"addressType": family, "ports": json.loads(ports)}
-            content["endpoints"] = [endpoints[each] for each in sorted(addresses)]
+            content["endpoints"] = [endpoints[address] for address in sorted(addresses)]
             slices[name] = read_slice({"metadata": _metadata(service, name), **content})
     return Plan(slices, tuple(_notices(service, present, members)))
 
@@ -76,18 +81,20 @@ def _distribute(
     prefix: str, endpoints: Mapping[str, JsonObject], existing: Mapping[str, JsonObject]
 ) -> dict[str, list[str]]:
     """Return the addresses of each slice. Moving one between slices would hide it from DNS for a moment."""
-    homes = {
+    slice_by_address = {
         endpoint["addresses"][0]: name
         for name, body in sorted(existing.items())
         if name.startswith(prefix)
         for endpoint in body["endpoints"][:MAX_ENDPOINTS]
     }
     slices: defaultdict[str, list[str]] = defaultdict(list)
-    for address in endpoints.keys() & homes.keys():
-        slices[homes[address]].append(address)
+    for address in endpoints.keys() & slice_by_address.keys():
+        slices[slice_by_address[address]].append(address)
+
+    # New addresses go into the first slice that has room.
     names = (f"{prefix}{index}" for index in itertools.count())
     name = next(names)
-    for address in sorted(endpoints.keys() - homes.keys()):
+    for address in sorted(endpoints.keys() - slice_by_address.keys()):
         while len(slices[name]) >= MAX_ENDPOINTS:
             name = next(names)
         slices[name].append(address)
@@ -122,9 +129,11 @@ def _endpoint(service: Service, pod: Pod, address: str) -> JsonObject:
 def _notices(
     service: Service, present: Sequence[tuple[Pod, Link]], members: Sequence[tuple[Pod, Link]]
 ) -> Iterator[ServiceNotice]:
+    """Yield the warnings. ``present`` has all links of the selected pods, ``members`` those on the right network."""
     if not members and (others := sorted({link.definition or link.device_class for pod, link in present if pod.ready})):
-        found = f"no selected pod has a device of {service.network[:253]!r}; they have {', '.join(others[:5])}"
-        yield ServiceNotice("NetworkNotFound", f"{found}; correct the annotation {NETWORK}")
+        problem = f"no selected pod has a device of {service.network[:253]!r}; they have {', '.join(others[:5])}"
+        yield ServiceNotice("NetworkNotFound", f"{problem}; correct the annotation {NETWORK}")
+
     # One for all pods: a Deployment's pods would otherwise flood the namespace with events.
     if refused := [(pod.name, link.device_class, str(ip)) for pod, link in members for ip in link.refused]:
         name, device_class, address = min(refused)

@@ -1,4 +1,8 @@
-"""Link plugin that lets a node and its own macvlan or ipvlan pods reach each other."""
+"""Link plugin that lets a node and its own macvlan or ipvlan pods reach each other.
+
+The kernel passes no traffic between a NIC and the links on it. So the node gets such a link of its own, the "node
+link", and a route over it to each pod.
+"""
 
 from __future__ import annotations
 

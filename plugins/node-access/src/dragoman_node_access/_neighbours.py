@@ -1,4 +1,7 @@
-"""Permanent neighbour entries, which take the place of ARP and neighbour discovery. Raises ``OSError``."""
+"""Reads and writes permanent neighbour entries, with which a node and its pods find each other without ARP or NDP.
+
+The functions raise ``OSError``.
+"""
 
 from __future__ import annotations
 
@@ -13,8 +16,8 @@ _PERMANENT = 0x80
 
 def read(netlink: Netlink, index: int) -> dict[Ip, str]:
     """Return the MAC of each permanent neighbour of a link."""
-    entries = (each for each in netlink.neighbours(index) if each["state"] & _PERMANENT)
-    return {ip_address(each["dst"]): each.get("lladdr", "") for each in entries}
+    entries = (entry for entry in netlink.neighbours(index) if entry["state"] & _PERMANENT)
+    return {ip_address(entry["dst"]): entry.get("lladdr", "") for entry in entries}
 
 
 def add(netlink: Netlink, index: int, address: Ip, mac: str | None) -> None:

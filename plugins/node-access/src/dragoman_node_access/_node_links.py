@@ -1,7 +1,7 @@
-"""The node link: the node's own macvlan or ipvlan link on a parent, which all pods there share.
+"""Creates and removes node links. A node link is the node's own macvlan or ipvlan link on a parent.
 
-It has no address, and a route to each pod. A route's metric names the pod's link that needs it, so the kernel has the
-whole state. Methods raise ``OSError`` or ``DeviceError``.
+The node reaches all its pods on that parent through it. It has no address, and a route to each pod. A route's metric
+names the pod's link that needs it, so the kernel has the whole state. Methods raise ``OSError`` or ``DeviceError``.
 """
 
 from __future__ import annotations
@@ -59,6 +59,7 @@ class NodeLinks:
 
         created_links.ensure(_name(tag), tag, create)
         link = identity.require(netlink, identity.of_tag(tag), _name(tag))
+
         # IPv6 starts only now, or a node that forwards would join the routers' group and report that on the wire.
         netlink.set_link(link.index, flags=0, change=_MULTICAST)
         netlink.set_link(link.index, mtu=parent.mtu)
@@ -67,9 +68,11 @@ class NodeLinks:
         sysctl.write(proc, "ipv4", link.name, _IPV4)
         if (proc / "sys/net/ipv6/conf" / link.name).exists():
             sysctl.write(proc, "ipv6", link.name, _IPV6)
+
         netlink.set_link(link.index, up=True)
         # An ARP request would announce the node's address with this MAC. ipvlan clears the flag when it comes up.
         netlink.set_link(link.index, flags=_NOARP, change=_NOARP)
+
         self._exemptions.ensure(from_node(link.name))
         return link
 
@@ -91,6 +94,7 @@ class NodeLinks:
             created_links.remove(self._tag(parent))
             self.remove_unused_exemptions(netlink)
             return
+
         for route in routes:
             if not is_needed(route):
                 with suppress(ProcessLookupError):  # ESRCH: it went with its source address meanwhile

@@ -1,4 +1,8 @@
-"""Decide what a pod's addresses need, from the addresses and routes that the node has on their parent."""
+"""Decides which routes a node needs to reach a pod, from the addresses and routes that it has on the pod's parent.
+
+The routes lead over the node link, the node's own macvlan or ipvlan link on that parent. Where the administrator has
+set up such a link already, and it serves the pod, the plugin adds nothing.
+"""
 
 from __future__ import annotations
 
@@ -14,19 +18,19 @@ from dragoman_node_access._routes import Ip, NodeRoute
 # if_addr.h
 _TEMPORARY, _DEPRECATED, _TENTATIVE = 0x01, 0x20, 0x40
 _SCOPE_LINK = 253
-_STRICT = 1
+_STRICT = 1  # a value of rp_filter
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Access:
-    """The routes that one pod's link needs on the node, and the node's addresses that the pod must find.
-
-    ``problem`` says why there are none. Without it, none are needed, because the administrator's link serves the pod.
-    """
+    """What the node and one pod's link need to reach each other."""
 
     routes: frozenset[NodeRoute] = frozenset()
+    """The node's routes to the pod."""
     node_addresses: frozenset[Ip] = frozenset()
+    """The node's addresses that the pod must find."""
     problem: str = ""
+    """Why there are no routes. If this is empty too, none are needed: the administrator's link serves the pod."""
 
 
 class Parent:
@@ -39,8 +43,8 @@ class Parent:
         self._proc = proc
         # An expiring address serves as the source only if there is no other.
         usable = filter(_is_usable, netlink.addresses(link.index))
-        entries = sorted(usable, key=lambda each: each["flags"] & _DEPRECATED)
-        self.addresses = [ip_address(each.get("local") or each["address"]) for each in entries]
+        entries = sorted(usable, key=lambda entry: entry["flags"] & _DEPRECATED)
+        self.addresses = [ip_address(entry.get("local") or entry["address"]) for entry in entries]
 
     def carries(self, link: LinkInfo | None) -> bool:
         """Return whether a link of the node reaches the pods on this parent."""
@@ -54,38 +58,42 @@ class Parent:
         )
 
     def access(self, addresses: Sequence[Ip], routes: Sequence[NodeRoute], *, over: int | None, metric: int) -> Access:
-        """Return what these addresses need. ``routes`` cover them; those ``over`` the node link are left out.
+        """Return what a pod's addresses need. ``routes`` cover them; those ``over`` the node link are left out.
 
         An address gets a route in each table that would send its packets out of the parent. So the node's source
         routing keeps working, and a pod never attracts what the node sends elsewhere.
         """
         if not addresses:
             return Access(problem="the pod's link has no address")
+
         wanted, is_served = set[NodeRoute](), False
         for address in addresses:
-            best = _routes.best((each for each in routes if each.link != over or over is None), address)
+            best = _routes.best((route for route in routes if route.link != over or over is None), address)
             # A second way to the pod would make rp_filter drop what arrives on the administrator's link.
-            others = {each.link for each in best if each.link} - {self.link.index}
-            if any(self.carries(self._netlink.link_at(index)) for index in others):
+            other_links = {route.link for route in best if route.link} - {self.link.index}
+            if any(self.carries(self._netlink.link_at(index)) for index in other_links):
                 is_served = True
                 continue
             wanted |= {
-                NodeRoute(destination=ip_network(address), table=each.table, metric=metric, link=over, source=source)
-                for each in best
-                if each.link == self.link.index and (source := self._source(each))
+                NodeRoute(destination=ip_network(address), table=route.table, metric=metric, link=over, source=source)
+                for route in best
+                if route.link == self.link.index and (source := self._source(route))
             }
-        versions = {each.destination.version for each in wanted}
+
+        versions = {route.destination.version for route in wanted}
         if problem := self._problem(addresses, versions) if wanted or not is_served else "":
             return Access(problem=problem)
-        own = frozenset(each for each in self.addresses if each.version in versions)
-        return Access(routes=frozenset(wanted), node_addresses=own)
+        node_addresses = frozenset(address for address in self.addresses if address.version in versions)
+        return Access(routes=frozenset(wanted), node_addresses=node_addresses)
 
     def _source(self, route: NodeRoute) -> Ip | None:
         """Return the address from which the node reaches the other hosts of that route."""
-        own = [each for each in self.addresses if each.version == route.destination.version]
-        return min(own, key=lambda each: (each != route.source, each not in route.destination), default=None)
+        candidates = [address for address in self.addresses if address.version == route.destination.version]
+        # Prefer the route's own source, then an address within its destination.
+        return min(candidates, key=lambda ip: (ip != route.source, ip not in route.destination), default=None)
 
     def _problem(self, addresses: Sequence[Ip], versions: Collection[int]) -> str:
+        """Return why the node cannot reach a pod on this parent, or "". ``versions`` are those that got a route."""
         name = self.link.name
         if not self.link.up:
             return f"parent {name} is down"

@@ -1,4 +1,9 @@
-"""The hooks. The node sends to a pod through its node link, and the pod sends to that link's MAC."""
+"""The hooks of the link plugin that lets a node and its own macvlan or ipvlan pods reach each other.
+
+The node gets a link of the same kind on the pod's parent: the "node link". The node sends to a pod through that link,
+and the pod sends to that link's MAC. Both use permanent neighbour entries. The metric of each route is derived from the
+pod's link, which is how a later hook recognises the route.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +33,7 @@ from dragoman_node_access._routes import Ip, NodeRoute
 TYPE = "nodeAccess"
 
 _MODES = {"macvlan": "bridge", "ipvlan": "l2"}
+"""The mode that each manager's links must have."""
 _METRICS = range(1 << 16, 1 << 31)
 """Above the usual ones, so that a route which the administrator adds later wins."""
 
@@ -42,14 +48,18 @@ class NodeAccessParameters:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Host:
-    """The node's side of one parent. ``routes`` cover the pods' addresses, and ``own`` lead over the node link."""
+    """The node's side of one parent, as read from the kernel."""
 
     parent: Parent
     routes: Sequence[NodeRoute]
+    """The node's routes that cover the pods' addresses."""
     node_link: LinkInfo | None
     lacks_exemption: bool
+    """Whether the node could masquerade its connections over the node link."""
     own: Sequence[NodeRoute]
+    """The routes that lead over the node link."""
     neighbours: Mapping[Ip, str]
+    """The MAC of each permanent neighbour of the node link."""
 
     def access(self, link: Attachment) -> Access:
         over = self.node_link.index if self.node_link else None
@@ -60,12 +70,12 @@ class _Host:
         return {
             route.destination[0]
             for route in access.routes
-            if not any(each.metric < route.metric and each.destination == route.destination for each in self.own)
+            if not any(other.metric < route.metric and other.destination == route.destination for other in self.own)
         }
 
 
 class NodeAccess:
-    """Keeps no state. The plan has the index of the parent, which a pod cannot change."""
+    """The link plugin. It keeps no state. A link's plan has the index of the parent, which a pod cannot change."""
 
     def __init__(self, context: Context) -> None:
         self._proc = context.host.proc
@@ -76,6 +86,7 @@ class NodeAccess:
         """Refuse a link that a node link cannot reach."""
         if not request.parameters.enabled:
             return None
+
         mode, common = request.allocation.device.attributes.get("mode"), request.allocation.parameters
         if request.manager not in _MODES:
             problem = f"serves macvlan and ipvlan links, not those of manager {request.manager}"
@@ -89,17 +100,21 @@ class NodeAccess:
 
     @hookimpl
     def plan_link(self, request: AttachLink) -> dict[str, int]:
-        """Find the parent, and refuse one on which the node is not, before the link asks for a lease."""
+        """Find the parent, and refuse one on whose network the node is not, before the link asks for a lease."""
         link = request.link
         if not link.parameters.enabled:
             return {}
-        with step(f"find the parent of link {link.interface}"), Netlink() as netlink, open_link(link) as (_, found):
-            index = found and (found.lower_elsewhere[1] if found.lower_elsewhere else found.lower)
+
+        with step(f"find the parent of link {link.interface}"), Netlink() as netlink, open_link(link) as (_, pod_link):
+            index = pod_link and (pod_link.lower_elsewhere[1] if pod_link.lower_elsewhere else pod_link.lower)
             if not index or (lower := netlink.link_at(index)) is None:
                 raise DeviceError(f"link {link.interface} or its parent is missing")
+
+            # A parent needs no address if the node has routes over another link on it.
             parent = Parent(netlink, self._proc, lower, link.manager)
             if not parent.addresses and not any(
-                parent.carries(each) and _routes.over(netlink, each.index) for each in host_links(netlink)
+                parent.carries(host_link) and _routes.over(netlink, host_link.index)
+                for host_link in host_links(netlink)
             ):
                 raise DeviceError(parent.no_address())
         return {"parent": index}
@@ -110,21 +125,29 @@ class NodeAccess:
         link = request.link
         if not link.plan:
             return
-        with step(f"connect the node to link {link.interface}"), Netlink() as netlink, open_link(link) as (pod, found):
-            if found is None or (host := self._read(netlink, [link]).get(link.plan["parent"])) is None:
+
+        with (
+            step(f"connect the node to link {link.interface}"),
+            Netlink() as netlink,
+            open_link(link) as (pod, pod_link),
+        ):
+            if pod_link is None or (host := self._read(netlink, [link]).get(link.plan["parent"])) is None:
                 return  # Its manager reports a lost link.
+
             access = _guarded(host.access(link))
             if access.routes:
                 node_link = self._node_links.ensure(netlink, host.parent.link, link.manager)
                 for address in host.receivers(access):
-                    _neighbours.add(netlink, node_link.index, address, found.mac)
+                    _neighbours.add(netlink, node_link.index, address, pod_link.mac)
                 for address in access.node_addresses:
-                    _neighbours.add(pod, found.index, address, self._node_links.mac(host.parent.link, link.manager))
+                    _neighbours.add(pod, pod_link.index, address, self._node_links.mac(host.parent.link, link.manager))
                 for route in access.routes:
                     _node_links.add_route(netlink, node_link.index, route)
-            for address in self._outdated(link, host, access, _neighbours.read(pod, found.index)):
-                _neighbours.remove(pod, found.index, address)
+
+            for address in self._outdated(link, host, access, _neighbours.read(pod, pod_link.index)):
+                _neighbours.remove(pod, pod_link.index, address)
             self._release(netlink, link, keep=access)
+
         if access.problem:
             raise DeviceError(access.problem)
 
@@ -152,7 +175,7 @@ class NodeAccess:
             self._node_links.remove_unused_exemptions(netlink)
 
     def _read(self, netlink: Netlink, links: Sequence[Attachment]) -> dict[int, _Host]:
-        """Read each parent once, and the node's routes once for all."""
+        """Return the node's side of the links' parents, by index. Each is read once, and the routes once for all."""
         routes = _routes.covering(netlink, {ip for link in links for ip in _addresses(link)}) if links else []
         hosts = {}
         for index, kind in {link.plan["parent"]: link.manager for link in links}.items():
@@ -169,23 +192,27 @@ class NodeAccess:
         return hosts
 
     def _release(self, netlink: Netlink, link: Attachment, *, keep: Access) -> None:
+        """Remove the node's routes to a link, except those in ``keep``."""
         metric, kept = _metric(link), {(route.destination, route.table) for route in keep.routes}
         self._node_links.prune(
-            netlink, link.plan["parent"], lambda each: each.metric != metric or (each.destination, each.table) in kept
+            netlink,
+            link.plan["parent"],
+            lambda route: route.metric != metric or (route.destination, route.table) in kept,
         )
 
     def _outdated(self, link: Attachment, host: _Host, access: Access, neighbours: Mapping[Ip, str]) -> set[Ip]:
         """Return the pod's entries for addresses that the node no longer has. Those of the parameters stay."""
         mac = self._node_links.mac(host.parent.link, link.manager)
-        written = {ip_address(each.address) for each in link.record.allocation.parameters.neighbours}
+        written = {ip_address(neighbour.address) for neighbour in link.record.allocation.parameters.neighbours}
         return {address for address in neighbours if neighbours[address] == mac} - access.node_addresses - written
 
     def _difference(self, link: Attachment, host: _Host | None) -> str:
+        """Return the first thing that differs from what the link needs, or ""."""
         try:
-            with open_link(link) as (pod, found):
-                if host is None or found is None:
+            with open_link(link) as (pod, pod_link):
+                if host is None or pod_link is None:
                     return ""
-                return next(self._differences(link, host, found, _neighbours.read(pod, found.index)), "")
+                return next(self._differences(link, host, pod_link, _neighbours.read(pod, pod_link.index)), "")
         except (OSError, DeviceError) as error:
             return f"the pod's link cannot be read: {error}"
 
@@ -194,15 +221,17 @@ class NodeAccess:
         mac = self._node_links.mac(parent, link.manager)
         if access.problem:
             yield access.problem
+
         if access.routes and not (host.node_link and _node_links.is_ready(host.node_link, parent, mac)):
             yield f"the node's link to the pods on {parent.name} is missing or was changed"
         if access.routes and host.lacks_exemption:
             yield f"the node's link to the pods on {parent.name} is not exempt from the node's masquerade"
-        for route in access.routes ^ {each for each in host.own if each.metric == metric}:
+        for route in access.routes ^ {route for route in host.own if route.metric == metric}:
             yield f"the node's route to {route.destination[0]} is missing or outdated"
         for address in host.receivers(access):
             if host.neighbours.get(address) != found.mac:
                 yield f"the node's neighbour entry for {address} is missing or outdated"
+
         missing = {address for address in access.node_addresses if in_pod.get(address) != mac}
         for address in missing | self._outdated(link, host, access, in_pod):
             yield f"the pod's neighbour entry for {address} is missing or outdated"
@@ -217,10 +246,11 @@ def _guarded(access: Access) -> Access:
 
 
 def _addresses(link: Attachment) -> list[Ip]:
-    """Those that the agent has assigned. One that a pod adds by itself must not attract the node's traffic."""
-    addresses = (ip_interface(each).ip for each in link.addresses)
-    return [each for each in addresses if each.version == 4 or not each.is_link_local]
+    """Return those that the agent has assigned. One that a pod adds by itself must not attract the node's traffic."""
+    addresses = (ip_interface(cidr).ip for cidr in link.addresses)
+    return [address for address in addresses if address.version == 4 or not address.is_link_local]
 
 
 def _metric(link: Attachment) -> int:
+    """Return the metric that marks the node's routes to this link."""
     return _METRICS[int(link.id, 16) % len(_METRICS)]

@@ -1,4 +1,4 @@
-"""Read the node's routes to a few addresses. Raises ``OSError``."""
+"""Reads the node's routes to its pods' addresses from all routing tables. The functions raise ``OSError``."""
 
 from __future__ import annotations
 
@@ -20,12 +20,13 @@ _RTA_DST = 1
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeRoute:
-    """A route. ``link`` is the index of the link on which the destination is, and None if it lies behind a router."""
+    """A route of the node."""
 
     destination: IPv4Network | IPv6Network
     table: int
     metric: int
     link: int | None
+    """The index of the link on which the destination is, or None if it lies behind a router."""
     source: Ip | None
 
 
@@ -34,8 +35,8 @@ def covering(netlink: Netlink, addresses: Collection[Ip]) -> list[NodeRoute]:
 
     @cache
     def prefixes(family: int, length: int) -> set[bytes]:
-        own = (each for each in addresses if family_of(each) == family)
-        return {ip_network((each, length), strict=False).network_address.packed for each in own}
+        of_family = (address for address in addresses if family_of(address) == family)
+        return {ip_network((address, length), strict=False).network_address.packed for address in of_family}
 
     def covers(message: bytes) -> bool:  # A node may have too many routes to decode.
         return dict(nlattr.split(message, _ATTRIBUTES)).get(_RTA_DST) in prefixes(message[_FAMILY], message[_DST_LEN])
@@ -52,7 +53,7 @@ def over(netlink: Netlink, index: int) -> list[NodeRoute]:
 def best(routes: Iterable[NodeRoute], address: Ip) -> list[NodeRoute]:
     """Return the route to an address that each table prefers."""
     by_table: dict[int, NodeRoute] = {}
-    for route in sorted(routes, key=lambda each: (-each.destination.prefixlen, each.metric)):
+    for route in sorted(routes, key=lambda route: (-route.destination.prefixlen, route.metric)):
         if address in route.destination:
             by_table.setdefault(route.table, route)
     return list(by_table.values())

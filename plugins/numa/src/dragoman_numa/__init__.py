@@ -1,4 +1,9 @@
-"""Lets the kubelet take a pod's exclusive CPUs and memory from the NUMA node of its VFs."""
+"""Lets the kubelet take a pod's exclusive CPUs and memory from the NUMA node of its VFs.
+
+The kubelet's Topology Manager ignores the devices of claims, but follows those of device plugins. So for each listed
+resource, such as ``intel.com/fast``, this plugin serves a device plugin with placeholder devices, called tokens, on the
+NUMA node of the resource's real devices. A pod that has a limit of one token is aligned with that NUMA node.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,7 @@
-"""The device plugin for one resource's tokens.
+"""A gRPC server that offers the kubelet the tokens of one resource, through the device plugin API.
 
-Its socket is in the kubelet's ``plugins_registry``, where a restarted kubelet finds it by itself.
+A token is a placeholder device whose only purpose is its NUMA node: the kubelet takes a pod's CPUs from that node.
+The server's socket is in the kubelet's ``plugins_registry``, where a restarted kubelet finds it by itself.
 """
 
 from __future__ import annotations
@@ -20,24 +21,29 @@ from dragoman_hookspecs import DragomanError
 from dragoman_numa._proto import kubelet_pb2 as messages
 
 _COUNT: Final = 1000
-"""Claims count the devices, so tokens must never run out. The kubelet rejects a pod whose token has gone."""
+"""How many tokens a resource has.
+
+Claims count the devices, so tokens must never run out. The kubelet rejects a pod whose token has gone.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class Tokens:
-    """Without ``numa_node``, they let a pod start and leave the choice of its CPUs to the kubelet."""
+    """The tokens to offer for one resource."""
 
     numa_node: int | None
+    """The NUMA node of all tokens. With None, they let a pod start and leave the choice of its CPUs to the kubelet."""
 
 
 class DevicePlugin:
-    """Serves from its creation until ``close``. ``on_connect`` is called when the kubelet begins to watch.
+    """The device plugin for one resource's tokens. It serves from its creation until ``close``.
 
-    ``refusal`` is the kubelet's answer to a failed registration. Raises ``DragomanError``.
+    ``on_connect`` is called when the kubelet begins to watch. Raises ``DragomanError``.
     """
 
     def __init__(self, name: str, socket: Path, tokens: Tokens | None, on_connect: Callable[[], None]) -> None:
         self.refusal = ""
+        """The kubelet's answer to a failed registration."""
         self._name = name
         self._socket = socket
         self._tokens = tokens
@@ -45,6 +51,7 @@ class DevicePlugin:
         self._changed = threading.Condition()
         self._watchers = 0
         self._last_watched = time.monotonic()
+
         self._threads = ThreadPoolExecutor(max_workers=4, thread_name_prefix="numa")
         self._server = grpc.server(self._threads, self._services())
         try:
@@ -97,11 +104,13 @@ class DevicePlugin:
         return messages.Empty()
 
     def _list_and_watch(self, _request: bytes, call: grpc.ServicerContext) -> Iterator[bytes]:
+        """Send the list of tokens, and send it again after each change, until the call ends."""
         with self._changed:
             if not call.add_callback(self._watch_ended):
                 return
             self._watchers += 1
         self._on_connect()
+
         while call.is_active():
             sent = self._tokens
             yield _device_list(sent).SerializeToString()
@@ -124,7 +133,7 @@ def _unary(request_type: type[Message], answer: Callable[[Any], Message]) -> grp
 
 
 def _allocate(request: messages.Containers) -> Message:
-    """A token adds nothing to its container."""
+    """Answer the kubelet's ``Allocate``. A token adds nothing to its container."""
     return messages.Containers(containers=[messages.Empty() for _ in request.containers])
 
 

@@ -1,4 +1,7 @@
-"""Why a pod waits for a limit that its author may never have written, or runs far from its NICs."""
+"""Adds two causes to ``dragoman explain``: a pod waits for NUMA tokens, or its CPUs are far from its NICs.
+
+A token is an extended resource that aligns a pod with a NUMA node. The pod's author may never have written its limit.
+"""
 
 from __future__ import annotations
 
@@ -16,17 +19,21 @@ _ADVICE = (
 
 
 def missing_tokens(request: ExplainSubject) -> Iterator[Cause]:
-    """Yield each of a pod's tokens that its node lacks, or all nodes if it has none yet."""
+    """Yield a cause for each of a pod's tokens that its node lacks, or that all nodes lack if it has no node yet."""
     if not (tokens := tokens_of(request.subject)):
         return
-    own = request.subject["spec"].get("nodeName")
-    nodes = [each for each in request.nearby.list(NODES) or () if not own or each["metadata"]["name"] == own]
-    offers = [(each.get("status") or {}).get("allocatable") or {} for each in nodes]
-    if not any(offers):
+
+    node_name = request.subject["spec"].get("nodeName")
+    nodes = [
+        node for node in request.nearby.list(NODES) or () if not node_name or node["metadata"]["name"] == node_name
+    ]
+    allocatables = [(node.get("status") or {}).get("allocatable") or {} for node in nodes]
+    if not any(allocatables):
         return  # the nodes are unknown
+
     for token in sorted(tokens):
-        if all(str(each.get(token, 0)) == "0" for each in offers):
-            lack = f"node {own} does not offer" if own else "no node offers"
+        if all(str(allocatable.get(token, 0)) == "0" for allocatable in allocatables):
+            lack = f"node {node_name} does not offer" if node_name else "no node offers"
             yield Cause(text=f"{lack} {token}, the tokens that keep its CPUs on its NIC's NUMA node", advice=_ADVICE)
 
 
@@ -35,6 +42,7 @@ def misalignment(request: ExplainSubject) -> Iterator[Cause]:
     pod = request.subject
     if request.stuck or not request.claims or text_at(pod, "status", "phase") != "Running":
         return
+
     for event in request.nearby.list(EVENTS, pod["metadata"]["namespace"]) or ():
         is_about_pod = text_at(event, "involvedObject", "uid") == pod["metadata"].get("uid")
         if is_about_pod and event.get("reason") == "NumaMisaligned":

@@ -1,4 +1,4 @@
-"""What the plugin reads from ResourceSlices and pods."""
+"""Reads the NUMA nodes of devices from ResourceSlices, and the NUMA tokens (extended resources) that a pod asks for."""
 
 from __future__ import annotations
 
@@ -11,10 +11,12 @@ from dragoman_kit.networks import NUMA_TOKEN_PREFIX
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PublishedDevice:
-    """A device of a resource. One from a SriovNetworkNodePolicy has no ``prefix``, and matches any."""
+    """A device that belongs to a resource, such as ``intel.com/fast``."""
 
     prefix: str
+    """The part before the slash. A device from a SriovNetworkNodePolicy has none, and matches any."""
     resource_name: str
+    """The part after the slash."""
     numa_node: int | None
 
     def belongs_to(self, resource: str) -> bool:
@@ -25,23 +27,24 @@ class PublishedDevice:
 
 def devices_of(resource_slice: JsonObject) -> frozenset[PublishedDevice]:
     """Return the distinct devices that belong to a resource, whether they are free and healthy or not."""
-    spec, found = resource_slice["spec"], set()
+    spec, devices = resource_slice["spec"], set()
     for device in spec.get("devices") or ():
         published = device.get("basic", device).get("attributes") or {}  # v1beta1 has them under `basic`
         attributes = {key.removeprefix(f"{spec['driver']}/"): value for key, value in published.items()}
         if name := attributes.get("resourceName", {}).get("string"):
             prefix = attributes.get("resourcePrefix", {}).get("string", "")
             numa_node = attributes.get(NUMA_NODE, {}).get("int")
-            found.add(PublishedDevice(prefix=prefix, resource_name=name, numa_node=numa_node))
-    return frozenset(found)
+            devices.add(PublishedDevice(prefix=prefix, resource_name=name, numa_node=numa_node))
+    return frozenset(devices)
 
 
 def tokens_of(pod: JsonObject) -> set[str]:
     """Return the tokens for which a pod has a limit, or none once it has terminated."""
     if (pod.get("status") or {}).get("phase") in {"Succeeded", "Failed"}:
         return set()
-    spec, found = pod.get("spec") or {}, set[str]()
+
+    spec, tokens = pod.get("spec") or {}, set[str]()
     for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
         limits = (container.get("resources") or {}).get("limits") or ()
-        found.update(name for name in limits if name.startswith(NUMA_TOKEN_PREFIX))
-    return found
+        tokens.update(name for name in limits if name.startswith(NUMA_TOKEN_PREFIX))
+    return tokens

@@ -1,4 +1,8 @@
-"""Keeps a device plugin for each resource, whose tokens follow the node's ResourceSlices."""
+"""Runs a device plugin for each resource in the settings, and keeps its tokens on the NUMA node of its devices.
+
+Tokens are the placeholder devices by which the kubelet aligns a pod's CPUs. A thread reads the real devices from the
+node's ResourceSlices, starts and stops the device plugins, and replaces one to which the kubelet does not connect.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +24,11 @@ from dragoman_numa._settings import NumaSettings
 
 
 class Offers:
-    """Reconciles on a thread of its own. ``state_file`` has a line for each offered resource."""
+    """The node's device plugins, reconciled on a thread of its own.
+
+    ``state_file`` has a line for each offered resource, so that a restarted agent knows those that were removed from
+    the settings while pods still have their tokens.
+    """
 
     def __init__(self, context: Context, settings: NumaSettings, state_file: Path) -> None:
         self._context = context
@@ -39,7 +47,7 @@ class Offers:
         self._slices = self._slice_informer()
 
     def start(self) -> None:
-        """Remove the sockets of a killed agent, and begin."""
+        """Remove the sockets of a killed agent, and start to watch and reconcile."""
         for socket in self._registry.glob(f"{self._socket_prefix}*.sock"):
             socket.unlink(missing_ok=True)
         self._slices.start()
@@ -60,8 +68,8 @@ class Offers:
         self._wakeup.set()
 
     def _slice_informer(self) -> Informer[frozenset[PublishedDevice]]:
-        own = {"spec.nodeName": self._context.node_name, "spec.driver": self._context.driver_name}
-        paths = [api_path(path, fields=own) for path in collection_paths(RESOURCE_SLICES).values()]
+        own_slices = {"spec.nodeName": self._context.node_name, "spec.driver": self._context.driver_name}
+        paths = [api_path(path, fields=own_slices) for path in collection_paths(RESOURCE_SLICES).values()]
         return Informer(self._context.cluster, *paths, transform=devices_of, on_change=lambda *_: self._wakeup.set())
 
     def _run(self) -> None:
@@ -74,23 +82,28 @@ class Offers:
             self._wakeup.wait(self._settings.check_seconds)
 
     def _wanted(self) -> set[str]:
-        """A removed resource stays while pods have its tokens: the kubelet could not restart their containers."""
+        """Return the resources to offer.
+
+        A removed resource stays while pods have its tokens: the kubelet could not restart their containers.
+        """
         listed = set(self._settings.resources)
         if not (removed := (self._stored | self._plugins.keys()) - listed):
             return listed
+
         try:
             path = api_path("/api/v1/pods", fields={"spec.nodeName": self._context.node_name})
             in_use = {token for pod in self._context.cluster.list(path) for token in tokens_of(pod)}
         except DragomanError as error:
             self._context.logger.debug("removed resources keep their tokens, because the pods are unknown: %s", error)
             return listed | removed
-        return listed | {each for each in removed if numa_token(each) in in_use}
+        return listed | {resource for resource in removed if numa_token(resource) in in_use}
 
     def _reconcile(self, wanted: set[str]) -> None:
         if self._slices.error:
             self._context.logger.warning("cannot watch the node's ResourceSlices: %s", self._slices.error)
             self._slices = self._slice_informer()
             self._slices.start()
+
         self._store(wanted)
         for resource in self._plugins.keys() - wanted:
             self._plugins.pop(resource).close()
@@ -103,13 +116,14 @@ class Offers:
             if not resources:
                 self._state_file.unlink(missing_ok=True)
             elif resources != self._stored:
-                write_atomic(self._state_file, "".join(f"{each}\n" for each in sorted(resources)).encode())
+                write_atomic(self._state_file, "".join(f"{resource}\n" for resource in sorted(resources)).encode())
         except OSError as error:
             self._context.logger.warning("cannot write %s: %s", self._state_file, error.strerror)
         else:
             self._stored = resources
 
     def _offer(self, resource: str) -> None:
+        """Update a resource's device plugin. Create it if it is missing, or if the kubelet has stayed away from it."""
         if plugin := self._plugins.get(resource):
             if plugin.is_watched:
                 self._errors.pop(resource, None)
@@ -118,6 +132,7 @@ class Offers:
                 return
             self._errors[resource] = plugin.refusal or f"it has not connected to the socket in {self._registry}"
             self._plugins.pop(resource).close()
+
         # The kubelet never reconnects to a socket, and delays a name that has failed before.
         socket = self._registry / f"{self._socket_prefix}{secrets.token_hex(4)}.sock"
         try:
@@ -128,11 +143,11 @@ class Offers:
             self._plugins[resource] = plugin
 
     def _numa_nodes(self, resource: str) -> set[int | None]:
-        devices = (device for each in self._slices.snapshot().values() for device in each)
+        devices = (device for slice_devices in self._slices.snapshot().values() for device in slice_devices)
         return {device.numa_node for device in devices if device.belongs_to(resource)}
 
     def _tokens(self, resource: str) -> Tokens | None:
-        """There are none until the devices are known, so that no pod starts before its NUMA node is."""
+        """Return a resource's tokens. None until the devices are known, so no pod starts before its NUMA node is."""
         if not (nodes := self._numa_nodes(resource)):
             return None
         return Tokens(nodes.pop() if len(nodes) == 1 else None)
@@ -146,7 +161,7 @@ class Offers:
                     advice="it is retried; check that the kubelet runs, and read its log",
                 )
             if len(nodes := self._numa_nodes(resource)) > 1:
-                names = ", ".join(sorted("unknown" if each is None else str(each) for each in nodes))
+                names = ", ".join(sorted("unknown" if node is None else str(node) for node in nodes))
                 yield Problem(
                     reason="ResourceSpansNumaNodes",
                     message=f"pods with {resource} are not aligned, because its devices are on the NUMA nodes {names}",
@@ -155,10 +170,10 @@ class Offers:
 
 
 def _read_resources(path: Path) -> set[str]:
-    """Damaged lines are left out."""
-    found = set()
+    """Return the resources in the state file. Damaged lines are left out."""
+    resources = set()
     for line in path.read_text(errors="replace").splitlines() if path.exists() else ():
         with suppress(ValueError):
-            numa_token(line)
-            found.add(line)
-    return found
+            numa_token(line)  # raises for a line that names no resource
+            resources.add(line)
+    return resources

@@ -1,4 +1,7 @@
-"""The hooks. Every command imports this module, so the others are imported on use."""
+"""The hooks of the NUMA plugin: a service in the agent that offers the kubelet NUMA tokens, and causes for ``explain``.
+
+Every command imports this module, so the others are imported on use.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class NumaService:
-    """Has no thread, socket or watch until a resource is listed."""
+    """Offers the tokens of the listed resources. It has no thread, socket or watch until a resource is listed."""
 
     def __init__(self, context: Context, settings: NumaSettings) -> None:
         self._context = context

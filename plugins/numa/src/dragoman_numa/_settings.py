@@ -1,4 +1,4 @@
-"""The section ``pluginConfigs.numa``."""
+"""The settings of the NUMA plugin, in the section ``pluginConfigs.numa``."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Pool usage: the command ``dragoman pools``, and the controller for ResourcePoolStatusRequests.
+"""Shows how many devices are free in each DRA pool: through ``dragoman pools``, and ResourcePoolStatusRequests.
 
 This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """
@@ -34,7 +34,7 @@ class PoolStatusSettings:
 
 
 class PoolCommands:
-    """Adds the command."""
+    """Adds the command ``dragoman pools``."""
 
     def __init__(self, context: Context, settings: NoSettings) -> None:
         pass

@@ -1,4 +1,7 @@
-"""What is free on the shared devices that have no taint. Kubernetes' summary also counts those that have one."""
+"""Counts what is free on the shared devices that have no taint, for the column SHARES of ``dragoman pools``.
+
+Kubernetes' own summary also counts the devices that have a taint.
+"""
 
 from __future__ import annotations
 
@@ -18,13 +21,15 @@ from dragoman_pool_status.objects import Objects
 
 def usable_shares(objects: Objects, statuses: Sequence[PoolStatus]) -> dict[PoolKey, ShareableSummary | None]:
     """Return the summary of each pool that has shared and tainted devices, or None if no shared one is left."""
-    shared = [(each.driver, each.pool_name) for each in statuses if each.shareable_summary]
+    shared = [(status.driver, status.pool_name) for status in statuses if status.shareable_summary]
     if not shared:
         return {}
+
     pools = gather(objects.slices, None, None)
     selectors = effective_selectors(objects.rules) if objects.features.on("DRADeviceTaintRules") else []
     tainted = {(key, name) for key in shared for name in unavailable_names(pools[key], selectors)}
     affected = {key for key, _ in tainted}
+
     used = usage(objects.claims, affected, without=tainted)
     either_spelling = objects.features.since("1.38")
     return {
@@ -34,8 +39,9 @@ def usable_shares(objects: Objects, statuses: Sequence[PoolStatus]) -> dict[Pool
 
 
 def _without(pool: PoolSlices, devices: Container[tuple[PoolKey, str]]) -> PoolSlices:
+    """Return a copy of a pool without these devices."""
     key, slices = (pool.driver, pool.name), []
     for part in pool.slices:
-        kept = [each for each in part.spec.devices or () if (key, each.name) not in devices]
+        kept = [device for device in part.spec.devices or () if (key, device.name) not in devices]
         slices.append(msgspec.structs.replace(part, spec=msgspec.structs.replace(part.spec, devices=kept)))
     return replace(pool, slices=slices)

@@ -1,4 +1,4 @@
-"""The options of ``dragoman pools``."""
+"""Defines the command ``dragoman pools`` and its options. The module ``show`` does the work."""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Answers and deletes ResourcePoolStatusRequests."""
+"""The controller that answers ResourcePoolStatusRequests, deletes expired ones, and exports the pools as metrics.
+
+A user creates such a request to learn how many devices are free in a driver's pools. The controller computes the answer
+from its caches of slices, claims and taint rules, and writes it into the request's status once. A request about an
+incomplete pool waits until that driver's slices change.
+"""
 
 from __future__ import annotations
 
@@ -29,15 +34,17 @@ from dragoman_pool_status.responder import Snapshot, expiry
 
 _T = TypeVar("_T")
 _DISCOVERY_SECONDS: Final = 60.0
-"""Between checks for a kind that is not served; its CRD or feature gate may appear later."""
+"""The time between checks for a kind that is not served; its CRD or feature gate may appear later."""
 _VERSION_SECONDS: Final = 60.0
-"""Between reads of the server's version: the controller keeps running while the cluster is upgraded."""
+"""The time between reads of the server's version: the controller keeps running while the cluster is upgraded."""
 _BATCH_SECONDS: Final = 1.0
-"""Over which changes of slices are gathered before a request about an incomplete pool is tried again."""
+"""How long changes of slices are gathered before a request about an incomplete pool is tried again."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Key:
+    """A request in the work queue."""
+
     kind: RequestKind
     name: str
 
@@ -61,6 +68,7 @@ class PoolStatusController:
         self._queue = WorkQueue(self._reconcile, logger, workers=2)
         self._version_queue = WorkQueue(self._refresh_version, logger, workers=1)
         self._features: Features | None = None
+
         self._slices = Informer(cluster, SLICES, transform=self._read_slice, on_change=self._slice_changed)
         self._claims = Informer(cluster, CLAIMS, transform=partial(self._read, LeanClaim))
         self._rules = Informer(
@@ -73,8 +81,9 @@ class PoolStatusController:
         )
         self._requests = {kind: self._request_informer(kind) for kind in (BUILT_IN, OWN)}
         self._informers: Sequence[Informer[Any]] = (self._rules, *self._requests.values(), self._slices, self._claims)
+
         self._first_seen: dict[_Key, tuple[str, float]] = {}
-        """UID and time."""
+        """The UID of each unanswered request, and when the controller first saw it."""
         self._waiting: dict[_Key, str] = {}
         """The driver of each request that may be waiting for a complete pool."""
         self._counting = threading.Lock()
@@ -93,7 +102,7 @@ class PoolStatusController:
 
     def unready(self) -> str:
         """Return which collections are not listed yet, or "" once all are. Thread-safe."""
-        unread = [each.paths[0] for each in self._informers if not (each.synced or each.refusal)]
+        unread = [informer.paths[0] for informer in self._informers if not (informer.synced or informer.refusal)]
         if not unread and self._features is None:
             unread = ["/version"]
         return f"it still reads {', '.join(unread)}" if unread else ""
@@ -111,7 +120,7 @@ class PoolStatusController:
         )
 
     def _warn_without_requests(self) -> None:
-        if all(each.refusal for each in self._requests.values()):
+        if all(informer.refusal for informer in self._requests.values()):
             self._logger.warning(
                 "the cluster serves no ResourcePoolStatusRequest, so there are only metrics: "
                 "apply the CRD of resource.dragoman.dev (deploy/crds), it is looked for every minute"
@@ -121,18 +130,18 @@ class PoolStatusController:
         try:
             return read(body, kind)
         except msgspec.ValidationError as error:
-            what = kind.__name__.replace("Lean", "Resource")
-            self._logger.warning("%s %s is left out, it cannot be read: %s", what, body["metadata"]["name"], error)
+            kind_name = kind.__name__.replace("Lean", "Resource")
+            self._logger.warning("%s %s is left out, it cannot be read: %s", kind_name, body["metadata"]["name"], error)
             return None
 
     def _read_slice(self, body: JsonObject) -> LeanSlice | None:
-        found = self._read(LeanSlice, body)
-        if found and found.spec.devices:
-            found.spec.devices[:] = map(_compact, found.spec.devices)
-        return found
+        resource_slice = self._read(LeanSlice, body)
+        if resource_slice and resource_slice.spec.devices:
+            resource_slice.spec.devices[:] = map(_compact, resource_slice.spec.devices)
+        return resource_slice
 
     def _slice_changed(self, _name: str, old: LeanSlice | None, new: LeanSlice | None) -> None:
-        drivers = {each.spec.driver for each in (old, new) if each is not None}
+        drivers = {version.spec.driver for version in (old, new) if version is not None}
         for key, driver in self._waiting.copy().items():
             if driver in drivers:
                 self._queue.add(key, after=_BATCH_SECONDS)
@@ -150,11 +159,13 @@ class PoolStatusController:
         )
 
     def _reconcile(self, key: _Key) -> None:
+        """Delete a request that has expired, or answer one that has no status yet."""
         requests, now = self._requests[key.kind], self._clock()
         self._waiting.pop(key, None)
         if (body := requests.get(key.name)) is None or requests.refusal:
             self._first_seen.pop(key, None)
             return
+
         uid, expires = body["metadata"].get("uid", ""), expiry(key.kind, body, self._grace)
         if now >= expires:
             self._cluster.delete(key.kind.of(key.name), uid=uid)
@@ -162,6 +173,8 @@ class PoolStatusController:
         self._queue.add(key, after=expires - now)
         if body.get("status") is not None:
             return
+
+        # A request of the built-in kind is left to the cluster's own controller for the grace period.
         if key not in self._first_seen or self._first_seen[key][0] != uid:
             self._first_seen[key] = uid, now
         if not key.kind.own and (remaining := self._first_seen[key][1] + self._grace - now) > 0:
@@ -177,6 +190,7 @@ class PoolStatusController:
         except PoolIncomplete:
             return
         del self._waiting[key]
+
         try:
             # The resourceVersion in the body keeps another answer from being overwritten.
             self._cluster.update(f"{key.kind.of(key.name)}/status", {**body, "status": status})
@@ -208,5 +222,5 @@ def _compact(device: LeanDevice) -> LeanDevice:
 
 @lru_cache(maxsize=1024)
 def _shared(text: bytes) -> msgspec.Raw:
-    """Most nodes have the same devices, so one copy serves them all."""
+    """Return one object for equal texts. Most nodes have the same devices, so one copy serves them all."""
     return msgspec.Raw(text)

@@ -1,4 +1,4 @@
-"""Pools as gauges, in the text format of Prometheus (0.0.4)."""
+"""Renders the status of DRA pools and the controller's counters as Prometheus text (format 0.0.4)."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from dragoman_allocator.objects import PoolStatus
 from dragoman_allocator.quantity import parse
 
 _Sample: TypeAlias = tuple[str, Mapping[str, str], float]
+"""A metric's name, its labels and its value."""
 
 _HELP: Final = {
     "dragoman_pool_complete": "Whether all slices of the pool's newest generation exist",
@@ -40,11 +41,13 @@ def exposition(pools: Iterable[PoolStatus]) -> str:
 
 def counters(processed: Mapping[str, int], errors: Mapping[str, int]) -> str:
     """Return the counters of requests by driver."""
-    named = (
+    metrics = (
         ("dragoman_pool_status_requests_processed_total", processed),
         ("dragoman_pool_status_request_errors_total", errors),
     )
-    return _text([(name, {"driver": driver}, of[driver]) for name, of in named for driver in sorted(of)], "counter")
+    return _text(
+        [(name, {"driver": driver}, counts[driver]) for name, counts in metrics for driver in sorted(counts)], "counter"
+    )
 
 
 def _samples(pool: PoolStatus) -> Iterator[_Sample]:
@@ -59,10 +62,11 @@ def _samples(pool: PoolStatus) -> Iterator[_Sample]:
     yield "dragoman_pool_complete", labels, pool.total_devices is not None
     yield "dragoman_pool_valid", labels, pool.validation_error is None
     yield from ((name, labels, count) for name, count in counts.items() if count is not None)
+
     for partition in pool.partition_summary or ():
-        of = {**labels, "attribute": partition.attribute, "type": partition.type}
-        yield "dragoman_pool_partitions", of, partition.total
-        yield "dragoman_pool_partitions_allocatable", of, partition.allocatable
+        partition_labels = {**labels, "attribute": partition.attribute, "type": partition.type}
+        yield "dragoman_pool_partitions", partition_labels, partition.total
+        yield "dragoman_pool_partitions_allocatable", partition_labels, partition.allocatable
     yield from _shareable(pool, labels)
 
 
@@ -73,14 +77,16 @@ def _shareable(pool: PoolStatus, labels: Mapping[str, str]) -> Iterator[_Sample]
     yield "dragoman_pool_shareable_devices_unused", labels, summary.fully_available_devices
     yield "dragoman_pool_shareable_devices_used", labels, summary.partially_available_devices
     for capacity in summary.capacity or ():
-        of = {**labels, "capacity": capacity.name}
-        yield "dragoman_pool_shareable_capacity", of, parse(capacity.total).nanos / 10**9
-        yield "dragoman_pool_shareable_capacity_consumed", of, parse(capacity.consumed).nanos / 10**9
-        yield "dragoman_pool_shareable_capacity_available", of, parse(capacity.available).nanos / 10**9
+        capacity_labels = {**labels, "capacity": capacity.name}
+        yield "dragoman_pool_shareable_capacity", capacity_labels, parse(capacity.total).nanos / 10**9
+        yield "dragoman_pool_shareable_capacity_consumed", capacity_labels, parse(capacity.consumed).nanos / 10**9
+        yield "dragoman_pool_shareable_capacity_available", capacity_labels, parse(capacity.available).nanos / 10**9
 
 
 @dataclass(frozen=True, slots=True)
 class _Collector:
+    """Hands samples of one metric type to Prometheus's client."""
+
     samples: Iterable[_Sample]
     type: str
 

@@ -1,4 +1,4 @@
-"""API paths of the objects that the plugin reads and writes."""
+"""The API paths of what the pool status controller reads and writes: slices, claims, taint rules and requests."""
 
 from __future__ import annotations
 
@@ -17,10 +17,12 @@ RULES: Final = tuple(collection_paths(TAINT_RULES).values())
 
 @dataclass(frozen=True, slots=True)
 class RequestKind:
-    """A kind of request: its collection, and whether only this controller answers it."""
+    """One of the two kinds of ResourcePoolStatusRequest: Kubernetes' own, or Dragoman's CRD."""
 
     path: str
+    """The path of its collection."""
     own: bool
+    """Whether only this controller answers it."""
 
     def of(self, name: str) -> str:
         """Return the path of one object."""

@@ -1,4 +1,4 @@
-"""Read a cluster's slices, claims and taint rules page by page, to bound memory."""
+"""Reads a cluster's slices, claims and taint rules for ``dragoman pools``, page by page to bound memory."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class UnreadableList(DragomanError):
 
 
 def read(cluster: Cluster, *, holders: bool) -> Objects:
-    """Read a cluster, with full claims if holders are wanted. Raises ``DragomanError``."""
+    """Read a cluster. To list the ``holders`` of devices, read full claims and their pods. Raises ``DragomanError``."""
     reader = ClusterReader(cluster)
     objects = Objects(
         slices=everything(reader, kinds.RESOURCE_SLICES, LeanSlice),

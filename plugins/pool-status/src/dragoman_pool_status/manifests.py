@@ -1,4 +1,4 @@
-"""Slices, claims and rules from files and folders of YAML and JSON."""
+"""Reads slices, claims and taint rules for ``dragoman pools -f``, from files and folders of YAML and JSON."""
 
 from __future__ import annotations
 
@@ -26,22 +26,24 @@ KINDS: Final = ("DeviceTaintRule", "ResourceClaim", "ResourceSlice")
 
 def read(files: Sequence[Path], *, holders: bool = False) -> Objects:
     """Read the files; Nodes show the release. Raises ``Unreadable``, also if they hold no relevant object."""
-    objects, seen = Objects(), set()
-    found = manifests.unique(manifests.read(files, KINDS))
-    for each in found:
-        seen.add(str(each.body.get("kind", "documents without a kind")))
+    objects, seen_kinds = Objects(), set()
+    documents = manifests.unique(manifests.read(files, KINDS))
+    for document in documents:
+        seen_kinds.add(str(document.body.get("kind", "documents without a kind")))
         try:
-            _add(each.body, objects)
-            if holders and (each.body.get("apiVersion"), each.body.get("kind")) == ("v1", "Pod"):
-                objects.add_pod(decode(Pod, each.body))
+            _add(document.body, objects)
+            if holders and (document.body.get("apiVersion"), document.body.get("kind")) == ("v1", "Pod"):
+                objects.add_pod(decode(Pod, document.body))
         except InvalidInput as error:
-            raise Unreadable(f"{each.source}: {manifests.title(each.body)}: {error}") from error
+            raise Unreadable(f"{document.source}: {manifests.title(document.body)}: {error}") from error
+
     if not (objects.slices or objects.claims or objects.rules):
-        raise manifests.none_of(files, KINDS, seen)
-    used = (*KINDS, "Node", "Pod") if holders else (*KINDS, "Node")
-    manifests.note_unused(each for each in found if each.body.get("kind") not in used)
+        raise manifests.none_of(files, KINDS, seen_kinds)
+    used_kinds = (*KINDS, "Node", "Pod") if holders else (*KINDS, "Node")
+    manifests.note_unused(document for document in documents if document.body.get("kind") not in used_kinds)
+
     objects.pod_namespaces = {namespace for namespace, _ in objects.pods}
-    objects.features = Features.of_release(newest_release(kubelet_version(each.body) for each in found))
+    objects.features = Features.of_release(newest_release(kubelet_version(document.body) for document in documents))
     return objects
 
 

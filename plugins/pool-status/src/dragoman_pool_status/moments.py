@@ -1,4 +1,4 @@
-"""The released names of ``dragoman_kit.timestamps``."""
+"""Parses and formats API timestamps, under the names of earlier releases. New code uses ``dragoman_kit.timestamps``."""
 
 from __future__ import annotations
 

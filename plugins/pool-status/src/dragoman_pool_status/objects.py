@@ -1,4 +1,4 @@
-"""The objects read from a cluster or from manifests."""
+"""The input of ``dragoman pools``: the Kubernetes objects that it has read from a cluster or from manifests."""
 
 from __future__ import annotations
 
@@ -12,10 +12,11 @@ from dragoman_allocator.pool_status.consumers import ConsumerState, consumer_sta
 
 @dataclass(slots=True)
 class Objects:
-    """Claims are fully decoded only if holders are wanted."""
+    """The objects from which pools are counted. A lean object has only the fields that counting needs."""
 
     slices: list[LeanSlice] = field(default_factory=list)
     whole_claims: list[ResourceClaim] = field(default_factory=list)
+    """Fully decoded claims. From a cluster, they are read only if the holders of devices are wanted."""
     lean_claims: list[LeanClaim] = field(default_factory=list)
     rules: list[DeviceTaintRule] = field(default_factory=list)
     pods: dict[tuple[str, str], Pod] = field(default_factory=dict)
@@ -28,9 +29,9 @@ class Objects:
         """Return the state of each ``pods/NAME`` that the claim is reserved for and that is known not to be active."""
         namespace = claim.metadata.namespace or "default"
         states = {
-            f"pods/{each.name}": consumer_state(each, self.pods.get((namespace, each.name)))
-            for each in claim.status.reserved_for or ()
-            if each.resource == "pods" and namespace in self.pod_namespaces
+            f"pods/{consumer.name}": consumer_state(consumer, self.pods.get((namespace, consumer.name)))
+            for consumer in claim.status.reserved_for or ()
+            if consumer.resource == "pods" and namespace in self.pod_namespaces
         }
         return {name: state.value for name, state in states.items() if state is not ConsumerState.ACTIVE}
 

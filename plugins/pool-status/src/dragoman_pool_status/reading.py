@@ -1,4 +1,4 @@
-"""Decode plain JSON into the plugin's structs."""
+"""Decodes a Kubernetes object's JSON into one of the allocator's structs, from which pools are counted."""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
-"""When a request is answered and deleted, by the rules of resourcepoolstatusrequest-controller (KEP-5677, as of 1.37).
+"""Computes the answer to a ResourcePoolStatusRequest, and the time at which to delete the request.
 
-A request is answered once. Answered requests are deleted after an hour, pending ones after a day. For the built-in
-kind, the cluster's own controller gets its turn first.
+The rules are those of Kubernetes' resourcepoolstatusrequest-controller (KEP-5677, as of 1.37). A request is answered
+once. Answered requests are deleted after an hour, pending ones after a day. For the built-in kind, the cluster's own
+controller gets its turn first.
 """
 
 from __future__ import annotations
@@ -66,7 +67,11 @@ class Snapshot:
 def expiry(kind: RequestKind, body: JsonObject, grace: float) -> float:
     """Return when to delete a request, in seconds since the epoch; infinity if its times are unreadable."""
     status: JsonObject | None = body.get("status")
-    final = [each for each in (status or {}).get("conditions") or () if each.get("type") in ("Complete", "Failed")]
+    final = [
+        condition
+        for condition in (status or {}).get("conditions") or ()
+        if condition.get("type") in ("Complete", "Failed")
+    ]
     since = parse_time(final[0].get("lastTransitionTime") if final else body["metadata"].get("creationTimestamp"))
     if since is None:
         return math.inf

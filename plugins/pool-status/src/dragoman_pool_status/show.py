@@ -1,4 +1,8 @@
-"""What ``dragoman pools`` shows, from a cluster or from manifests."""
+"""Computes the report of ``dragoman pools`` from a cluster or from manifests, and renders it as a table, JSON or YAML.
+
+It counts the devices of each DRA pool. With ``--holders`` it also lists the claims that hold devices, and when a taint
+will evict their pods.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,7 @@ from dragoman_pool_status._usable_shares import usable_shares
 from dragoman_pool_status.objects import Objects
 
 Evictions: TypeAlias = Mapping[tuple[str, str, str, str], Cause]
-"""By claim (``namespace/name``), driver, pool and device."""
+"""The taint that evicts first, by claim (``namespace/name``), driver, pool and device."""
 
 
 class NoEvictions(DragomanError):
@@ -50,24 +54,27 @@ class Question:
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """Pools sorted by driver and name, with holders and evictions if requested.
-
-    ``note`` explains an empty result. ``stale`` maps a claim to the states of its inactive pods.
-    ``usable`` has the table's shares for the pools with tainted devices.
-    """
+    """What ``dragoman pools`` prints."""
 
     pools: Sequence[PoolStatus]
+    """Sorted by driver and name."""
     holders: Sequence[Sequence[Holder]] | None
+    """The holders of each pool's devices, in the same order; None unless they were requested."""
     evictions: Evictions = field(default_factory=dict)
     note: str = ""
+    """Explains an empty result."""
     stale: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    """The states of each claim's inactive pods."""
     usable: Mapping[PoolKey, ShareableSummary | None] = field(default_factory=dict)
+    """The table's shares for the pools with tainted devices."""
 
     def json(self) -> str:
         """Return the pools in the form of a request's ``status.pools``, with ``holders`` if requested."""
         pools = [msgspec.to_builtins(pool) for pool in self.pools]
-        for pool, held in zip(pools, self.holders or (), strict=bool(self.holders)):
-            pool["holders"] = [_holder(each) | self._eviction(pool, each) | self._pod_states(each) for each in held]
+        for pool, pool_holders in zip(pools, self.holders or (), strict=bool(self.holders)):
+            pool["holders"] = [
+                _holder(held) | self._eviction(pool, held) | self._pod_states(held) for held in pool_holders
+            ]
         return msgspec.json.format(msgspec.json.encode(pools)).decode()
 
     def yaml(self) -> str:
@@ -77,12 +84,13 @@ class Report:
     def table(self) -> str:
         """Return a table of pools, followed by one of holders."""
         columns = ("driver", "pool", "node", "devices", "allocated", "available", "unavailable", "partitions", "shares")
-        shares = [self.usable.get((each.driver, each.pool_name), each.shareable_summary) for each in self.pools]
+        shares = [self.usable.get((pool.driver, pool.pool_name), pool.shareable_summary) for pool in self.pools]
         lines = list(table((*columns, "fault"), map(_row, self.pools, shares), omit_empty=True))
         if any(map(_has_shared_room, shares)):
             lines += ["", "AVAILABLE counts only unused devices. Shared devices still have room: see SHARES."]
         if self.holders is None:
             return "\n".join(lines)
+
         rows = [
             (
                 pool.driver,
@@ -93,8 +101,8 @@ class Report:
                 *_details(held, self.stale.get(held.claim, {})),
                 self._eviction_cell(pool, held),
             )
-            for pool, of in zip(self.pools, self.holders, strict=True)
-            for held in of
+            for pool, pool_holders in zip(self.pools, self.holders, strict=True)
+            for held in pool_holders
         ]
         header = ("driver", "pool", "device", "claim", "request", "for", "share", "consumed", "admin", "evicted")
         return "\n".join([*lines, "", *table(header, rows, omit_empty=True)])
@@ -123,20 +131,26 @@ def report(question: Question, connect: Connect) -> Report:
     if not pools:
         drivers = {part.spec.driver for part in objects.slices}
         return Report((), () if question.holders else None, note=_note(question, drivers))
+
     usable = usable_shares(objects, pools)
     if not question.holders:
         return Report(pools, None, usable=usable)
-    held = holders(objects.whole_claims)
+
+    holders_by_pool = holders(objects.whole_claims)
     try:
         evictions = _evictions(objects)
     except InvalidInput as error:
         raise NoEvictions(f"the evictions cannot be described: {error}") from error
     stale = {
-        f"{each.metadata.namespace}/{each.metadata.name}": objects.stale_consumers(each)
-        for each in objects.whole_claims
+        f"{claim.metadata.namespace}/{claim.metadata.name}": objects.stale_consumers(claim)
+        for claim in objects.whole_claims
     }
     return Report(
-        pools, [held.get((pool.driver, pool.pool_name), []) for pool in pools], evictions, stale=stale, usable=usable
+        pools,
+        [holders_by_pool.get((pool.driver, pool.pool_name), []) for pool in pools],
+        evictions,
+        stale=stale,
+        usable=usable,
     )
 
 
@@ -166,16 +180,17 @@ def _taint(cause: Cause) -> str:
 def _objects(question: Question, connect: Connect) -> Objects:
     if question.files:
         return manifests.read(question.files, holders=question.holders)
-    given = question.kubeconfig, question.context, question.request_timeout
-    with or_files(lambda: connect(*given)) as cluster:
+    connection_options = question.kubeconfig, question.context, question.request_timeout
+    with or_files(lambda: connect(*connection_options)) as cluster:
         return live.read(cluster, holders=question.holders)
 
 
 def _note(question: Question, drivers: Collection[str]) -> str:
-    which = f" {question.pool}" if question.pool else ""
-    of = f" of driver {question.driver}" if question.driver else ""
-    there = f"pools of {', '.join(sorted(drivers))}" if drivers else "no ResourceSlices at all"
-    return printable(f"there is no pool{which}{of}; there are {there}")
+    """Return why no pool matches, with the drivers that have pools."""
+    named = f" {question.pool}" if question.pool else ""
+    of_driver = f" of driver {question.driver}" if question.driver else ""
+    existing = f"pools of {', '.join(sorted(drivers))}" if drivers else "no ResourceSlices at all"
+    return printable(f"there is no pool{named}{of_driver}; there are {existing}")
 
 
 def _row(pool: PoolStatus, usable: ShareableSummary | None) -> Sequence[Any]:
@@ -192,21 +207,26 @@ def _row(pool: PoolStatus, usable: ShareableSummary | None) -> Sequence[Any]:
 
 
 def _partitions(pool: PoolStatus) -> str:
-    return ", ".join(f"{each.type} {each.allocatable}/{each.total}" for each in pool.partition_summary or ())
+    return ", ".join(
+        f"{partition.type} {partition.allocatable}/{partition.total}" for partition in pool.partition_summary or ()
+    )
 
 
 def _has_shared_room(shared: ShareableSummary | None) -> bool:
     """Return whether a shared device counts as allocated, although no capacity of the pool has run out."""
     if shared is None or not shared.partially_available_devices:
         return False
-    return all(each.available != "0" for each in shared.capacity or ())
+    return all(capacity.available != "0" for capacity in shared.capacity or ())
 
 
 def _shares(pool: PoolStatus, usable: ShareableSummary | None) -> str:
     cells = []
     if usable:
         cells.append(f"unused {usable.fully_available_devices}/{_shared_devices(usable)}")
-        cells += [f"{each.name} {ratio_text(each.available, each.total)} free" for each in usable.capacity or ()]
+        cells += [
+            f"{capacity.name} {ratio_text(capacity.available, capacity.total)} free"
+            for capacity in usable.capacity or ()
+        ]
     if tainted := _shared_devices(pool.shareable_summary) - _shared_devices(usable):
         cells.append(f"{tainted} tainted not counted")
     return ", ".join(cells)
@@ -217,13 +237,15 @@ def _shared_devices(shared: ShareableSummary | None) -> int:
 
 
 def _details(held: Holder, states: Mapping[str, str]) -> Sequence[str]:
+    """Return a holder's cells for the columns FOR, SHARE, CONSUMED and ADMIN."""
     consumed = ", ".join(f"{name} {amount}" for name, amount in sorted(held.consumed_capacity.items()))
     users = [f"{name} ({states[name]})" if name in states else name for name in held.reserved_for]
     return ", ".join(users), held.share_id or "", consumed, "yes" if held.admin_access else ""
 
 
 def _holder(held: Holder) -> dict[str, Any]:
-    return {re.sub(r"_(\w)", lambda found: found[1].upper(), key): value for key, value in _members(held)}
+    """Return a holder as a JSON object with camelCase keys."""
+    return {re.sub(r"_(\w)", lambda match: match[1].upper(), key): value for key, value in _members(held)}
 
 
 def _members(held: Holder) -> Iterable[tuple[str, Any]]:

@@ -1,4 +1,4 @@
-"""The released form of ``dragoman_kit.commands.terminal.table``."""
+"""Renders a text table, under the name of earlier releases. New code uses ``dragoman_kit.commands.terminal.table``."""
 
 from __future__ import annotations
 
