@@ -137,10 +137,11 @@ class Reconciler:
         state, now = self._state, format_time(time.time())
         state.update(self._nodes.snapshot(), self._configs.snapshot(), self._node_configs.snapshot())
         plan, previous = state.plan(), self._writes
-        self._writes = {
-            node: _Write(state.node_configs.get(node), *((config.name, config.settings) if config else ()))
-            for node, config in state.changes(plan)
-        }
+        writes = {}
+        for node, config in state.changes(plan):
+            current = state.node_configs.get(node)
+            writes[node] = _Write(current, config.name, config.settings) if config else _Write(current)
+        self._writes = writes
 
         # Until its event arrives, an object that was written looks as before. It must not be written twice.
         for node in [node for node, write in self._writes.items() if write != previous.get(node)]:

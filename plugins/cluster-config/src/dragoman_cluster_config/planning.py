@@ -52,13 +52,13 @@ class ClusterState:
         self._labels, self.node_configs = labels, node_configs
 
         for name, raw in configs.items():
-            if (old := previous.get(name)) and old.raw.get("spec") == raw.get("spec"):
-                config, candidates = (
-                    ClusterConfig(raw, old.faults, old.matched - relabelled),
-                    relabelled & labels.keys(),
-                )
+            old = previous.get(name)
+            if old and old.raw.get("spec") == raw.get("spec"):
+                config = ClusterConfig(raw, old.faults, old.matched - relabelled)
+                candidates = relabelled & labels.keys()
             else:
-                config, candidates = ClusterConfig(raw, self._check(raw)), set(labels)
+                config = ClusterConfig(raw, self._check(raw))
+                candidates = set(labels)
             config.matched |= {node for node in candidates if config.selects(labels[node])}
             self.configs[name] = config
 

@@ -25,12 +25,7 @@ def status_of(
     ``refused`` has why the API server refused a NodeConfig, by node. ``now`` is an RFC 3339 time.
     """
     nodes = plan.nodes[config.name]
-    # The NodeConfigs that have this config's spec, and whose agents have reported on it.
-    answers = {
-        node: node_config
-        for node in (() if config.faults else nodes)
-        if (node_config := node_configs.get(node)) and node_config.observed and node_config.mirrors(config)
-    }
+    answers = {} if config.faults else _answers(config, nodes, node_configs)
     rejections = {node: refused[node] for node in nodes if node in refused and node not in answers}
     rejections |= {node: answer.rejection for node, answer in answers.items() if answer.rejection}
     problems = {node: answer.problem for node, answer in answers.items() if answer.problem}
@@ -72,11 +67,23 @@ def status_of(
 
 def problem_counts(statuses: Iterable[JsonObject], node_configs: Iterable[NodeConfig]) -> Counter[str]:
     """Count what ``dragoman status --cluster`` reports about configs, under its reasons."""
-    conditions = (status["conditions"][0] for status in statuses)
-    reasons = [
-        applied["reason"] if applied["status"] == "False" else "NoNodes" for applied in conditions if applied["message"]
-    ]
-    return Counter(reasons + ["NotObserved" for node_config in node_configs if not node_config.observed])
+    counts = Counter[str]()
+    for status in statuses:
+        applied = status["conditions"][0]
+        if applied["message"]:
+            counts[applied["reason"] if applied["status"] == "False" else "NoNodes"] += 1
+    counts.update("NotObserved" for node_config in node_configs if not node_config.observed)
+    return counts
+
+
+def _answers(config: ClusterConfig, nodes: set[str], node_configs: Mapping[str, NodeConfig]) -> dict[str, NodeConfig]:
+    """Return the NodeConfigs of these nodes that have the config's spec, and whose agents have reported on it."""
+    answers = {}
+    for node in nodes:
+        node_config = node_configs.get(node)
+        if node_config and node_config.observed and node_config.mirrors(config):
+            answers[node] = node_config
+    return answers
 
 
 def _state(config: ClusterConfig, plan: Plan, rejections: Mapping[str, str], waiting: set[str]) -> tuple[str, str]:

@@ -134,11 +134,13 @@ class _Reconciler:
 
     def _warn(self, key: str, service: Service | None, notices: list[ServiceNotice]) -> None:
         """Report the notices as events of the Service."""
-        subjects = [("v1", "Service", service.namespace, service.name, service.uid)] if service else []
-        events = [
-            controllers.Notice(*subject, notice.reason, notice.message) for subject in subjects for notice in notices
-        ]
-        if (delay := self._notices.report(key, events)) is not None:
+        events = []
+        if service:
+            subject = ("v1", "Service", service.namespace, service.name, service.uid)
+            events = [controllers.Notice(*subject, notice.reason, notice.message) for notice in notices]
+
+        delay = self._notices.report(key, events)
+        if delay is not None:
             self._queue.add(key, after=delay)
 
 

@@ -115,22 +115,26 @@ def read_pod(body: JsonObject) -> Pod | None:
     if not (has_claims and spec.get("nodeName")) or status.get("phase") in ("Succeeded", "Failed"):
         return None
 
-    sidecars = [
-        container for container in spec.get("initContainers") or () if container.get("restartPolicy") == "Always"
-    ]
-    ports = [
-        port for container in (*(spec.get("containers") or ()), *sidecars) for port in container.get("ports") or ()
-    ]
+    conditions = status.get("conditions") or ()
     return Pod(
         name=metadata["name"],
         uid=metadata["uid"],
         labels=metadata.get("labels") or {},
         node=spec["nodeName"],
         hostname=spec.get("hostname", ""),
-        ready=any(
-            (condition["type"], condition["status"]) == ("Ready", "True")
-            for condition in status.get("conditions") or ()
-        ),
+        ready=any((condition["type"], condition["status"]) == ("Ready", "True") for condition in conditions),
         terminating="deletionTimestamp" in metadata,
-        ports={(port.get("name", ""), port.get("protocol", "TCP")): port["containerPort"] for port in reversed(ports)},
+        ports=_container_ports(spec),
     )
+
+
+def _container_ports(spec: JsonObject) -> dict[tuple[str, str], int]:
+    """Return the ports of a pod's containers and sidecars by name and protocol. Of equal ones, the first counts."""
+    init_containers = spec.get("initContainers") or ()
+    sidecars = [container for container in init_containers if container.get("restartPolicy") == "Always"]
+
+    ports: dict[tuple[str, str], int] = {}
+    for container in (*(spec.get("containers") or ()), *sidecars):
+        for port in container.get("ports") or ():
+            ports.setdefault((port.get("name", ""), port.get("protocol", "TCP")), port["containerPort"])
+    return ports

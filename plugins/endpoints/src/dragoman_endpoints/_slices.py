@@ -64,12 +64,14 @@ def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing:
     for pod, link in sorted(members, key=lambda member: (not member[0].terminating, member[0].name)):
         ports = json.dumps(list(_ports(service, pod)))
         for address in link.addresses:
-            if (family := f"IPv{address.version}") in service.families:
+            family = f"IPv{address.version}"
+            if family in service.families:
                 groups[family, ports][str(address)] = _endpoint(service, pod, str(address))
 
     slices: dict[str, JsonObject] = {}
     for (family, ports), endpoints in groups.items():
-        prefix = f"{service.name}-{hashlib.sha256(f'{service.uid} {family} {ports}'.encode()).hexdigest()[:8]}-"
+        digest = hashlib.sha256(f"{service.uid} {family} {ports}".encode()).hexdigest()
+        prefix = f"{service.name}-{digest[:8]}-"
         for name, addresses in _distribute(prefix, endpoints, existing).items():
             content = {"addressType": family, "ports": json.loads(ports)}
             content["endpoints"] = [endpoints[address] for address in sorted(addresses)]
@@ -130,9 +132,13 @@ def _notices(
     service: Service, present: Sequence[tuple[Pod, Link]], members: Sequence[tuple[Pod, Link]]
 ) -> Iterator[ServiceNotice]:
     """Yield the warnings. ``present`` has all links of the selected pods, ``members`` those on the right network."""
-    if not members and (others := sorted({link.definition or link.device_class for pod, link in present if pod.ready})):
-        problem = f"no selected pod has a device of {service.network[:253]!r}; they have {', '.join(others[:5])}"
-        yield ServiceNotice("NetworkNotFound", f"{problem}; correct the annotation {NETWORK}")
+    if not members:
+        other_networks = sorted({link.definition or link.device_class for pod, link in present if pod.ready})
+        if other_networks:
+            problem = (
+                f"no selected pod has a device of {service.network[:253]!r}; they have {', '.join(other_networks[:5])}"
+            )
+            yield ServiceNotice("NetworkNotFound", f"{problem}; correct the annotation {NETWORK}")
 
     # One for all pods: a Deployment's pods would otherwise flood the namespace with events.
     if refused := [(pod.name, link.device_class, str(ip)) for pod, link in members for ip in link.refused]:

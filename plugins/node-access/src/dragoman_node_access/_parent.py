@@ -6,7 +6,7 @@ set up such a link already, and it serves the pod, the plugin adds nothing.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from ipaddress import ip_address, ip_network
 from pathlib import Path
@@ -74,17 +74,27 @@ class Parent:
             if any(self.carries(self._netlink.link_at(index)) for index in other_links):
                 is_served = True
                 continue
-            wanted |= {
-                NodeRoute(destination=ip_network(address), table=route.table, metric=metric, link=over, source=source)
-                for route in best
-                if route.link == self.link.index and (source := self._source(route))
-            }
+            wanted.update(self._host_routes(address, best, over=over, metric=metric))
 
         versions = {route.destination.version for route in wanted}
-        if problem := self._problem(addresses, versions) if wanted or not is_served else "":
-            return Access(problem=problem)
+        if wanted or not is_served:
+            problem = self._problem(addresses, versions)
+            if problem:
+                return Access(problem=problem)
+
         node_addresses = frozenset(address for address in self.addresses if address.version in versions)
         return Access(routes=frozenset(wanted), node_addresses=node_addresses)
+
+    def _host_routes(
+        self, address: Ip, best: Sequence[NodeRoute], *, over: int | None, metric: int
+    ) -> Iterator[NodeRoute]:
+        """Yield a route to the address over the node link, for each ``best`` route that leads out of the parent."""
+        for route in best:
+            source = self._source(route) if route.link == self.link.index else None
+            if source:
+                yield NodeRoute(
+                    destination=ip_network(address), table=route.table, metric=metric, link=over, source=source
+                )
 
     def _source(self, route: NodeRoute) -> Ip | None:
         """Return the address from which the node reaches the other hosts of that route."""

@@ -56,7 +56,7 @@ class _Host:
     node_link: LinkInfo | None
     lacks_exemption: bool
     """Whether the node could masquerade its connections over the node link."""
-    own: Sequence[NodeRoute]
+    node_link_routes: Sequence[NodeRoute]
     """The routes that lead over the node link."""
     neighbours: Mapping[Ip, str]
     """The MAC of each permanent neighbour of the node link."""
@@ -70,7 +70,10 @@ class _Host:
         return {
             route.destination[0]
             for route in access.routes
-            if not any(other.metric < route.metric and other.destination == route.destination for other in self.own)
+            if not any(
+                other.metric < route.metric and other.destination == route.destination
+                for other in self.node_link_routes
+            )
         }
 
 
@@ -107,7 +110,8 @@ class NodeAccess:
 
         with step(f"find the parent of link {link.interface}"), Netlink() as netlink, open_link(link) as (_, pod_link):
             index = pod_link and (pod_link.lower_elsewhere[1] if pod_link.lower_elsewhere else pod_link.lower)
-            if not index or (lower := netlink.link_at(index)) is None:
+            lower = netlink.link_at(index) if index else None
+            if not index or lower is None:
                 raise DeviceError(f"link {link.interface} or its parent is missing")
 
             # A parent needs no address if the node has routes over another link on it.
@@ -131,7 +135,8 @@ class NodeAccess:
             Netlink() as netlink,
             open_link(link) as (pod, pod_link),
         ):
-            if pod_link is None or (host := self._read(netlink, [link]).get(link.plan["parent"])) is None:
+            host = None if pod_link is None else self._read(netlink, [link]).get(link.plan["parent"])
+            if pod_link is None or host is None:
                 return  # Its manager reports a lost link.
 
             access = _guarded(host.access(link))
@@ -186,7 +191,7 @@ class NodeAccess:
                     routes=routes,
                     node_link=node_link,
                     lacks_exemption=node_link is not None and self._node_links.lacks_exemption(node_link),
-                    own=_routes.over(netlink, node_link.index) if node_link else (),
+                    node_link_routes=_routes.over(netlink, node_link.index) if node_link else (),
                     neighbours=_neighbours.read(netlink, node_link.index) if node_link else {},
                 )
         return hosts
@@ -216,7 +221,9 @@ class NodeAccess:
         except (OSError, DeviceError) as error:
             return f"the pod's link cannot be read: {error}"
 
-    def _differences(self, link: Attachment, host: _Host, found: LinkInfo, in_pod: Mapping[Ip, str]) -> Iterator[str]:
+    def _differences(
+        self, link: Attachment, host: _Host, pod_link: LinkInfo, in_pod: Mapping[Ip, str]
+    ) -> Iterator[str]:
         access, metric, parent = host.access(link), _metric(link), host.parent.link
         mac = self._node_links.mac(parent, link.manager)
         if access.problem:
@@ -226,10 +233,10 @@ class NodeAccess:
             yield f"the node's link to the pods on {parent.name} is missing or was changed"
         if access.routes and host.lacks_exemption:
             yield f"the node's link to the pods on {parent.name} is not exempt from the node's masquerade"
-        for route in access.routes ^ {route for route in host.own if route.metric == metric}:
+        for route in access.routes ^ {route for route in host.node_link_routes if route.metric == metric}:
             yield f"the node's route to {route.destination[0]} is missing or outdated"
         for address in host.receivers(access):
-            if host.neighbours.get(address) != found.mac:
+            if host.neighbours.get(address) != pod_link.mac:
                 yield f"the node's neighbour entry for {address} is missing or outdated"
 
         missing = {address for address in access.node_addresses if in_pod.get(address) != mac}
@@ -239,7 +246,8 @@ class NodeAccess:
 
 def _guarded(access: Access) -> Access:
     """Refuse an address whose route would cut the node off."""
-    vital = set(map(ip_address, (*host_addresses(), *(server for server, _ in node_endpoints().api_servers))))
+    vital = set(map(ip_address, host_addresses()))
+    vital.update(ip_address(server) for server, _ in node_endpoints().api_servers)
     if taken := vital.intersection(route.destination[0] for route in access.routes):
         return Access(problem=f"{taken.pop()} belongs to the node, its router or the API server; use another address")
     return access

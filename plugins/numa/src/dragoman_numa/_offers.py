@@ -87,7 +87,8 @@ class Offers:
         A removed resource stays while pods have its tokens: the kubelet could not restart their containers.
         """
         listed = set(self._settings.resources)
-        if not (removed := (self._stored | self._plugins.keys()) - listed):
+        removed = (self._stored | self._plugins.keys()) - listed
+        if not removed:
             return listed
 
         try:
@@ -160,7 +161,9 @@ class Offers:
                     message=f"the kubelet lacks the tokens of {resource}, so their pods cannot start here: {error}",
                     advice="it is retried; check that the kubelet runs, and read its log",
                 )
-            if len(nodes := self._numa_nodes(resource)) > 1:
+
+            nodes = self._numa_nodes(resource)
+            if len(nodes) > 1:
                 names = ", ".join(sorted("unknown" if node is None else str(node) for node in nodes))
                 yield Problem(
                     reason="ResourceSpansNumaNodes",
@@ -172,7 +175,8 @@ class Offers:
 def _read_resources(path: Path) -> set[str]:
     """Return the resources in the state file. Damaged lines are left out."""
     resources = set()
-    for line in path.read_text(errors="replace").splitlines() if path.exists() else ():
+    lines = path.read_text(errors="replace").splitlines() if path.exists() else []
+    for line in lines:
         with suppress(ValueError):
             numa_token(line)  # raises for a line that names no resource
             resources.add(line)

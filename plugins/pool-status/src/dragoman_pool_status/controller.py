@@ -162,7 +162,8 @@ class PoolStatusController:
         """Delete a request that has expired, or answer one that has no status yet."""
         requests, now = self._requests[key.kind], self._clock()
         self._waiting.pop(key, None)
-        if (body := requests.get(key.name)) is None or requests.refusal:
+        body = requests.get(key.name)
+        if body is None or requests.refusal:
             self._first_seen.pop(key, None)
             return
 
@@ -177,7 +178,9 @@ class PoolStatusController:
         # A request of the built-in kind is left to the cluster's own controller for the grace period.
         if key not in self._first_seen or self._first_seen[key][0] != uid:
             self._first_seen[key] = uid, now
-        if not key.kind.own and (remaining := self._first_seen[key][1] + self._grace - now) > 0:
+        _, first_seen = self._first_seen[key]
+        remaining = first_seen + self._grace - now
+        if not key.kind.own and remaining > 0:
             self._queue.add(key, after=remaining)
         else:
             self._answer(key, body, now)

@@ -45,9 +45,10 @@ def counters(processed: Mapping[str, int], errors: Mapping[str, int]) -> str:
         ("dragoman_pool_status_requests_processed_total", processed),
         ("dragoman_pool_status_request_errors_total", errors),
     )
-    return _text(
-        [(name, {"driver": driver}, counts[driver]) for name, counts in metrics for driver in sorted(counts)], "counter"
-    )
+    samples: list[_Sample] = []
+    for name, counts in metrics:
+        samples += [(name, {"driver": driver}, counts[driver]) for driver in sorted(counts)]
+    return _text(samples, "counter")
 
 
 def _samples(pool: PoolStatus) -> Iterator[_Sample]:

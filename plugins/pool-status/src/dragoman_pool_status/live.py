@@ -35,15 +35,15 @@ def read(cluster: Cluster, *, holders: bool) -> Objects:
     """Read a cluster. To list the ``holders`` of devices, read full claims and their pods. Raises ``DragomanError``."""
     reader = ClusterReader(cluster)
     objects = Objects(
-        slices=everything(reader, kinds.RESOURCE_SLICES, LeanSlice),
-        rules=everything(reader, kinds.TAINT_RULES, DeviceTaintRule),
+        slices=list_all(reader, kinds.RESOURCE_SLICES, LeanSlice),
+        rules=list_all(reader, kinds.TAINT_RULES, DeviceTaintRule),
         features=features(cluster),
     )
     if holders:
-        objects.whole_claims = everything(reader, kinds.RESOURCE_CLAIMS, ResourceClaim)
+        objects.whole_claims = list_all(reader, kinds.RESOURCE_CLAIMS, ResourceClaim)
         _add_pods(reader, objects)
     else:
-        objects.lean_claims = everything(reader, kinds.RESOURCE_CLAIMS, LeanClaim)
+        objects.lean_claims = list_all(reader, kinds.RESOURCE_CLAIMS, LeanClaim)
     return objects
 
 
@@ -64,12 +64,12 @@ def _add_pods(reader: ClusterReader, objects: Objects) -> None:
     """Read the pods of the holders' namespaces, as far as the user may."""
     for namespace in sorted({claim.metadata.namespace for claim in objects.whole_claims if claim.status.reserved_for}):
         with suppress(Forbidden):
-            for pod in everything(reader, kinds.PODS, Pod, namespace):
+            for pod in list_all(reader, kinds.PODS, Pod, namespace):
                 objects.add_pod(pod)
             objects.pod_namespaces.add(namespace)
 
 
-def everything(reader: ClusterReader, kind: ObjectKind, struct: type[_T], namespace: str = "") -> list[_T]:
+def list_all(reader: ClusterReader, kind: ObjectKind, struct: type[_T], namespace: str = "") -> list[_T]:
     """Read a collection in the shape of v1. Raises ``DragomanError``."""
 
     def decode(body: JsonObject) -> _T:

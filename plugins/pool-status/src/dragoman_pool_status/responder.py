@@ -67,12 +67,13 @@ class Snapshot:
 def expiry(kind: RequestKind, body: JsonObject, grace: float) -> float:
     """Return when to delete a request, in seconds since the epoch; infinity if its times are unreadable."""
     status: JsonObject | None = body.get("status")
-    final = [
-        condition
-        for condition in (status or {}).get("conditions") or ()
-        if condition.get("type") in ("Complete", "Failed")
-    ]
+    conditions = (status or {}).get("conditions") or ()
+    final = [condition for condition in conditions if condition.get("type") in ("Complete", "Failed")]
     since = parse_time(final[0].get("lastTransitionTime") if final else body["metadata"].get("creationTimestamp"))
     if since is None:
         return math.inf
-    return since + (_PENDING_FOR if status is None else _ANSWERED_FOR) + (0.0 if kind.own else _BUILT_IN_SWEEP + grace)
+
+    lifetime = _PENDING_FOR if status is None else _ANSWERED_FOR
+    # The cluster's own controller gets its turn to delete a request of the built-in kind.
+    delay = 0.0 if kind.own else _BUILT_IN_SWEEP + grace
+    return since + lifetime + delay

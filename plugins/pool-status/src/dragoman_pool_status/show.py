@@ -91,19 +91,12 @@ class Report:
         if self.holders is None:
             return "\n".join(lines)
 
-        rows = [
-            (
-                pool.driver,
-                pool.pool_name,
-                held.device,
-                held.claim,
-                held.request,
-                *_details(held, self.stale.get(held.claim, {})),
-                self._eviction_cell(pool, held),
-            )
-            for pool, pool_holders in zip(self.pools, self.holders, strict=True)
-            for held in pool_holders
-        ]
+        rows = []
+        for pool, pool_holders in zip(self.pools, self.holders, strict=True):
+            for held in pool_holders:
+                identity = (pool.driver, pool.pool_name, held.device, held.claim, held.request)
+                details = _details(held, self.stale.get(held.claim, {}))
+                rows.append((*identity, *details, self._eviction_cell(pool, held)))
         header = ("driver", "pool", "device", "claim", "request", "for", "share", "consumed", "admin", "evicted")
         return "\n".join([*lines, "", *table(header, rows, omit_empty=True)])
 
@@ -249,5 +242,8 @@ def _holder(held: Holder) -> dict[str, Any]:
 
 
 def _members(held: Holder) -> Iterable[tuple[str, Any]]:
-    named = ("device", "claim", "request", "share_id", "admin_access", "consumed_capacity", "reserved_for")
-    return ((name, value) for name in named if (value := getattr(held, name)) or name == "request")
+    """Yield the fields that are set, and ``request`` in any case."""
+    for name in ("device", "claim", "request", "share_id", "admin_access", "consumed_capacity", "reserved_for"):
+        value = getattr(held, name)
+        if value or name == "request":
+            yield name, value

@@ -40,7 +40,7 @@ class Listing(MemoryCluster):
 
 @pytest.mark.parametrize("kind", [LeanClaim, ResourceClaim])
 def test_a_deep_claim_is_read_with_the_others_of_its_page(kind: type[LeanClaim | ResourceClaim]) -> None:
-    found = live.everything(ClusterReader(Listing(claim("a", "d1"), deep("b", "d2"))), RESOURCE_CLAIMS, kind)
+    found = live.list_all(ClusterReader(Listing(claim("a", "d1"), deep("b", "d2"))), RESOURCE_CLAIMS, kind)
     assert [
         each.status.allocation and [r.device for r in each.status.allocation.devices.results or ()] for each in found
     ] == [
