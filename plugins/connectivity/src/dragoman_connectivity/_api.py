@@ -1,4 +1,4 @@
-"""Requests whose refusals name the missing right."""
+"""The API requests of ``dragoman connectivity``. If RBAC forbids one, the error names the right that the user lacks."""
 
 from __future__ import annotations
 
@@ -32,18 +32,18 @@ class Resource:
     namespace: str = ""
 
     def get(self, name: str) -> JsonObject | None:
-        """Return None if there is no such object or kind."""
+        """Return an object, or None if there is no such object or kind."""
         with self._needing("get"):
             return ClusterReader(self.cluster).get(self.kind, name, self.namespace)
 
     def list(self, **selectors: dict[str, str]) -> Sequence[JsonObject]:
-        """Return nothing if there is no such kind. The selectors are ``fields`` and ``labels``."""
-        if (found := ClusterReader(self.cluster).list(self.kind, self.namespace, **selectors)) is None:
+        """Return the objects; none if there is no such kind. The selectors are ``fields`` and ``labels``."""
+        if (objects := ClusterReader(self.cluster).list(self.kind, self.namespace, **selectors)) is None:
             raise MissingRight("list", self.kind.plural, self.namespace)
-        return found
+        return objects
 
     def create(self, body: JsonObject, *, dry_run: bool = False) -> JsonObject:
-        """Return the object as it is stored, or would be."""
+        """Create an object, and return it as it is stored, or would be."""
         with self._needing("create"):
             return self.cluster.create(self._path() + ("?dryRun=All" if dry_run else ""), body)
 
@@ -68,6 +68,7 @@ class Resource:
 
     @contextmanager
     def _needing(self, verb: str, subresource: str = "") -> Iterator[None]:
+        """Turn a refusal by RBAC into ``MissingRight``."""
         try:
             yield
         except ApiRefused as error:

@@ -1,4 +1,7 @@
-"""The options of ``dragoman connectivity``. Every command imports this module, so the work is imported on use."""
+"""Defines the command ``dragoman connectivity`` and its options.
+
+Every command imports this module, so ``_run``, which does the work, is imported on use.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the test needs of a NetworkAttachmentDefinition. The class's name is as in docs/multus.md."""
+"""Reads what ``dragoman connectivity`` needs to know about a NetworkAttachmentDefinition of Multus."""
 
 from __future__ import annotations
 
@@ -15,13 +15,18 @@ _NODE_SELECTOR: Final = "k8s.v1.cni.cncf.io/nodeSelector"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Definition:
-    """``name`` is ``namespace/name``. ``status`` is the controller's, without a state if it has written none."""
+    """A NetworkAttachmentDefinition."""
 
     name: str
+    """Its ``namespace/name``."""
     status: NetworkStatus
+    """What Dragoman's controller reports about it. It has no state if the controller has written none."""
     node_label: tuple[str, str] | None
+    """The key and value of the label that it requires of nodes."""
     is_static: bool
+    """Whether it has the IPAM type ``static``."""
     names_gateway: bool
+    """Whether its configuration names a gateway."""
 
     @property
     def is_refused(self) -> bool:
@@ -30,7 +35,7 @@ class Definition:
 
 
 def class_name(name: str) -> str:
-    """Return the DeviceClass of the definition ``namespace/name``."""
+    """Return the DeviceClass of the definition ``namespace/name``, as docs/multus.md specifies it."""
     return f"multus.{name.replace('/', '.')}"
 
 
@@ -44,18 +49,18 @@ def read(body: JsonObject) -> Definition:
         name=f"{metadata['namespace']}/{metadata['name']}",
         status=NetworkStatus.of(body),
         node_label=(key.strip(), value.strip()) if key else None,
-        is_static=any(each.get("type") == "static" for each in sections),
-        names_gateway=any(each.get("gateway") for each in sections),
+        is_static=any(section.get("type") == "static" for section in sections),
+        names_gateway=any(section.get("gateway") for section in sections),
     )
 
 
 def _sections(config: str) -> list[JsonObject]:
     """Return the objects of a CNI configuration at any depth. CNI plugins ignore the case of keys."""
-    found: list[JsonObject] = []
+    sections: list[JsonObject] = []
 
     def collect(pairs: list[tuple[str, Any]]) -> None:
-        found.append({key.lower(): value for key, value in pairs})
+        sections.append({key.lower(): value for key, value in pairs})
 
     with contextlib.suppress(ValueError, RecursionError):  # the controller refuses such a definition
         json.loads(config, object_pairs_hook=collect)
-    return found
+    return sections

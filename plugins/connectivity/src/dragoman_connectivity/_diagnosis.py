@@ -1,4 +1,8 @@
-"""From the results of paths to findings, and to what they leave open. Pure."""
+"""Turns the measurements of ``dragoman connectivity`` into findings, and lists what they leave untested. No I/O.
+
+Lost carriers, address conflicts and unequal MTUs show directly. For the other faults, ``_inference`` finds the places
+that explain the failing paths, and ``_findings`` puts them into words.
+"""
 
 from __future__ import annotations
 
@@ -24,10 +28,12 @@ def diagnose(nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: _findi
     """Return the faults, the gravest first. ``nodes`` are those whose probes ran."""
     conflicts = list(_evidence.conflicts(nodes, paths))
     flapping = [node for node in nodes.values() if node.carrier_losses]
+
     # An outage can look like any other fault, depending on the measurement that it hits.
     interrupted = {node.name for node in flapping}
     steady = [path for path in paths if interrupted.isdisjoint(path.ends)]
     reliable = [path for path in steady if not any(conflict.disturbs(path) for conflict in conflicts)]
+
     faults, unexplained = _inference.infer(reliable)
     findings = [
         *_lost_carriers(flapping),
@@ -37,7 +43,7 @@ def diagnose(nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: _findi
         *_findings.describe(faults, nodes, reliable, denied_by),
         *_unexplained(unexplained),
     ]
-    return sorted(findings, key=lambda each: list(FaultKind).index(each.cause))
+    return sorted(findings, key=lambda finding: list(FaultKind).index(finding.cause))
 
 
 def gaps(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[str]:
@@ -49,17 +55,17 @@ def gaps(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[str]:
 
 
 def _unpaired_nodes(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[str]:
-    paired = {each.source for each in paths if each.destination}
+    paired = {path.source for path in paths if path.destination}
     if alone := in_order(set(nodes) - paired):
         why = "no other probe ran" if len(nodes) == 1 else "no other probe has a unique address with a route to it"
         yield f"paths from {listed(alone)} to other nodes, because {why}"
 
 
 def _untested_gateways(paths: Sequence[Path]) -> Iterator[str]:
-    unknown = [each for each in paths if not each.destination and each.result.neighbour is None]
-    for address, same in grouped(unknown, lambda each: each.target.address).items():
+    unknown = [path for path in paths if not path.destination and path.result.neighbour is None]
+    for address, gateway_paths in grouped(unknown, lambda path: path.target.address).items():
         why = "a policy stops the pod's packets to it, or the link has no ARP"
-        yield f"the gateway {address} from {listed(nodes_of(same))}, because {why}"
+        yield f"the gateway {address} from {listed(nodes_of(gateway_paths))}, because {why}"
 
 
 def _old_probes(nodes: Mapping[str, Node]) -> Iterator[str]:
@@ -73,13 +79,16 @@ def _old_probes(nodes: Mapping[str, Node]) -> Iterator[str]:
 
 def _unfinished_measurements(paths: Sequence[Path]) -> Iterator[str]:
     unfinished = {
-        "the protocols": [each for each in paths if each.destination and State.UNKNOWN in each.states],
-        "packet loss": [each for each in paths if each.lacks_count],
-        "the largest packet": [each for each in paths if each.lacks_size],
+        "the protocols": [path for path in paths if path.destination and State.UNKNOWN in path.states],
+        "packet loss": [path for path in paths if path.lacks_count],
+        "the largest packet": [path for path in paths if path.lacks_size],
     }
-    for what, same in unfinished.items():
-        if same:
-            yield f"{what} from {listed(' to '.join(each.ends) for each in same)}, because too few answers came in time"
+    for measure, affected in unfinished.items():
+        if affected:
+            yield (
+                f"{measure} from {listed(' to '.join(path.ends) for path in affected)}, "
+                "because too few answers came in time"
+            )
 
 
 def _lost_carriers(flapping: Sequence[Node]) -> Iterator[NetworkFinding]:
@@ -118,7 +127,7 @@ def _conflict(conflict: _evidence.Conflict) -> NetworkFinding:
 
 def _unexplained(paths: Sequence[Path]) -> Iterator[NetworkFinding]:
     if paths:
-        examples = listed(f"{' to '.join(each.ends)} ({each.family}, {listed(each.states)})" for each in paths)
+        examples = listed(f"{' to '.join(path.ends)} ({path.family}, {listed(path.states)})" for path in paths)
         yield NetworkFinding(
             cause=FaultKind.UNEXPLAINED,
             message=f"no fault of a port, a group or the gateway explains {counted(len(paths), 'path')}: {examples}",
@@ -129,22 +138,22 @@ def _unexplained(paths: Sequence[Path]) -> Iterator[NetworkFinding]:
 
 
 def _duplicates(nodes: Mapping[str, Node]) -> Iterator[NetworkFinding]:
-    if found := _plan.duplicates(nodes.values()):
-        names = in_order(name for each in found.values() for name in each)
+    if holders := _plan.duplicates(nodes.values()):
+        names = in_order(name for node_names in holders.values() for name in node_names)
         yield NetworkFinding(
             cause=FaultKind.DUPLICATE,
-            message=f"the pods on {listed(names)} did not get addresses of their own: several have {listed(found)}",
+            message=f"the pods on {listed(names)} did not get addresses of their own: several have {listed(holders)}",
             advice="Use an AddressPool, or give each node its own range.",
             groups=(names,),
-            families=in_order(map(family_of, found)),
+            families=in_order(map(family_of, holders)),
         )
 
 
 def _unequal_mtus(nodes: Mapping[str, Node]) -> Iterator[NetworkFinding]:
-    by_mtu = grouped(nodes.values(), lambda each: each.link.mtu if each.link else 0)
+    by_mtu = grouped(nodes.values(), lambda node: node.link.mtu if node.link else 0)
     if len(by_mtu) > 1:
-        groups = {mtu: in_order(each.name for each in by_mtu[mtu]) for mtu in sorted(by_mtu)}
-        parents = listed(each.parent or "the parent link" for each in nodes.values())
+        groups = {mtu: in_order(node.name for node in by_mtu[mtu]) for mtu in sorted(by_mtu)}
+        parents = listed(node.parent or "the parent link" for node in nodes.values())
         yield NetworkFinding(
             cause=FaultKind.MTU,
             message="the pods' MTU is " + ", but ".join(f"{mtu} on {listed(names)}" for mtu, names in groups.items()),

@@ -1,4 +1,9 @@
-"""Turns the results of paths into observations, each about one symptom. Pure."""
+"""Turns the measured paths of ``dragoman connectivity`` into evidence for locating faults. No I/O.
+
+A path is one direction from a node's probe to another probe or a gateway. An observation states whether a path shows
+one symptom, such as packet loss. Good observations count too, because they rule places out. The module also finds the
+addresses for which a second host answers.
+"""
 
 from __future__ import annotations
 
@@ -22,26 +27,29 @@ _VIRTUAL_ROUTERS: Final = (
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
 class Observation:
-    """Whether a path shows a symptom on its ``legs``, each a sender and a receiver.
-
-    ``severity`` orders those of one symptom: the share of ``sent`` that was lost, minus the largest size, or 0 and 1.
-    """
+    """Whether a path shows one symptom."""
 
     path: Path
     legs: tuple[tuple[str, str], ...]
+    """The directions that it covers, each as a sender and a receiver. A round trip has two."""
     is_bad: bool
     severity: float
+    """Higher is worse: the lost share of ``sent``, the largest size negated, or else 0 or 1."""
     protocol: str = ""
+    """The protocol that was tried, for the symptom ``FILTERED``."""
     sent: int = 0
+    """How many packets were counted, for the symptom ``LOSSY``."""
 
 
 @dataclass(frozen=True, slots=True)
 class Conflict:
-    """The ``macs`` of other hosts with the address of the probe on ``node``, or all those with a gateway's."""
+    """An address for which several hosts answer."""
 
     address: str
     node: str | None
+    """The node whose probe has the address, or None for a gateway's address."""
     macs: tuple[str, ...]
+    """The MACs of the hosts other than the probe. For a gateway, all that answered."""
 
     def disturbs(self, path: Path) -> bool:
         """Whether a path's packets or their answers may have gone to the wrong host."""
@@ -52,14 +60,15 @@ class Conflict:
 
 def conflicts(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[Conflict]:
     """Yield the addresses for which a second host answers."""
-    direct = [each for each in paths if not each.target.via]
-    by_address = grouped(direct, lambda each: each.target.address)
+    direct = [path for path in paths if not path.target.via]
+    by_address = grouped(direct, lambda path: path.target.address)
     expected = _expected_macs(nodes, direct)
     for node in nodes.values():
         yield from _probe_conflicts(node, by_address, expected)
-    for address, same in by_address.items():
-        macs = _gateway_macs(address, same, nodes)
-        if len(macs) > 1 and not all(each.startswith(_VIRTUAL_ROUTERS) for each in macs):
+
+    for address, paths_to_address in by_address.items():
+        macs = _gateway_macs(address, paths_to_address, nodes)
+        if len(macs) > 1 and not all(mac.startswith(_VIRTUAL_ROUTERS) for mac in macs):
             yield Conflict(address, None, tuple(sorted(macs)))
 
 
@@ -105,12 +114,14 @@ def observe(symptom: State, paths: Sequence[Path]) -> list[Observation]:
     """Return what the paths show of a symptom. A path that could not show it yields nothing."""
     if symptom is State.NO_BROADCAST:
         return list(_broadcasts(paths))
+
     observer = {State.UNREACHABLE: _silence, State.FILTERED: _protocols, State.SMALL: _sizes, State.LOSSY: _losses}
-    pairs = grouped(paths, lambda each: (frozenset(each.ends), each.family))
-    dead = {each.key for each in paths if each.result.neighbour is False}
+    # A pair has both directions between two ends, in one IP family.
+    pairs = grouped(paths, lambda path: (frozenset(path.ends), path.family))
+    dead = {path.key for path in paths if path.result.neighbour is False}
     observations: list[Observation] = []
     for pair in pairs.values():
-        is_behind_dead_router = any((each.source, each.target.via) in dead for each in pair)
+        is_behind_dead_router = any((path.source, path.target.via) in dead for path in pair)
         if not is_behind_dead_router:
             observations += observer[symptom](pair)
     return observations
@@ -120,9 +131,11 @@ def _broadcasts(paths: Sequence[Path]) -> Iterator[Observation]:
     """Yield whether requests for a MAC were answered, where unicast shows that there is somebody to answer."""
     direct = [path for path in paths if not path.target.via and path.result.resolves is not None]
     answering = {path.target.address for path in direct if path.result.resolves}
-    for own in grouped(direct, lambda path: (path.source, path.family)).values():
-        sends_none = any(path.lacks_broadcast for path in own) and not any(path.result.resolves for path in own)
-        for path in own:
+    for from_node in grouped(direct, lambda path: (path.source, path.family)).values():
+        sends_none = any(path.lacks_broadcast for path in from_node) and not any(
+            path.result.resolves for path in from_node
+        )
+        for path in from_node:
             # A gateway does not make itself known, so to a node that sends no broadcasts it looks dead.
             misses_gateway = sends_none and not path.destination and path.target.address in answering
             is_bad = path.lacks_broadcast or misses_gateway
@@ -131,8 +144,8 @@ def _broadcasts(paths: Sequence[Path]) -> Iterator[Observation]:
 
 
 def _is_silent(pair: Sequence[Path]) -> bool:
-    """Filters and policies let ARP and neighbour discovery pass."""
-    return any(each.result.neighbour is False for each in pair) and not any(each.result.passed for each in pair)
+    """Return whether nothing passes between two ends, not even ARP or neighbour discovery, which filters let pass."""
+    return any(path.result.neighbour is False for path in pair) and not any(path.result.passed for path in pair)
 
 
 def _silence(pair: Sequence[Path]) -> Iterator[Observation]:
@@ -158,16 +171,21 @@ def _sizes(pair: Sequence[Path]) -> Iterator[Observation]:
 
 
 def _losses(pair: Sequence[Path]) -> Iterator[Observation]:
+    """Yield the loss of each direction where the peer has counted too, and otherwise that of the round trip."""
     for path in pair:
         if not (count := path.count):
             continue
+
         there, back = path.ends, (path.ends[1], path.source)
-        whole = Observation(path=path, legs=(there, back), is_bad=path.is_lossy, severity=count.loss, sent=count.sent)
+        round_trip = Observation(
+            path=path, legs=(there, back), is_bad=path.is_lossy, severity=count.loss, sent=count.sent
+        )
         if count.received is None:
-            yield whole
+            yield round_trip
             continue
+
         for leg, sent, arrived in ((there, count.sent, count.received), (back, count.received, count.answered)):
             if sent:
                 loss = (sent - arrived) / sent
                 is_bad = path.is_lossy and loss >= LOSS_THRESHOLD / 2
-                yield replace(whole, legs=(leg,), is_bad=is_bad, severity=loss, sent=sent)
+                yield replace(round_trip, legs=(leg,), is_bad=is_bad, severity=loss, sent=sent)

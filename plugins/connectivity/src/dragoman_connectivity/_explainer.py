@@ -1,4 +1,4 @@
-"""Adds to ``dragoman explain`` what it cannot know about a running pod, and how to find out."""
+"""Adds a line to ``dragoman explain`` for a pod with a link: no packet was sent, and which command sends some."""
 
 from __future__ import annotations
 
@@ -13,8 +13,9 @@ def suggest_test(request: ExplainSubject) -> Iterator[Fact]:
     """Yield the command that tests the pod's first network, unless it would refuse to run."""
     if request.subject["kind"] != "Pod" or request.stuck:
         return
-    devices = (each for claim in request.claims for each in reported_devices(claim, request.driver))
-    device = next((each for each in devices if each.interface and each.ips), None)
+
+    devices = (device for claim in request.claims for device in reported_devices(claim, request.driver))
+    device = next((device for device in devices if device.interface and device.ips), None)
     if device and request.is_sandbox:
         yield Fact(text="no packet was sent")
     elif device:

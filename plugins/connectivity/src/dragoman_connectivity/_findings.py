@@ -1,4 +1,8 @@
-"""Puts the inferred faults into words, with advice. Pure."""
+"""Writes the message and the advice for each fault that ``dragoman connectivity`` has located. No I/O.
+
+A fault from ``_inference`` is a symptom at a place, such as packet loss at the switch port of one node. It becomes one
+or more ``NetworkFinding``, which name the nodes and the equipment to check.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +32,7 @@ DeniedBy = Callable[[Path, str], Sequence[str]]
 """Returns the policies that deny a protocol on a path. Raises ``DragomanError`` if that cannot be found out."""
 
 _PARENTS_MAC: Final = frozenset({"ipvlan", "vlan"})
+"""The kinds of link that send with their parent's MAC."""
 _UNKNOWN_MACS: Final = "a hypervisor or port security that drops unknown MAC addresses"
 _AT_GATEWAY: Final = (Site.GATEWAY, Site.WAY_TO_GATEWAY)
 
@@ -46,12 +51,18 @@ def describe(
 
 
 def _likeness(fault: Fault) -> object:
+    """Return a key that is equal for faults which differ only in their node's port."""
     if fault.place.site is not Site.PORT:
         return fault
     return fault.symptom, replace(fault.place, near=None), fault.largest, percent(fault.loss), *fault.protocols
 
 
 class _Description:
+    """Describes one fault. ``tested`` has all paths, also those that the fault does not affect.
+
+    ``_near`` are the nodes or gateways at the fault's place, and ``_far`` the nodes on its other side.
+    """
+
     def __init__(self, fault: Fault, nodes: Mapping[str, Node], tested: Sequence[Path]) -> None:
         self._fault, self._nodes, self._tested = fault, nodes, tested
         self._site, self._direction, self._paths = fault.place.site, fault.place.direction, fault.paths
@@ -89,6 +100,7 @@ class _Description:
         )
 
     def _where(self) -> str:
+        """Return the place as a phrase, such as ``to and from node-3``."""
         near, far = listed(self._near), listed(self._far)
         if self._site in _AT_GATEWAY:
             return f"between the gateway {near} and {listed(nodes_of(self._paths))}"
@@ -103,6 +115,7 @@ class _Description:
         return f"from {near} to {far}" if self._direction is Direction.FROM else f"from {far} to {near}"
 
     def _equipment(self) -> str:
+        """Return the equipment to check at the place, as a phrase."""
         return {
             Site.GATEWAY: "the router and its switch port",
             Site.WAY_TO_GATEWAY: "the links between their switch and the router",
@@ -127,6 +140,7 @@ class _Description:
         has_witness = any(path.result.resolves and {*path.ends} != {sender, receiver} for path in self._tested)
         if not others and not has_witness:
             self._site, self._direction, self._near, self._far = Site.PAIR, Direction.FROM, (sender,), (receiver,)
+
         frames = "multicasts" if families(self._paths) == ("IPv6",) else "broadcasts"
         message = f"{frames} {self._where()} are lost, so {_discovery(self._paths)} can work in only one direction"
         suspects = {"IPv4": "ARP inspection", "IPv6": "MLD snooping"}
@@ -153,23 +167,27 @@ class _Description:
         return replace(finding, advice=f"{hint} {finding.advice}")
 
     def _small_mtu(self) -> NetworkFinding:
-        largest, mtu = self._fault.largest, max(each.target.mtu for each in self._paths)
+        largest, mtu = self._fault.largest, max(path.target.mtu for path in self._paths)
         where = f"between {listed(self._near)} and the other nodes" if self._site is Site.PORT else self._where()
         message = f"packets above {largest} bytes are lost{self._over} {where}, although the pods' MTU is {mtu}"
-        found = self._finding(
+        finding = self._finding(
             FaultKind.MTU, message, f"Raise the MTU of {self._equipment()}, or lower the network's mtu."
         )
-        groups = (self._near, self._far) if self._site is Site.PORT else found.groups
-        return replace(found, largest=largest, groups=groups)
+        groups = (self._near, self._far) if self._site is Site.PORT else finding.groups
+        return replace(finding, largest=largest, groups=groups)
 
     def _direction_of_silence(self) -> Direction:
-        """A probe learns the MAC of a peer whose request arrives, even if the answer does not."""
-        hearing = {each.source in self._near for each in self._paths if each.destination and each.result.macs}
+        """Return in which direction a port drops everything.
+
+        A probe learns the MAC of a peer whose request arrives, even if the answer does not.
+        """
+        hearing = {path.source in self._near for path in self._paths if path.destination and path.result.macs}
         if len(hearing) != 1:
             return Direction.BOTH
         return Direction.FROM if True in hearing else Direction.TO
 
     def _silence(self) -> Iterator[NetworkFinding]:
+        """Yield the findings for a place through which not even ARP or neighbour discovery passes."""
         network = _network(self._nodes[self._paths[0].source])
         if self._site in _AT_GATEWAY:
             yield self._dead_gateway()
@@ -189,16 +207,16 @@ class _Description:
             advice = "Look for port isolation or a private VLAN, or a bridge that has no port to the other nodes."
             yield self._finding(FaultKind.FILTER, f"{_reach(self._near)} the gateway, but no other node", advice)
         else:
-            heard = {each.destination for each in self._paths if each.result.neighbour}
-            alike = grouped(self._near, lambda name: _cut_off(self._nodes[name], is_heard=name in heard))
-            for (circumstance, advice), names in alike.items():
-                found = self._finding(FaultKind.CUT_OFF, f"{_reach(names)} nobody on {circumstance}", advice)
-                yield replace(found, groups=(tuple(names),))
+            heard = {path.destination for path in self._paths if path.result.neighbour}
+            names_by_wording = grouped(self._near, lambda name: _cut_off(self._nodes[name], is_heard=name in heard))
+            for (circumstance, advice), names in names_by_wording.items():
+                finding = self._finding(FaultKind.CUT_OFF, f"{_reach(names)} nobody on {circumstance}", advice)
+                yield replace(finding, groups=(tuple(names),))
 
     def _dead_gateway(self) -> NetworkFinding:
         message = f"the gateway {listed(self._near)} does not answer {_discovery(self._paths)}"
         advice = "Check the gateway's address in the network, the router, and the node's switch port."
-        working = families(each for each in self._tested if each.destination and each.result.neighbour)
+        working = families(path for path in self._tested if path.destination and path.result.neighbour)
         if self._site is Site.WAY_TO_GATEWAY:
             message += f" from {listed(self._far)}, although it answers other nodes"
             advice = f"Check the VLAN on {self._equipment()}."
@@ -208,46 +226,56 @@ class _Description:
         return self._finding(FaultKind.GATEWAY, message, advice)
 
     def _filter_or_policy(self, denied_by: DeniedBy) -> Iterator[NetworkFinding]:
-        """All probes have the same labels, so the first and the last path of each family stand for the others."""
-        flows = grouped(self._fault.explains, lambda each: (each.path.family, each.protocol))
+        """Yield a finding for the flows (IP family and protocol) that a policy denies, and one for the other flows."""
+        flows = grouped(self._fault.explains, lambda observation: (observation.path.family, observation.protocol))
         denied: dict[tuple[str, str], set[str]] = {}
         verdict = "No network policy denies it. Look"
         try:
-            for flow, same in flows.items():
-                first, last = (denied_by(each.path, each.protocol) for each in (same[0], same[-1]))
+            for flow, observations in flows.items():
+                # All probes have the same labels, so the first and the last path stand for the others.
+                first, last = (
+                    denied_by(sample.path, sample.protocol) for sample in (observations[0], observations[-1])
+                )
                 if first and last:
                     denied[flow] = {*first, *last}
                 elif first or last:
                     verdict = f"The policy {listed(first or last)} denies only some of these paths. Look"
         except DragomanError as error:
             verdict = f"Network policies could not be checked ({error}). Look at them, and"
+
         if denied:
-            policies = tuple(sorted({name for each in denied.values() for name in each}))
+            policies = tuple(sorted({name for names in denied.values() for name in names}))
             subject = (
                 f"the policy {policies[0]} denies" if len(policies) == 1 else f"the policies {listed(policies)} deny"
             )
             advice = f"To test the wire, allow traffic between the pods with the label {'='.join(PROBE_LABEL)}."
-            found = self._finding(FaultKind.POLICY, f"{subject} {self._flows(denied)} {self._where()}", advice)
-            yield replace(found, policies=policies, families=in_order(family for family, _ in denied))
-        if rest := [each for each in flows if each not in denied]:
-            yield replace(self._filter(rest, verdict), families=in_order(family for family, _ in rest))
+            finding = self._finding(FaultKind.POLICY, f"{subject} {self._flows(denied)} {self._where()}", advice)
+            yield replace(finding, policies=policies, families=in_order(family for family, _ in denied))
+
+        if filtered := [flow for flow in flows if flow not in denied]:
+            yield replace(self._filter(filtered, verdict), families=in_order(family for family, _ in filtered))
 
     def _filter(self, flows: Sequence[tuple[str, str]], verdict: str) -> NetworkFinding:
-        paths, what = self._paths, f"{self._flows(flows)} {self._where()}"
+        """Return the finding for flows that no policy explains. ``verdict`` is the start of its advice."""
+        paths, traffic = self._paths, f"{self._flows(flows)} {self._where()}"
         suspects = "an ACL on the switch, a security group, or a firewall on the nodes"
-        sidecars = listed(each for name in nodes_of(paths) for each in self._nodes[name].sidecars)
+        sidecars = listed(sidecar for name in nodes_of(paths) for sidecar in self._nodes[name].sidecars)
         if sidecars and self._fault.protocols == [TCP]:
             suspects = f"a redirect by {sidecars}, which was injected into the probe pods, and then for {suspects}"
-        passing = [each for each in paths[0].result.passed if all(each in path.result.passed for path in paths)]
-        if not passing and all(each.result.neighbour and not each.target.via for each in paths):
+
+        passing = [
+            protocol for protocol in paths[0].result.passed if all(protocol in path.result.passed for path in paths)
+        ]
+        if not passing and all(path.result.neighbour and not path.target.via for path in paths):
             passing = [_discovery(paths)]
             if bridges := listed(self._nodes[name].parent for name in nodes_of(paths) if self._nodes[name].is_bridge):
                 rules = f"the nodes' masquerade and FORWARD rules, which br_netfilter applies to {bridges}"
                 suspects = f"{rules}, and then for {suspects}"
-        message = f"a filter drops {what}, although {listed(passing)} can pass"
+
+        message = f"a filter drops {traffic}, although {listed(passing)} can pass"
         if not passing:
             # The peer is behind a router, or the link has no ARP, so nothing shows that there is a way to it.
-            message, suspects = f"nothing answers {what}", f"a missing route to the pods' addresses, {suspects}"
+            message, suspects = f"nothing answers {traffic}", f"a missing route to the pods' addresses, {suspects}"
         return self._finding(FaultKind.FILTER, message, f"{verdict} for {suspects}.")
 
     def _flows(self, flows: Collection[tuple[str, str]]) -> str:
@@ -266,6 +294,7 @@ def _cut_off(node: Node, *, is_heard: bool) -> tuple[str, str]:
         return f"{network}, because the bridge {parent} has no port out of the node", advice
     if not node.link.carrier:
         return f"{network}, because {parent} has no carrier", "Check the cable and the switch port."
+
     port = f"a switch port without {network}" if node.vlan else "a switch port in another VLAN"
     if is_heard:
         advice = (
@@ -276,6 +305,7 @@ def _cut_off(node: Node, *, is_heard: bool) -> tuple[str, str]:
         advice = f"The pod uses the MAC of {parent}, which a hypervisor knows. Look for {port}."
     else:
         advice = f"The usual causes are {port}, and {_UNKNOWN_MACS}."
+
     # A bridge port has carrier whatever becomes of the bridge's uplink.
     if node.is_bridge:
         advice = advice if is_heard else f"Check that {parent} has a port to the other nodes. {advice}"
@@ -284,7 +314,7 @@ def _cut_off(node: Node, *, is_heard: bool) -> tuple[str, str]:
 
 
 def _discovery(paths: Iterable[Path]) -> str:
-    return listed("ARP" if each == "IPv4" else "neighbour discovery" for each in families(paths))
+    return listed("ARP" if family == "IPv4" else "neighbour discovery" for family in families(paths))
 
 
 def _network(node: Node) -> str:

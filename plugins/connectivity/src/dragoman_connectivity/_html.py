@@ -1,4 +1,7 @@
-"""The report as one page without scripts or outside resources. It is built as a tree, so names stay text."""
+"""Renders the report of ``dragoman connectivity`` as one HTML page, with a matrix of which node reaches which.
+
+The page has no scripts or outside resources. It is built as a tree of elements, so names stay text.
+"""
 
 from __future__ import annotations
 
@@ -26,9 +29,12 @@ _STATES: Final = {
 _FEW: Final = 16
 """With more nodes, the matrix is dense and a summary by groups comes first."""
 _MAX_SPAN: Final = 1000
+"""The largest ``colspan`` that HTML allows."""
 _GATEWAY: Final = ""
+"""The title of the gateways' column, which no node or group can have."""
 
 _Cells = Mapping[tuple[str, str], Sequence[Path]]
+"""The paths of each cell, by the titles of its row and its column."""
 
 
 def page(report: Report) -> str:
@@ -54,14 +60,15 @@ def _conclusion(report: Report) -> Iterator[Element]:
     yield _tag("h1", f"{_output.fault_count(report)}." if report.findings else _output.conclusion(report))
     for finding in report.findings:
         yield _tag("section", _tag("h2", f"{finding.cause}: {finding.message}."), _tag("p", finding.advice))
-    if gaps := [_tag("li", f"{each}.") for each in _output.untested(report)]:
+    if gaps := [_tag("li", f"{gap}.") for gap in _output.untested(report)]:
         yield _tag("section", _tag("h2", "Not tested"), _tag("ul", *gaps), class_="gaps")
-    yield from (_tag("p", each) for each in _output.notes(report))
+    yield from (_tag("p", note) for note in _output.notes(report))
 
 
 def _details(report: Report) -> Iterator[Element]:
     if not report.paths:
         return
+
     groups = _groups(report)
     names = [name for group in groups for name in group]
     legend = (_tag("span", _tag("b", mark, class_=state), meaning) for state, (mark, meaning) in _STATES.items())
@@ -76,7 +83,8 @@ def _details(report: Report) -> Iterator[Element]:
     yield _tag("p", "Rows send and columns answer. An empty cell was not tested. Point at a cell for its details.")
     yield _tag("p", "Loss and time are those of a round trip, on the worst path of a cell or node.")
     yield _matrix(names, report.paths)
-    header = _tag("tr", *(_tag("th", each.upper(), scope="col") for each in _output.COLUMNS))
+
+    header = _tag("tr", *(_tag("th", column.upper(), scope="col") for column in _output.COLUMNS))
     rows = (_tag("tr", *(_tag("td", cell) for cell in row)) for row in _output.rows(report))
     yield _tag("h2", "Nodes")
     yield _scrolling(header, rows, "nodes")
@@ -84,52 +92,62 @@ def _details(report: Report) -> Iterator[Element]:
 
 def _groups(report: Report) -> list[list[str]]:
     """Return the tested nodes, by the groups of findings that they are in. The few that stand out come first."""
-    marks = collections.defaultdict(list)
-    for index, group in enumerate(group for each in report.findings for group in each.groups):
+    memberships = collections.defaultdict(list)
+    for index, group in enumerate(group for finding in report.findings for group in finding.groups):
         for name in group:
-            marks[name].append(index)
-    alike = collections.defaultdict(list)
-    for node in (each for each in report.nodes if each.link):
-        alike[tuple(marks[node.name])].append(node.name)
-    if sum(map(len, alike.values())) <= _FEW:
-        return [[each.name for each in report.nodes if each.link]]
-    return sorted(alike.values(), key=len)
+            memberships[name].append(index)
+
+    names_by_membership = collections.defaultdict(list)
+    for node in (node for node in report.nodes if node.link):
+        names_by_membership[tuple(memberships[node.name])].append(node.name)
+
+    if sum(map(len, names_by_membership.values())) <= _FEW:
+        return [[node.name for node in report.nodes if node.link]]
+    return sorted(names_by_membership.values(), key=len)
 
 
 def _summary(groups: Sequence[Sequence[str]], paths: Sequence[Path]) -> Element:
+    """Return the table with a row and a column for each group of nodes."""
     titles = [f"Group {number}" for number in range(1, len(groups) + 1)]
     cells = _cells(paths, {name: title for title, group in zip(titles, groups, strict=True) for name in group})
     columns = _columns(titles, cells)
+
     rows = []
     for title, group in zip(titles, groups, strict=True):
         members = _tag("details", _tag("summary", f"{title}: {listed(group, 3)}"), ", ".join(group))
         row = _tag("tr", _tag("th", members, scope="row"))
         for column in columns:
             states = _states(cells.get((title, column), ()))
-            counts = (_tag("b", f"{_STATES[each][0]} {states[each]}", class_=each) for each in _STATES if states[each])
+            counts = (
+                _tag("b", f"{_STATES[state][0]} {states[state]}", class_=state) for state in _STATES if states[state]
+            )
             row.append(_tag("td", *counts))
         rows.append(row)
+
     sizes = {title: _tag("small", counted(len(group), "node")) for title, group in zip(titles, groups, strict=True)}
-    header = (_tag("th", each, sizes[each], scope="col") if each else _tag("th", "gateway") for each in columns)
+    header = (_tag("th", column, sizes[column], scope="col") if column else _tag("th", "gateway") for column in columns)
     return _scrolling(_tag("tr", _tag("td"), *header), rows, "summary")
 
 
 def _matrix(names: Sequence[str], paths: Sequence[Path]) -> Element:
+    """Return the table with a row and a column for each node."""
     cells = _cells(paths, {name: name for name in names})
     columns = _columns(names, cells)
     position = {name: index for index, name in enumerate(columns)}
     tested = collections.defaultdict(list)
     for source, destination in cells:
         tested[source].append(position[destination])
+
     rows = []
     for name in names:
-        row, done = _tag("tr", _tag("th", name, scope="row")), 0
+        row, filled = _tag("tr", _tag("th", name, scope="row")), 0
         for index in sorted(tested[name]):
-            row.extend([*_gap(index - done), _cell(cells[name, columns[index]], is_dense=len(names) > _FEW)])
-            done = index + 1
-        row.extend(list(_gap(len(columns) - done)))
+            row.extend([*_gap(index - filled), _cell(cells[name, columns[index]], is_dense=len(names) > _FEW)])
+            filled = index + 1
+        row.extend(list(_gap(len(columns) - filled)))
         rows.append(row)
-    header = _tag("tr", _tag("td"), *(_tag("th", _tag("span", each or "gateway"), scope="col") for each in columns))
+
+    header = _tag("tr", _tag("td"), *(_tag("th", _tag("span", column or "gateway"), scope="col") for column in columns))
     return _scrolling(header, rows, "matrix dense" if len(names) > _FEW else "matrix")
 
 
@@ -145,28 +163,28 @@ def _columns(titles: Sequence[str], cells: _Cells) -> list[str]:
 
 
 def _gap(columns: int) -> Iterator[Element]:
-    """One cell for many, so that the page grows with the paths and not with the square of the nodes."""
+    """Yield empty cells that span many columns, so that the page grows with the paths, not the square of the nodes."""
     for start in range(0, columns, _MAX_SPAN):
         yield _tag("td", colspan=str(min(_MAX_SPAN, columns - start)), class_="gap")
 
 
 def _states(paths: Iterable[Path]) -> collections.Counter[str]:
-    return collections.Counter(str(state) for each in paths for state in each.states)
+    return collections.Counter(str(state) for path in paths for state in path.states)
 
 
 def _cell(paths: Sequence[Path], *, is_dense: bool) -> Element:
     present = _states(paths)
-    states = [each for each in _STATES if present[each] and each != "ok"] or ["ok"]
-    lines = [" to ".join(paths[0].ends), *(f"{each.target.address}: {_describe(each)}" for each in paths)]
-    marks = _tag("div", *(_tag("b", _STATES[each][0], class_=each) for each in states))
+    states = [state for state in _STATES if present[state] and state != "ok"] or ["ok"]
+    lines = [" to ".join(paths[0].ends), *(f"{path.target.address}: {_describe(path)}" for path in paths)]
+    marks = _tag("div", *(_tag("b", _STATES[state][0], class_=state) for state in states))
     figures = () if is_dense else (_output.worst_loss(paths), _output.worst_round_trip(paths))
-    return _tag("td", marks, *(_tag("small", each) for each in figures), title="\n".join(map(printable, lines)))
+    return _tag("td", marks, *(_tag("small", figure) for figure in figures), title="\n".join(map(printable, lines)))
 
 
 def _describe(path: Path) -> str:
     result = path.result
     facts = [
-        *(_STATES[each][1] for each in path.states),
+        *(_STATES[state][1] for state in path.states),
         f"no answer to {listed(result.failed)}" if result.failed and result.neighbour is not False else "",
         f"{result.largest} bytes pass" if result.largest else "",
         f"{path.count.lost} of {path.count.sent} packets lost" if path.count else "",
@@ -181,6 +199,7 @@ def _scrolling(header: Element, rows: Iterable[Element], kind: str) -> Element:
 
 
 def _tag(tag: str, /, *children: Element | str, **attributes: str) -> Element:
+    """Return an element. An attribute's name loses a final underscore, as in ``class_``."""
     element = Element(tag, {key.removesuffix("_"): value for key, value in attributes.items()})
     for child in children:
         if isinstance(child, Element):

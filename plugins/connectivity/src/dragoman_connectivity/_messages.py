@@ -1,4 +1,4 @@
-"""What the command and its probes tell each other, as JSON.
+"""The JSON messages between ``dragoman connectivity`` and the probes that it runs in pods.
 
 An ``Order`` is an annotation of the pod, which the probe reads from a downward API volume. A ``Reply`` is the last line
 of its log. So a probe needs no API token, and nothing depends on the network under test. The two sides may be of
@@ -30,10 +30,7 @@ class Route(_Message, frozen=True, kw_only=True):
 
 
 class Link(_Message, frozen=True, kw_only=True):
-    """The pod's link. ``addresses`` has one of each IP family, with its prefix length.
-
-    ``asks_by_broadcast``: the agent has set the link up so that ``Result.resolves`` can be measured.
-    """
+    """The pod's link on the network under test."""
 
     name: str
     kind: str = ""
@@ -41,33 +38,37 @@ class Link(_Message, frozen=True, kw_only=True):
     mtu: int
     carrier: bool = True
     addresses: tuple[str, ...] = ()
+    """One address of each IP family, with its prefix length."""
     routes: tuple[Route, ...] = ()
     asks_by_broadcast: bool = False
+    """The agent has set the link up so that ``Result.resolves`` can be measured."""
 
 
 class Target(_Message, frozen=True, kw_only=True):
-    """An address to test with packets of up to ``mtu`` bytes. ``via`` is the router, if there is one on the way.
-
-    ``packets``: how many to count.
-    """
+    """An address that a probe is to test."""
 
     address: str
     mtu: int
+    """The largest packet to try, in bytes."""
     via: str = ""
+    """The router, if there is one on the way."""
     protocols: tuple[str, ...] = (ICMP, UDP, TCP)
     packets: int = 0
+    """How many packets to count, to measure loss."""
 
 
 class Count(_Message, frozen=True, kw_only=True):
-    """Packets that were sent, that the target received (None for pings), and whose answers came back."""
+    """The packets of one measurement of loss."""
 
     sent: int
     received: int | None = None
+    """How many the target received; None for pings."""
     answered: int
+    """How many answers came back."""
 
     @property
     def lost(self) -> int:
-        """On the way there or back."""
+        """How many were lost on the way there or back."""
         return self.sent - self.answered
 
     @property
@@ -77,52 +78,52 @@ class Count(_Message, frozen=True, kw_only=True):
 
 
 class Result(_Message, frozen=True, kw_only=True):
-    """What a target answered. A protocol that the pod may not use is in neither list.
-
-    ``neighbour``: whether the next hop answered ARP or neighbour discovery; None if the kernel did not ask.
-    ``resolves``: whether it answered a request that this pod broadcast; None if that was not measured.
-    ``largest``: the largest IP packet that was answered, in bytes; None if that is not known.
-    ``slow_count``: a second count at a low rate, if a gateway left pings unanswered.
-    ``macs``: all that the next hop has had in the neighbour table.
-    """
+    """What a target answered. A protocol that the pod may not use is neither in ``passed`` nor in ``failed``."""
 
     passed: tuple[str, ...] = ()
     failed: tuple[str, ...] = ()
     neighbour: bool | None = None
+    """Whether the next hop answered ARP or neighbour discovery; None if the kernel did not ask."""
     resolves: bool | None = None
+    """Whether it answered a request that this pod broadcast; None if that was not measured."""
     largest: int | None = None
+    """The largest IP packet that was answered, in bytes; None if that is not known."""
     count: Count | None = None
     slow_count: Count | None = None
+    """A second count at a low rate, if a gateway left pings unanswered."""
     round_trip_ms: float | None = None
     macs: tuple[str, ...] = ()
+    """All MACs that the next hop has had in the neighbour table."""
 
 
 class Order(_Message, frozen=True, kw_only=True):
-    """Answer on ``interface``, and try each target for ``seconds``.
-
-    The default outlasts the 5 s after which the kernel checks a neighbour that it has only heard of, the 3 s of that
-    check, and a new broadcast. Before that, ask for the MACs of ``look_up``, and wait ``linger`` seconds for them.
-    """
+    """What a probe is to do in one round."""
 
     round: int = 0
     interface: str = ""
+    """The link on which to answer and to test."""
     targets: tuple[Target, ...] = ()
     seconds: float = 12.0
+    """How long to try each target. The default outlasts the 5 s after which the kernel checks a neighbour that it has
+    only heard of, the 3 s of that check, and a new broadcast."""
     look_up: tuple[str, ...] = ()
+    """Addresses whose MACs to ask for, before the targets are tried."""
     linger: float = 0
+    """How many seconds to wait for those MACs."""
 
 
 class Reply(_Message, frozen=True, kw_only=True):
-    """``results`` are in the order of the targets. Round 0 only says that the probe runs.
-
-    ``macs`` has those addresses of ``look_up`` for which the kernel has asked.
-    ``paused_seconds`` and the link's ``carrier_losses`` are running totals.
-    """
+    """A probe's answer to an order. Round 0 only says that the probe runs."""
 
     round: int
     link: Link | None = None
     results: tuple[Result, ...] = ()
+    """In the order of the targets."""
     macs: dict[str, tuple[str, ...]] = msgspec.field(default_factory=dict)
+    """The MACs of those addresses of ``look_up`` for which the kernel has asked."""
     paused_seconds: float = 0
+    """For how long the probe's process has been paused, as a running total."""
     carrier_losses: int | None = None
+    """How often the link has lost its carrier, as a running total."""
     can_count: bool = False
+    """Whether the probe can measure loss. That of release 0.1.2 cannot."""

@@ -1,4 +1,4 @@
-"""The nodes and paths of a test, and its report."""
+"""The data of ``dragoman connectivity``: the tested nodes, the paths between them, the findings and the report."""
 
 from __future__ import annotations
 
@@ -35,41 +35,45 @@ class State(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Node:
-    """A node with its probe's link, or with the ``problem`` that kept it from being tested.
-
-    ``parent`` is the node's link that carries the network, and ``vlan`` 0 if that is untagged or not known.
-    ``is_bridge``: the parent is a bridge, which with ``lacks_uplink`` has no port out of the node.
-    ``is_gateway``: that bridge has the gateway's address. ``sidecars`` are containers that admission added to the pod.
-    ``holders``: the other MACs that answered the agent for the probe's addresses and gateways, if it has reported.
-    ``cilium_links``: the node's links that carry the network's VLAN tags and have Cilium's programs.
-    ``carrier_losses``: how often the probe's link has lost its carrier during the test; None with an older probe.
-    """
+    """A node with its probe's link, or with the ``problem`` that kept it from being tested."""
 
     name: str
     pod: str = ""
     link: Link | None = None
     parent: str = ""
+    """The node's link that carries the network."""
     is_bridge: bool = False
+    """The parent is a bridge."""
     lacks_uplink: bool = False
+    """That bridge has no port out of the node."""
     is_gateway: bool = False
+    """That bridge has the gateway's address."""
     can_count: bool = True
+    """The probe can measure packet loss."""
     can_test_broadcasts: bool = True
     carrier_losses: int | None = None
+    """How often the probe's link has lost its carrier during the test; None with an older probe."""
     cilium_links: tuple[str, ...] = ()
+    """The node's links that carry the network's VLAN tags and have Cilium's programs."""
     sidecars: tuple[str, ...] = ()
+    """The containers that admission added to the pod."""
     holders: Mapping[str, tuple[str, ...]] | None = None
+    """The other MACs that answered the agent for the probe's addresses and gateways, if it has reported."""
     vlan: int = 0
+    """0 if the network is untagged, or its VLAN is not known."""
     problem: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Path:
-    """One direction between two nodes in one IP family. Without a ``destination`` it leads to a gateway."""
+    """One direction from a node to another node or a gateway, in one IP family."""
 
     source: str
     destination: str | None
+    """The other node, or None for a gateway."""
     target: Target
     result: Result = Result()  # noqa: RUF009 - frozen
+    """What the source's probe has measured; empty until it has."""
 
     @property
     def key(self) -> tuple[str, str]:
@@ -93,7 +97,7 @@ class Path:
 
     @property
     def count(self) -> Count | None:
-        """The count, unless it is of a gateway that limits pings: unlike loss, a limit depends on their rate."""
+        """The measurement of loss. None for a gateway that limits pings: unlike loss, a limit depends on their rate."""
         fast, slow = self.result.count, self.result.slow_count
         if fast and slow:
             packets = 1 / (1 / fast.sent + 1 / slow.sent)
@@ -135,7 +139,7 @@ class Path:
             State.FILTERED: bool(self.destination and self.result.failed),
             State.LOSSY: self.is_lossy,
         }
-        return [each for each in shown if shown[each]] or [State.OK if self.result.neighbour else State.UNKNOWN]
+        return [state for state in shown if shown[state]] or [State.OK if self.result.neighbour else State.UNKNOWN]
 
     @property
     def works(self) -> bool:
@@ -163,12 +167,13 @@ class FaultKind(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NetworkFinding:
-    """A fault. ``groups`` are the nodes that it concerns; it lies between them if there are several."""
+    """A fault as the report shows it."""
 
     cause: FaultKind
     message: str
     advice: str
     groups: tuple[tuple[str, ...], ...]
+    """The nodes that it concerns. It lies between the groups if there are several."""
     families: tuple[str, ...]
     largest: int | None = None
     policies: tuple[str, ...] = ()
@@ -180,7 +185,7 @@ class NetworkFinding:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Report:
-    """The outcome. ``gaps`` says what could not be tested, apart from the nodes that have a problem."""
+    """The outcome of a test."""
 
     network: str
     namespace: str
@@ -188,14 +193,16 @@ class Report:
     paths: Sequence[Path]
     findings: Sequence[NetworkFinding]
     gaps: Sequence[str] = ()
+    """What could not be tested, apart from the nodes that have a problem."""
     scanned: int = 0
+    """How many free addresses ``--scan`` asked for."""
 
     @property
     def exit_code(self) -> int:
         """0 only if everything was tested and works."""
         if self.findings:
             return _FAULT
-        return _INCOMPLETE if self.gaps or any(each.problem for each in self.nodes) else _WORKS
+        return _INCOMPLETE if self.gaps or any(node.problem for node in self.nodes) else _WORKS
 
 
 def deviation(observed: float, expected: float, packets: float) -> float:
@@ -205,10 +212,10 @@ def deviation(observed: float, expected: float, packets: float) -> float:
 
 def grouped(items: Iterable[_Item], key: Callable[[_Item], _Key]) -> dict[_Key, list[_Item]]:
     """Return the items by key, in their order."""
-    found: dict[_Key, list[_Item]] = {}
+    groups: dict[_Key, list[_Item]] = {}
     for item in items:
-        found.setdefault(key(item), []).append(item)
-    return found
+        groups.setdefault(key(item), []).append(item)
+    return groups
 
 
 def family_of(address: str) -> str:
@@ -218,12 +225,12 @@ def family_of(address: str) -> str:
 
 def families(paths: Iterable[Path]) -> tuple[str, ...]:
     """Return the paths' IP families."""
-    return in_order(each.family for each in paths)
+    return in_order(path.family for path in paths)
 
 
 def nodes_of(paths: Iterable[Path]) -> tuple[str, ...]:
     """Return the nodes at the paths' ends."""
-    return in_order(name for each in paths for name in (each.source, each.destination) if name)
+    return in_order(name for path in paths for name in (path.source, path.destination) if name)
 
 
 def in_order(names: Iterable[str]) -> tuple[str, ...]:

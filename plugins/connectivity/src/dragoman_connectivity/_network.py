@@ -1,4 +1,7 @@
-"""Finds the network that the user named."""
+"""Finds the DeviceClass or Multus definition that ``dragoman connectivity`` is to test, with its AddressPool.
+
+It refuses a network that probes cannot test, such as one that gives every pod the same address.
+"""
 
 from __future__ import annotations
 
@@ -33,29 +36,33 @@ class Range(msgspec.Struct, frozen=True):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pool:
-    """The AddressPool of a network. ``free`` is None if it is not known."""
+    """The AddressPool of a network."""
 
     name: str
     families: int = 1
+    """How many IP families it has."""
     free: int | None = None
+    """How many addresses are free; None if that is not known."""
     ranges: tuple[Range, ...] = ()
     reserved: tuple[str, ...] = ()
+    """The gateways of its routes, and the addresses that its status lists as reserved."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Network:
-    """``name`` is ``namespace/name`` for a definition, whose ``device_class`` is the generated one.
-
-    ``node_label`` is the label that a definition requires of its nodes, and ``status`` has its warnings.
-    """
+    """The network under test."""
 
     name: str
+    """The name of a class, or ``namespace/name`` of a definition."""
     device_class: str
+    """For a definition, the class that was generated from it."""
     selectors: Sequence[str] = ()
     parameters: JsonObject = field(default_factory=dict)
     pool: Pool | None = None
     node_label: tuple[str, str] | None = None
+    """The label that a definition requires of its nodes."""
     status: str = ""
+    """A definition's status, with its warnings."""
     gateways: tuple[str, ...] = ()
 
     @property
@@ -95,9 +102,11 @@ def _of_definition(cluster: Cluster, definition: _definition.Definition, driver:
         raise NoStatus(f"{unserved}: add its namespace to the chart's multus.namespaces, and run the controller")
     if not device_class or definition.is_refused:
         raise DragomanError(f"{unserved}: {definition.status}")
+
     network = _of_class(cluster, definition.name, device_class, driver)
     if definition.is_static:
         raise DragomanError(f"{definition.name} has static addresses, so none is free for the probes; {_USE_A_RANGE}")
+
     # host-local has a gateway even if the definition names none. Then it matters only if a route uses it.
     gateways = network.gateways if definition.names_gateway else ()
     return replace(network, gateways=gateways, node_label=definition.node_label, status=str(definition.status))
@@ -105,35 +114,40 @@ def _of_definition(cluster: Cluster, definition: _definition.Definition, driver:
 
 def _of_class(cluster: Cluster, name: str, device_class: JsonObject, driver: str) -> Network:
     spec = device_class.get("spec") or {}
-    configs = [each.get("opaque") or {} for each in spec.get("config") or ()]
-    parameters = merge_parameters(each.get("parameters") or {} for each in configs if each.get("driver") == driver)
+    configs = [config.get("opaque") or {} for config in spec.get("config") or ()]
+    parameters = merge_parameters(
+        config.get("parameters") or {} for config in configs if config.get("driver") == driver
+    )
     _refuse_untestable(name, parameters)
+
     pool = _pool(cluster, (parameters.get("addressFrom") or {}).get("pool"))
     return Network(
         name=name,
         device_class=device_class["metadata"]["name"],
-        selectors=[each["cel"]["expression"] for each in spec.get("selectors") or () if each.get("cel")],
+        selectors=[selector["cel"]["expression"] for selector in spec.get("selectors") or () if selector.get("cel")],
         parameters=parameters,
         pool=pool,
-        gateways=tuple(each.gateway for each in pool.ranges if each.gateway) if pool else (),
+        gateways=tuple(span.gateway for span in pool.ranges if span.gateway) if pool else (),
     )
 
 
 def _unknown(name: str, resources: Sequence[Resource]) -> DragomanError:
+    """Return the error for a network that does not exist. It suggests a similar name, or another namespace."""
     names: list[str] = []
     for resource in resources:
         with contextlib.suppress(MissingRight):
-            names += (each["metadata"]["name"] for each in resource.list())
+            names += (body["metadata"]["name"] for body in resource.list())
     kinds = (
-        f"NetworkAttachmentDefinition {each.namespace}/{name}" if each.namespace else f"DeviceClass {name}"
-        for each in resources
+        f"NetworkAttachmentDefinition {resource.namespace}/{name}" if resource.namespace else f"DeviceClass {name}"
+        for resource in resources
     )
-    close = similar_names(name, [each for each in names if not each.startswith("multus.")], cutoff=0.6)
+
+    similar = similar_names(name, [other for other in names if not other.startswith("multus.")], cutoff=0.6)
     if resources[0].namespace:
         with contextlib.suppress(MissingRight):
             namesakes = Resource(resources[0].cluster, NETWORK_DEFINITIONS).list(fields={"metadata.name": name})
-            close = [f"{each['metadata']['namespace']}/{name}" for each in namesakes] or close
-    return DragomanError(f"there is no {' and no '.join(kinds)}" + (f"; did you mean {close[0]}?" if close else ""))
+            similar = [f"{body['metadata']['namespace']}/{name}" for body in namesakes] or similar
+    return DragomanError(f"there is no {' and no '.join(kinds)}" + (f"; did you mean {similar[0]}?" if similar else ""))
 
 
 def _refuse_untestable(name: str, parameters: JsonObject) -> None:
@@ -149,9 +163,9 @@ def _refuse_untestable(name: str, parameters: JsonObject) -> None:
 def _pool(cluster: Cluster, name: str | None) -> Pool | None:
     if not name:
         return None
-    if (found := Resource(cluster, ADDRESS_POOLS).get(name)) is None:
+    if (body := Resource(cluster, ADDRESS_POOLS).get(name)) is None:
         raise DragomanError(f"the network takes its addresses from the AddressPool {name}, which does not exist")
-    return read_pool(found)
+    return read_pool(body)
 
 
 def read_pool(body: JsonObject) -> Pool:
@@ -161,9 +175,9 @@ def read_pool(body: JsonObject) -> Pool:
     ranges = msgspec.convert(spec.get("ranges") or (), tuple[Range, ...])
     return Pool(
         name=body["metadata"]["name"],
-        families=len({":" in each.cidr for each in ranges}),
+        families=len({":" in span.cidr for span in ranges}),
         free=status.get("free"),
-        ranges=tuple(msgspec.structs.replace(each, gateway=_canonical(each.gateway)) for each in ranges),
+        ranges=tuple(msgspec.structs.replace(span, gateway=_canonical(span.gateway)) for span in ranges),
         reserved=(*routers, *(status.get("reserved") or ())),
     )
 

@@ -1,4 +1,7 @@
-"""The objects of one test. A Job without pods owns the others, because only a Job can expire by itself."""
+"""Builds the manifests that ``dragoman connectivity`` creates: a probe pod for each node, a claim template and a Job.
+
+The Job runs no pods. It owns the other objects, because only a Job can expire by itself.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +17,7 @@ from dragoman_hookspecs import Cluster, DragomanError, JsonObject
 from dragoman_kit.commands.kinds import DAEMON_SETS
 
 ORDER: Final = "connectivity.dragoman.dev/order"
+"""The pod's annotation through which the command tells a probe what to measure."""
 HOLDERS: Final = "dragoman.dev/address-holders"
 """With this label, the agent asks who else has a pod's addresses. Its event has the answers in this annotation."""
 CILIUM: Final = "dragoman.dev/cilium-links"
@@ -45,7 +49,8 @@ def find_image(cluster: Cluster, driver: str, override: str | None) -> Image:
         if not override:
             raise DragomanError(f"{error}, or name the agent's image with --image") from error
         daemon_sets = []
-    for spec in (each["spec"]["template"]["spec"] for each in daemon_sets):
+
+    for spec in (daemon_set["spec"]["template"]["spec"] for daemon_set in daemon_sets):
         for container in spec["containers"]:
             if {"name": "DRAGOMAN_DRIVER_NAME", "value": driver} in (container.get("env") or ()):
                 is_local = not override and container.get("imagePullPolicy") == "Never"
@@ -55,6 +60,7 @@ def find_image(cluster: Cluster, driver: str, override: str | None) -> Image:
                     pull_secrets=spec.get("imagePullSecrets") or (),
                     tolerations=spec.get("tolerations") or (),
                 )
+
     if not override:
         raise DragomanError(f"no DaemonSet runs the agent of {driver}; name an image of Dragoman with --image")
     return Image(name=override)
@@ -62,16 +68,16 @@ def find_image(cluster: Cluster, driver: str, override: str | None) -> Image:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Objects:
-    """Builds the manifests. ``run`` is the name of the Job, and ``seconds`` its lifetime.
-
-    Without a ``user``, admission must assign one.
-    """
+    """Builds the manifests of one test."""
 
     run: str
+    """The name of the Job."""
     network: Network
     image: Image
     seconds: float
+    """The Job's lifetime."""
     user: int | None = _NOBODY
+    """The probes' user ID. With None, admission must assign one."""
 
     @property
     def labels(self) -> dict[str, str]:
@@ -112,12 +118,14 @@ class Objects:
             "labels": self.labels | _NO_MESH_LABELS | {HOLDERS: "true", _BY_BROADCAST: "true"},
             "annotations": dict(_NO_MESH_ANNOTATIONS),
         }
+
         if self.network.is_definition:
             metadata["annotations"] |= {"k8s.v1.cni.cncf.io/networks": self.network.name}
             spec = self._pod_spec({})
         else:
             spec = self._pod_spec({"claims": [{"name": "net"}]})
             spec["resourceClaims"] = [{"name": "net", "resourceClaimTemplateName": self.run}]
+
         # Not nodeName: only the scheduler allocates claims.
         term = {"matchFields": [{"key": "metadata.name", "operator": "In", "values": [node]}]}
         required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}
@@ -132,7 +140,7 @@ class Objects:
         return metadata
 
     def _pod_spec(self, claims: JsonObject) -> JsonObject:
-        """It satisfies the Pod Security level ``restricted``."""
+        """Return the spec of a probe pod. It satisfies the Pod Security level ``restricted``."""
         amounts = {"requests": {"cpu": "10m", "memory": "64Mi"}, "limits": {"cpu": "1", "memory": "128Mi"}}
         container = {
             "name": CONTAINER,
@@ -148,6 +156,7 @@ class Objects:
                 "readOnlyRootFilesystem": True,
             },
         }
+
         order = {"path": "order", "fieldRef": {"fieldPath": f"metadata.annotations['{ORDER}']"}}
         return {
             "containers": [container],

@@ -1,4 +1,7 @@
-"""The nodes that offer a network, and what their devices show before a packet is sent."""
+"""Finds the nodes on which ``dragoman connectivity`` can test a network: those with devices that its class selects.
+
+The published devices also show some faults before a packet is sent, such as unhealthy devices or a parent's small MTU.
+"""
 
 from __future__ import annotations
 
@@ -24,15 +27,16 @@ _SEE_STATUS: Final = "'dragoman status --cluster' shows why"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Offer:
-    """A node's devices of the network by name, and why it cannot run a probe, if that is known beforehand.
-
-    ``small_parent`` is the name and the MTU of a parent that is too small for the network.
-    """
+    """What one node offers of the network."""
 
     devices: Mapping[str, Device]
+    """The node's devices of the network, by name."""
     problem: str = ""
+    """Why the node cannot run a probe, if that is known beforehand."""
     is_unhealthy: bool = False
+    """All its devices are unhealthy."""
     small_parent: tuple[str, int] | None = None
+    """The name and the MTU of a parent that is too small for the network."""
 
 
 def offers(cluster: Cluster, network: Network, driver: str, only: Collection[str]) -> dict[str, Offer]:
@@ -40,29 +44,33 @@ def offers(cluster: Cluster, network: Network, driver: str, only: Collection[str
     devices: dict[str, dict[str, Device]] = {}
     for node, device in _matching(cluster, network, driver):
         devices.setdefault(node, {})[device.name] = device
-    found = {}
+
+    by_node = {}
     for body in Resource(cluster, NODES).list():
         name, labels = body["metadata"]["name"], body["metadata"].get("labels") or {}
         if name in devices and (network.node_label is None or network.node_label in labels.items()):
-            found[name] = _offer(body, devices[name], network, driver)
-    if not found:
+            by_node[name] = _offer(body, devices[name], network, driver)
+
+    if not by_node:
         why = f"{_SEE_STATUS} devices are missing"
         if network.status:
             why = f"its status is '{network.status}'; {why}"
         if devices and network.node_label:
             why = f"no node with its devices has the label {'='.join(network.node_label)}"
         raise DragomanError(f"no node offers {network.name}: {why}")
-    names = sorted(found, key=natural)
-    if others := [each for each in only if each not in found]:
-        raise DragomanError(f"{network.name} is not offered by {listed(others)}, but by {listed(names)}")
-    return {name: found[name] for name in names if not only or name in only}
+
+    names = sorted(by_node, key=natural)
+    if without_offer := [name for name in only if name not in by_node]:
+        raise DragomanError(f"{network.name} is not offered by {listed(without_offer)}, but by {listed(names)}")
+    return {name: by_node[name] for name in names if not only or name in only}
 
 
 def _matching(cluster: Cluster, network: Network, driver: str) -> Iterator[tuple[str, Device]]:
+    """Yield each device that the network's selectors match, with its node."""
     slices = Resource(cluster, RESOURCE_SLICES).list(fields={"spec.driver": driver})
     try:
         programs = list(map(Environment().compile, network.selectors))
-        for spec in (each.spec for each in decode_list(ResourceSlice, list(slices))):
+        for spec in (resource_slice.spec for resource_slice in decode_list(ResourceSlice, list(slices))):
             for device in spec.devices or ():
                 if spec.node_name and all(program.evaluate(driver, device) for program in programs):
                     yield spec.node_name, device
@@ -74,10 +82,12 @@ def _offer(node: JsonObject, devices: Mapping[str, Device], network: Network, dr
     conditions = (node.get("status") or {}).get("conditions") or ()
     if any(condition["type"] == "Ready" and condition["status"] != "True" for condition in conditions):
         return Offer(devices=devices, problem="the node is not ready")
+
     if all(_is_unhealthy(device, driver) for device in devices.values()):
         parents = listed(filter(None, map(parent, devices.values())))
         subject = f"its devices on {parents}" if parents else "its devices"
         return Offer(devices=devices, problem=f"{subject} are unhealthy", is_unhealthy=True)
+
     small_parents = []
     for device in devices.values():
         mtu = _number(device, "parentMtu")
@@ -105,6 +115,7 @@ def faults(cluster: Cluster, network: Network, driver: str, untested: Mapping[st
             families=(),
             place="port",
         )
+
     for small_parent, names in grouped(untested, lambda name: untested[name].small_parent).items():
         if small_parent:
             link, mtu = small_parent
@@ -120,6 +131,7 @@ def faults(cluster: Cluster, network: Network, driver: str, untested: Mapping[st
 
 
 def _reported_causes(cluster: Cluster, driver: str, unhealthy: Mapping[str, Offer]) -> Iterator[tuple[str, str]]:
+    """Yield the nodes whose agents report why their devices are unhealthy, each with that cause."""
     with contextlib.suppress(MissingRight):
         for report in Resource(cluster, NODE_REPORTS).list():
             node = NodeCauses.of(report, driver)

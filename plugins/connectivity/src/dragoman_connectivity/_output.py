@@ -1,4 +1,4 @@
-"""The report as a table, JSON or YAML."""
+"""Renders the report of ``dragoman connectivity`` as text, JSON or YAML. The HTML page uses the same sentences."""
 
 from __future__ import annotations
 
@@ -24,10 +24,14 @@ def text(report: Report, output: str) -> str:
     """Return the report as ``table``, ``json`` or ``yaml``."""
     if output != "table":
         return json.dumps(_data(report), indent=2) if output == "json" else to_yaml(_data(report)).rstrip()
+
     paragraphs = [] if report.findings else [_wrapped(conclusion(report))]
-    paragraphs += (_wrapped(f"{each.cause}: {each.message}.") + _wrapped(each.advice, "  ") for each in report.findings)
-    paragraphs.append([line for each in untested(report) for line in _wrapped(f"Not tested: {each}.")])
+    paragraphs += (
+        _wrapped(f"{finding.cause}: {finding.message}.") + _wrapped(finding.advice, "  ") for finding in report.findings
+    )
+    paragraphs.append([line for gap in untested(report) for line in _wrapped(f"Not tested: {gap}.")])
     paragraphs += map(_wrapped, notes(report))
+
     if all_rows := rows(report):
         paragraphs.append(table(COLUMNS, all_rows[:_MAX_ROWS], omit_empty=True))
     if len(all_rows) > _MAX_ROWS:
@@ -43,20 +47,22 @@ def fault_count(report: Report) -> str:
 def conclusion(report: Report) -> str:
     """Return the outcome in one sentence."""
     if report.findings:
-        messages = [each.message for each in report.findings[:2]] + ["and more"] * (len(report.findings) > 2)
+        messages = [finding.message for finding in report.findings[:2]] + ["and more"] * (len(report.findings) > 2)
         return f"{fault_count(report)}: {'; '.join(messages)}."
-    tested = [each.link for each in report.nodes if each.link]
+
+    tested = [node.link for node in report.nodes if node.link]
     if not report.paths:
         return f"{report.network} could not be tested."
     if report.exit_code:
         where = counted(len(report.nodes), "node")
         where = where if len(tested) == len(report.nodes) else f"{len(tested)} of {where}"
         return f"{report.network} shows no fault on {where}, but not everything was tested."
-    gateways = listed(each.target.address for each in report.paths if not each.destination)
+
+    gateways = listed(path.target.address for path in report.paths if not path.destination)
     return (
         f"{report.network} works: {len(tested)} nodes reach each other{gateways and ' and the gateway '}{gateways} "
-        f"over {listed(sorted(each.family for each in report.paths))}, "
-        f"with packets of {min(each.target.mtu for each in report.paths if each.destination)} bytes."
+        f"over {listed(sorted(path.family for path in report.paths))}, "
+        f"with packets of {min(path.target.mtu for path in report.paths if path.destination)} bytes."
     )
 
 
@@ -73,7 +79,7 @@ def notes(report: Report) -> Iterator[str]:
     """Yield what "works" does not cover, and how far the search for address conflicts went."""
     if not report.exit_code:
         yield f"Not tested: {listed(_NEVER_TESTED)}."
-    if unchecked := [each.name for each in report.nodes if each.link and each.holders is None]:
+    if unchecked := [node.name for node in report.nodes if node.link and node.holders is None]:
         yield (
             f"Address conflicts on {listed(unchecked)} are not ruled out. That takes an Ethernet link, "
             "an agent of release 0.1.3 or later, and the right to list events."
@@ -84,13 +90,13 @@ def notes(report: Report) -> Iterator[str]:
 
 def worst_loss(paths: Sequence[Path]) -> str:
     """Return the highest loss, or "" if none was measured."""
-    losses = [each.count.loss for each in paths if each.count]
+    losses = [path.count.loss for path in paths if path.count]
     return percent(max(losses)) if losses else ""
 
 
 def worst_round_trip(paths: Sequence[Path]) -> str:
     """Return the longest round-trip time, or "" if none was measured."""
-    times = [each.result.round_trip_ms for each in paths if each.result.round_trip_ms is not None]
+    times = [path.result.round_trip_ms for path in paths if path.result.round_trip_ms is not None]
     return f"{max(times):.2f} ms" if times else ""
 
 
@@ -99,21 +105,21 @@ def rows(report: Report) -> list[tuple[str, ...]]:
     by_source = collections.defaultdict(list)
     for path in report.paths:
         by_source[path.source].append(path)
-    failures = collections.Counter(each.source for each in report.paths if not each.works)
-    nodes = sorted((each for each in report.nodes if each.link), key=lambda each: -failures[each.name])
+    failures = collections.Counter(path.source for path in report.paths if not path.works)
+    nodes = sorted((node for node in report.nodes if node.link), key=lambda node: -failures[node.name])
     return [_row(node, by_source[node.name]) for node in nodes]
 
 
 def _row(node: Node, paths: Sequence[Path]) -> tuple[str, ...]:
     assert node.link
-    peers = {each.destination for each in paths if each.destination}
-    failing = {each.destination for each in paths if each.destination and not each.works}
+    peers = {path.destination for path in paths if path.destination}
+    failing = {path.destination for path in paths if path.destination and not path.works}
     return (
         node.name,
         node.parent,
-        ", ".join(each.partition("/")[0] for each in node.link.addresses),
+        ", ".join(cidr.partition("/")[0] for cidr in node.link.addresses),
         str(node.link.mtu),
-        ", ".join(dict.fromkeys(each.states[0] for each in paths if not each.destination)),
+        ", ".join(dict.fromkeys(path.states[0] for path in paths if not path.destination)),
         f"{len(peers - failing)}/{len(peers)} ok" if peers else "",
         worst_loss(paths),
         worst_round_trip(paths),

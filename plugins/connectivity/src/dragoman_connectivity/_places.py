@@ -1,4 +1,9 @@
-"""The places at which a fault can be. Pure."""
+"""Lists the places in a network at which ``dragoman connectivity`` may blame a fault. No I/O.
+
+The command does not know the switches. So a place is defined by the paths that cross it: all paths of one node stand
+for its switch port, and those between two groups of nodes for the link between their switches. ``_inference`` chooses
+among the places.
+"""
 
 from __future__ import annotations
 
@@ -13,12 +18,13 @@ from dragoman_connectivity._evidence import Observation
 from dragoman_connectivity._model import Path, grouped
 
 _LEVELS: Final = 3
-"""Two faults make up to four degrees of severity."""
+"""How many thresholds of severity are tried to split the nodes. Two faults make up to four degrees of severity."""
 _FEW_PARTS: Final = 6
+"""With up to this many groups of nodes, their unions are tried as well."""
 
 
 class Site(enum.IntEnum):
-    """Of two explanations of the same size, that with the lower sites wins."""
+    """The kinds of place. Of two explanations of the same size, that with the lower sites wins."""
 
     GATEWAY = 0
     EVERYWHERE = 1
@@ -29,7 +35,7 @@ class Site(enum.IntEnum):
 
 
 class Direction(enum.StrEnum):
-    """As seen from the nodes of a place."""
+    """The direction of the affected packets, as seen from the ``near`` ends of a place."""
 
     BOTH = "both"
     FROM = "from"
@@ -38,21 +44,22 @@ class Direction(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """The paths between the ends ``near`` and the ends ``far``. An end is a node or a gateway, and None means any.
-
-    A place that ``spares_gateways`` lies only between nodes. Without a ``family`` it is in both.
-    """
+    """A place, as the paths between the ends ``near`` and the ends ``far``. An end is a node or a gateway."""
 
     site: Site
     near: frozenset[str] | None = None
+    """None means any end."""
     far: frozenset[str] | None = None
+    """None means any end that is not near."""
     direction: Direction = Direction.BOTH
     family: str | None = None
+    """The only IP family that is affected, or None for both."""
     spares_gateways: bool = False
+    """The place lies only between nodes."""
 
     @property
     def cost(self) -> int:
-        """How special the place is."""
+        """How special the place is. The cheaper of two explanations is the more plausible."""
         return 2 * self.site + (self.direction is not Direction.BOTH) + bool(self.family) + 3 * self.spares_gateways
 
     def crossings(self, seen: Observation) -> int:
@@ -74,15 +81,15 @@ class Place:
 
 def suspects(observations: Sequence[Observation], *, is_directed: bool) -> list[Place]:
     """Return the places that may explain a bad observation, the plainest first."""
-    bad = [each.path for each in observations if each.is_bad]
+    bad = [observation.path for observation in observations if observation.is_bad]
     places = [Place(Site.EVERYWHERE), *_ports(bad), *_groups(observations)]
-    places += [replace(each, spares_gateways=True) for each in places]
+    places += [replace(place, spares_gateways=True) for place in places]
     places += _pairs(bad)
     if is_directed:
         places += _in_one_direction(places)
     places += _in_one_family(places)
     places += _gateways(bad)
-    return sorted(places, key=lambda each: each.cost)
+    return sorted(places, key=lambda place: place.cost)
 
 
 def _ports(bad: Sequence[Path]) -> list[Place]:
@@ -96,7 +103,7 @@ def _groups(observations: Sequence[Observation]) -> list[Place]:
 
 def _pairs(bad: Sequence[Path]) -> list[Place]:
     pairs = dict.fromkeys(tuple(sorted(path.ends)) for path in bad if path.destination)
-    return [Place(Site.PAIR, frozenset([one]), frozenset([other])) for one, other in pairs]
+    return [Place(Site.PAIR, frozenset([first]), frozenset([second])) for first, second in pairs]
 
 
 def _in_one_direction(places: Sequence[Place]) -> list[Place]:
@@ -122,11 +129,13 @@ def _gateways(bad: Sequence[Path]) -> Iterator[Place]:
 
 def _sides(observations: Sequence[Observation]) -> Iterator[frozenset[str]]:
     """Yield sets of nodes that reach each other better than they reach the rest, as those of one switch may."""
-    between = [each for each in observations if each.path.destination]
-    nodes = frozenset(name for each in between for name in each.path.ends)
-    for same in grouped(between, lambda each: (each.path.family, each.protocol)).values():
-        pairs = grouped(same, lambda each: (min(each.path.ends), max(each.path.ends)))
-        worst = {pair: max(each.severity for each in own) for pair, own in pairs.items()}
+    between_nodes = [observation for observation in observations if observation.path.destination]
+    nodes = frozenset(name for observation in between_nodes for name in observation.path.ends)
+    for of_flow in grouped(between_nodes, lambda observation: (observation.path.family, observation.protocol)).values():
+        pairs = grouped(of_flow, lambda observation: (min(observation.path.ends), max(observation.path.ends)))
+        worst = {pair: max(observation.severity for observation in of_pair) for pair, of_pair in pairs.items()}
+
+        # Split at the widest steps between severities: the pairs below a step join their nodes into parts.
         steps = sorted(itertools.pairwise(sorted(set(worst.values()))), key=lambda step: step[0] - step[1])
         for level, _ in steps[:_LEVELS]:
             parts = _plan.groups(nodes, (pair for pair, severity in worst.items() if severity <= level))
@@ -138,6 +147,7 @@ def _sides(observations: Sequence[Observation]) -> Iterator[frozenset[str]]:
 
 
 def _unions(parts: Sequence[Sequence[str]]) -> Iterator[frozenset[str]]:
+    """Yield each part, and, if there are few, also each union of up to half of them."""
     most = len(parts) // 2 if len(parts) <= _FEW_PARTS else 1
     for size in range(1, most + 1):
         for chosen in itertools.combinations(parts, size):

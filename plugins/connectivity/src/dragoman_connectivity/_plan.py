@@ -1,4 +1,8 @@
-"""Who tests whom. The number of paths grows in proportion to the number of nodes. Pure."""
+"""Chooses the paths that ``dragoman connectivity`` measures: which node's probe tests which peer or gateway. No I/O.
+
+Each node tests only a few peers at first, so the number of paths grows in proportion to the number of nodes. Later
+rounds add paths between the groups of nodes that have not reached each other.
+"""
 
 from __future__ import annotations
 
@@ -16,13 +20,14 @@ from dragoman_connectivity._model import Node, Path, grouped, natural
 PEERS: Final = 6
 """How many others a node tests at first."""
 PACKETS, PINGS = 1000, 100
-"""How many are counted to a peer, and to a gateway."""
+"""How many packets are counted to a peer, and to a gateway."""
 
 
 def first_round(nodes: Mapping[str, Node], gateways: Collection[str]) -> list[Path]:
     """Return the paths to a few peers, to the routers of each node's routes, and to these ``gateways``."""
     # Nodes of one subnet are neighbours in the ring, so they test each other even if nothing routes between subnets.
     order = sorted(nodes, key=lambda name: (_subnets(nodes[name]), natural(name)))
+
     to_gateways: list[Path] = []
     counting = collections.Counter[str]()
     for node in nodes.values():
@@ -41,26 +46,29 @@ def next_round(nodes: Mapping[str, Node], paths: Sequence[Path]) -> list[Path]:
     Without them, a sound node whose few peers are all faulty would look faulty too.
     """
     pairs: list[tuple[str, str]] = []
-    for same in grouped((each for each in paths if each.destination), lambda each: each.family).values():
-        for joined in ([each for each in same if each.result.passed], [each for each in same if each.works]):
-            largest, *others = groups(nodes, (each.ends for each in joined))
-            leaders = [each[0] for each in others]
+    for of_family in grouped((path for path in paths if path.destination), lambda path: path.family).values():
+        for joining in ([path for path in of_family if path.result.passed], [path for path in of_family if path.works]):
+            # The first node of each smaller group tests a node of the largest, and a few of the other first nodes.
+            largest, *others = groups(nodes, (path.ends for path in joining))
+            leaders = [group[0] for group in others]
             pairs += [*zip(leaders, largest * 2, strict=False), *_ring(leaders)]
-    known = {each.key for each in paths}
-    return [each for each in _between(nodes, pairs) if each.key not in known]
+
+    known = {path.key for path in paths}
+    return [path for path in _between(nodes, pairs) if path.key not in known]
 
 
 def groups(names: Iterable[str], pairs: Iterable[tuple[str, str]]) -> list[tuple[str, ...]]:
     """Return the connected components, the largest first. Pairs with other names are left out."""
     group_of = {name: [name] for name in names}
-    for one, other in pairs:
-        if one in group_of and other in group_of and group_of[one] is not group_of[other]:
-            small, large = sorted((group_of[one], group_of[other]), key=len)
+    for first, second in pairs:
+        if first in group_of and second in group_of and group_of[first] is not group_of[second]:
+            small, large = sorted((group_of[first], group_of[second]), key=len)
             large += small
             group_of.update(dict.fromkeys(small, large))
-    distinct = {id(each): each for each in group_of.values()}.values()
-    found = [tuple(sorted(each, key=natural)) for each in distinct]
-    return sorted(found, key=lambda group: (-len(group), natural(group[0])))
+
+    distinct = {id(group): group for group in group_of.values()}.values()
+    components = [tuple(sorted(group, key=natural)) for group in distinct]
+    return sorted(components, key=lambda group: (-len(group), natural(group[0])))
 
 
 def duplicates(nodes: Iterable[Node]) -> dict[str, list[str]]:
@@ -73,12 +81,12 @@ def duplicates(nodes: Iterable[Node]) -> dict[str, list[str]]:
 
 
 def _subnets(node: Node) -> list[str]:
-    return [str(_network(each)) for each in (node.link.addresses if node.link else ())]
+    return [str(_network(cidr)) for cidr in (node.link.addresses if node.link else ())]
 
 
 def _address(node: Node, version: int) -> str | None:
     addresses = node.link.addresses if node.link else ()
-    return next((each.partition("/")[0] for each in addresses if _network(each).version == version), None)
+    return next((cidr.partition("/")[0] for cidr in addresses if _network(cidr).version == version), None)
 
 
 @functools.cache
@@ -96,14 +104,14 @@ def _ring(names: Sequence[str]) -> Iterable[tuple[str, str]]:
 
 
 def _between(nodes: Mapping[str, Node], pairs: Iterable[tuple[str, str]]) -> list[Path]:
-    """Return both directions in each family in which the two have routes to each other."""
+    """Return the paths of each pair: both directions, in each IP family in which the two have routes to each other."""
     ambiguous = duplicates(nodes.values())
-    found: dict[tuple[str, str], Path] = {}
-    for (one, other), version in itertools.product(pairs, (4, 6)):
-        there, back = _path(nodes[one], nodes[other], version), _path(nodes[other], nodes[one], version)
+    paths: dict[tuple[str, str], Path] = {}
+    for (first, second), version in itertools.product(pairs, (4, 6)):
+        there, back = _path(nodes[first], nodes[second], version), _path(nodes[second], nodes[first], version)
         if there and back and there.target.address not in ambiguous and back.target.address not in ambiguous:
-            found |= {there.key: there, back.key: back}
-    return list(found.values())
+            paths |= {there.key: there, back.key: back}
+    return list(paths.values())
 
 
 def _path(source: Node, destination: Node, version: int) -> Path | None:
@@ -112,6 +120,7 @@ def _path(source: Node, destination: Node, version: int) -> Path | None:
         return None
     if (route := _route(source.link.routes, address)) is None:
         return None
+
     mtu = min(source.link.mtu, destination.link.mtu, route.mtu or source.link.mtu)
     packets = PACKETS if source.can_count and destination.can_count else 0
     target = Target(address=address, via=route.gateway, mtu=mtu, packets=packets)
@@ -119,14 +128,17 @@ def _path(source: Node, destination: Node, version: int) -> Path | None:
 
 
 def _route(routes: Iterable[Route], address: str) -> Route | None:
-    matching = [each for each in routes if _network(address).network_address in _network(each.destination)]
-    return max(matching, key=lambda each: _network(each.destination).prefixlen, default=None)
+    matching = [route for route in routes if _network(address).network_address in _network(route.destination)]
+    return max(matching, key=lambda route: _network(route.destination).prefixlen, default=None)
 
 
 def _gateway_mtus(node: Node, declared: Collection[str]) -> dict[str, int]:
+    """Return the MTU to each of a node's gateways: the declared ones in its subnets, and those of its routes."""
     assert node.link
     subnets = list(map(_network, node.link.addresses))
-    mtus = {each: node.link.mtu for each in declared if any(ipaddress.ip_address(each) in net for net in subnets)}
-    for route in (each for each in node.link.routes if each.gateway):
+    mtus = {
+        gateway: node.link.mtu for gateway in declared if any(ipaddress.ip_address(gateway) in net for net in subnets)
+    }
+    for route in (route for route in node.link.routes if route.gateway):
         mtus[route.gateway] = min(mtus.get(route.gateway, node.link.mtu), route.mtu or node.link.mtu)
     return mtus

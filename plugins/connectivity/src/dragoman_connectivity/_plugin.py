@@ -1,4 +1,7 @@
-"""The descriptor. The agent imports it too, so the command is imported only when it is registered."""
+"""The plugin that adds ``dragoman connectivity``.
+
+The agent imports this module too, so the command is imported only when it is registered.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a probe pod shows, such as why it does not run. Pure."""
+"""Reads a probe pod's object and events for ``dragoman connectivity``: whether it runs, and if not, why. No I/O."""
 
 from __future__ import annotations
 
@@ -12,24 +12,25 @@ from dragoman_hookspecs import JsonObject
 _HOPELESS: Final = frozenset(
     {"ErrImageNeverPull", "ImagePullBackOff", "InvalidImageName", "CreateContainerConfigError"}
 )
+"""The reasons of a waiting container for which the test does not wait."""
 _OTHER_NODES: Final = re.compile(r"^0/\d+ nodes are available: 1 |, \d+ node\(s\) didn't satisfy .*NodeAffinity\]")
 
 
 def has_user(pod: JsonObject) -> bool:
     """Whether the probe has a user ID other than root's."""
-    holders = [pod["spec"], *(each for each in pod["spec"]["containers"] if each["name"] == CONTAINER)]
-    return any((each.get("securityContext") or {}).get("runAsUser") for each in holders)
+    specs = [pod["spec"], *(container for container in pod["spec"]["containers"] if container["name"] == CONTAINER)]
+    return any((spec.get("securityContext") or {}).get("runAsUser") for spec in specs)
 
 
 def sidecars(pod: JsonObject) -> tuple[str, ...]:
     """Return the containers that admission has added."""
     containers = [*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or ())]
-    return tuple(each["name"] for each in containers if each["name"] != CONTAINER)
+    return tuple(container["name"] for container in containers if container["name"] != CONTAINER)
 
 
 def events_of(pod: JsonObject, events: Iterable[JsonObject]) -> list[JsonObject]:
     """Return the events about a pod."""
-    return [each for each in events if each["involvedObject"].get("uid") == pod["metadata"]["uid"]]
+    return [event for event in events if event["involvedObject"].get("uid") == pod["metadata"]["uid"]]
 
 
 def is_running(pod: JsonObject) -> bool:
@@ -46,12 +47,13 @@ def failure(pod: JsonObject | None) -> str:
     """Return why the probe will not run, or "" if it runs or still may."""
     if pod is None or pod["metadata"].get("deletionTimestamp"):
         return "the probe pod was deleted"
+
     state, status = _state(pod), pod.get("status") or {}
     if ended := state.get("terminated"):
-        last = (ended.get("message") or "").strip().rpartition("\n")[2] or ended.get("reason", "")
-        if "No module named" in last and MODULE in last:
+        last_line = (ended.get("message") or "").strip().rpartition("\n")[2] or ended.get("reason", "")
+        if "No module named" in last_line and MODULE in last_line:
             return "the image lacks the plugin connectivity; name one that has it with --image"
-        return f"the probe exited with code {ended.get('exitCode')}: {last}"
+        return f"the probe exited with code {ended.get('exitCode')}: {last_line}"
     if status.get("phase") == "Failed":
         return f"the probe pod failed: {status.get('message') or status.get('reason')}"
     if (waiting := state.get("waiting") or {}).get("reason") in _HOPELESS:
@@ -61,15 +63,18 @@ def failure(pod: JsonObject | None) -> str:
 
 def delay(pod: JsonObject, events: Iterable[JsonObject]) -> str:
     """Return what the pod waits for. Dragoman's events say more than the kubelet's, and those more than the status."""
-    own = events_of(pod, events)
-    own.sort(key=lambda each: (not each.get("reason", "").startswith("Failed"), each.get("lastTimestamp") or ""))
+    pod_events = events_of(pod, events)
+    pod_events.sort(
+        key=lambda event: (not event.get("reason", "").startswith("Failed"), event.get("lastTimestamp") or "")
+    )
     waiting = _state(pod).get("waiting") or {}
     messages = [
-        *(each.get("message") for each in reversed(own)),
+        *(event.get("message") for event in reversed(pod_events)),
         _scheduling(pod).get("message"),
         waiting.get("message"),
         waiting.get("reason"),
     ]
+
     reason = next(filter(None, messages), "it is still pending").partition(" preemption: ")[0]
     if "cannot allocate all claims" in reason:
         return "no device of the network is free; 'dragoman pools --holders' shows who has them"
@@ -80,9 +85,9 @@ def delay(pod: JsonObject, events: Iterable[JsonObject]) -> str:
 
 def _state(pod: JsonObject) -> JsonObject:
     statuses = (pod.get("status") or {}).get("containerStatuses") or ()
-    return next((each.get("state") or {} for each in statuses if each["name"] == CONTAINER), {})
+    return next((status.get("state") or {} for status in statuses if status["name"] == CONTAINER), {})
 
 
 def _scheduling(pod: JsonObject) -> JsonObject:
     conditions = (pod.get("status") or {}).get("conditions") or ()
-    return next((each for each in conditions if each["type"] == "PodScheduled"), {})
+    return next((condition for condition in conditions if condition["type"] == "PodScheduled"), {})

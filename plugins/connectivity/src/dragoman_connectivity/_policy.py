@@ -1,4 +1,7 @@
-"""Asks ``dragoman policy check``, as a process: plugins do not import each other."""
+"""Finds out whether a network policy explains why one probe of ``dragoman connectivity`` cannot reach another.
+
+It runs ``dragoman policy check`` as a process, because plugins do not import each other.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +29,8 @@ class _Side(msgspec.Struct, rename="camel"):
 
 
 class _Row(msgspec.Struct):
+    """One verdict in the JSON output of ``dragoman policy check``."""
+
     to: _End
     enforced: bool
     egress: _Side
@@ -33,7 +38,10 @@ class _Row(msgspec.Struct):
 
 
 class PolicyCheck:
-    """``words`` are the arguments of ``dragoman`` up to the flow. The probes expire at ``deadline``."""
+    """A function that returns the policies which deny a protocol on a path.
+
+    ``words`` are the arguments of ``dragoman`` up to the flow. The probes expire at ``deadline``.
+    """
 
     def __init__(self, words: Sequence[str], nodes: Mapping[str, Node], deadline: float) -> None:
         self._words = words
@@ -45,8 +53,8 @@ class PolicyCheck:
     def __call__(self, path: Path, protocol: str) -> list[str]:
         """Return the policies that deny a protocol on a path. Raises ``DragomanError``."""
         rows = self._rows(path.ends, ICMP if protocol == ICMP else f"{PORT}/{protocol}")
-        own = [each for each in rows if each.to.address in (path.target.address, None)]
-        denying = [(row, side) for row in own for side in (row.egress, row.ingress) if not side.allowed]
+        path_rows = [row for row in rows if row.to.address in (path.target.address, None)]
+        denying = [(row, side) for row in path_rows for side in (row.egress, row.ingress) if not side.allowed]
         if not all(row.enforced for row, _ in denying):
             raise DragomanError("a policy denies it, but 'dragoman policy check' doubts that it is enforced")
         return sorted({name for _, side in denying for name in side.isolated_by})
@@ -56,10 +64,11 @@ class PolicyCheck:
         command = [sys.executable, "-P", "-m", "dragoman", *self._words, "--output=json", *pods, port]
         with status_line(delay=0) as show:
             show(f"checking the policies for {port} from {' to '.join(ends)}")
-            done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 - our own program
+            run = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 - our own program
+
         try:
-            return msgspec.json.decode(done.stdout, type=list[_Row])
+            return msgspec.json.decode(run.stdout, type=list[_Row])
         except msgspec.DecodeError:
             if time.monotonic() > self._deadline - 1:  # Kubernetes counts whole seconds
                 raise DragomanError("the probes expired first; raise --timeout") from None
-            raise DragomanError(done.stderr.strip().rpartition("\n")[2].removeprefix("Error: ")) from None
+            raise DragomanError(run.stderr.strip().rpartition("\n")[2].removeprefix("Error: ")) from None

@@ -1,4 +1,7 @@
-"""Starts the probe pods, gives them orders and collects their replies."""
+"""Starts the probe pods of ``dragoman connectivity``, tells them what to measure, and collects their replies.
+
+Everything goes through the API server: an order is an annotation of the pod, and a reply is the last line of its log.
+"""
 
 from __future__ import annotations
 
@@ -24,10 +27,11 @@ from dragoman_kit.commands.terminal import status_line
 _T = TypeVar("_T")
 _REQUESTS_AT_ONCE: Final = 8
 _UNSCHEDULABLE_SECONDS: Final = 30
-"""Long enough for the pods of an earlier test to release their devices."""
+"""How long an unschedulable probe is awaited: long enough for the pods of an earlier test to release their devices."""
 _EVENT_SECONDS: Final = 4
+"""The time between reads of the events of probes that do not start."""
 _REPLY_SECONDS: Final = 120
-"""The kubelet usually updates a downward API volume at once, but at worst only after 90 s."""
+"""How long a reply is awaited. The kubelet usually updates a downward API volume at once, but at worst after 90 s."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +51,7 @@ class AgentReport:
 
     @classmethod
     def of(cls, event: JsonObject) -> AgentReport:
-        """Raises ``KeyError`` or ``msgspec.DecodeError``."""
+        """Read the report from its event. Raises ``KeyError`` or ``msgspec.DecodeError``."""
         annotations = event["metadata"]["annotations"]
         holders = msgspec.json.decode(annotations[HOLDERS], type=dict[str, tuple[str, ...]])
         return cls(holders, msgspec.json.decode(annotations.get(CILIUM, "{}"), type=dict[str, int]))
@@ -73,6 +77,7 @@ class Probes:
         self._objects = objects
         self._round = 0
         self._delays: set[str] = set()
+        """The causes of delay that were shown already."""
 
     def check(self, node: str) -> None:
         """Have the API server admit the objects without storing them."""
@@ -81,6 +86,7 @@ class Probes:
         with contextlib.suppress(ApiRefused):
             if _pod_status.has_user(self._pods.create(without_user.pod(0, node, None), dry_run=True)):
                 self._objects = without_user
+
         self._resource(JOBS).create(self._objects.job(), dry_run=True)
         pod = self._pods.create(self._objects.pod(0, node, None), dry_run=True)
         if not pod["spec"].get("resourceClaims"):
@@ -96,18 +102,21 @@ class Probes:
             self._resource(CLAIM_TEMPLATES).create(self._objects.template(job))
         numbers = {node: number for number, node in enumerate(nodes, start=1)}
         self.pods = self._on_each(nodes, lambda node: self._pods.create(self._objects.pod(numbers[node], node, job)))
+
         began = events_read = time.monotonic()
         with status_line() as show:
             while True:
                 self._refresh()
                 self._read_claims(driver)
                 waiting = [node for node in self.pods if node not in self.attachments]
+
                 if waiting and time.monotonic() > events_read + _EVENT_SECONDS:
                     events_read = time.monotonic()
                     show("")
                     for line in self._new_delays(waiting):
                         say(line)
                 show(f"{len(self.pods) - len(waiting)} of {len(nodes)} probes run")
+
                 is_late = time.monotonic() > began + _UNSCHEDULABLE_SECONDS + len(nodes) / 10
                 if time.monotonic() > deadline or all(
                     is_late and _pod_status.is_unschedulable(self.pods[node]) for node in waiting
@@ -121,6 +130,7 @@ class Probes:
         self._round += 1
         alive = [node for node in orders if node in self.pods]
         waiting = list(self._on_each(alive, lambda node: self._order(node, orders[node])))
+
         deadline = min(deadline, time.monotonic() + _REPLY_SECONDS)
         replies: dict[str, Reply] = {}
         errors: dict[str, str] = {}
@@ -136,18 +146,19 @@ class Probes:
                 self._refresh()
                 waiting = [node for node in waiting if node in self.pods and node not in replies]
                 show(f"round {self._round}: {len(replies)} of {len(orders)} probes have reported")
+
         for node in waiting:
             self._drop(node, f"the probe did not report in time{errors.get(node, '')}")
         return {node: reply for node, reply in replies.items() if node in self.pods}
 
     def agent_reports(self) -> dict[str, AgentReport]:
         """Return the report of each node whose agent has written one."""
-        events, found = self._events(reason="AddressesProbed"), {}
+        events, reports = self._events(reason="AddressesProbed"), {}
         for node, pod in self.pods.items():
             for event in _pod_status.events_of(pod, events):
                 with contextlib.suppress(KeyError, msgspec.DecodeError):
-                    found[node] = AgentReport.of(event)
-        return found
+                    reports[node] = AgentReport.of(event)
+        return reports
 
     def delete(self) -> None:
         """Delete the Job, and with it everything else."""
@@ -167,7 +178,8 @@ class Probes:
             return str(error)
 
     def _refresh(self) -> None:
-        current = {each["metadata"]["uid"]: each for each in self._pods.list(labels=self._objects.labels)}
+        """Read the pods again, and drop the nodes whose probes have failed."""
+        current = {pod["metadata"]["uid"]: pod for pod in self._pods.list(labels=self._objects.labels)}
         for node, known in list(self.pods.items()):
             pod = current.get(known["metadata"]["uid"])
             if problem := _pod_status.failure(pod):
@@ -176,17 +188,19 @@ class Probes:
                 self.pods[node] = pod
 
     def _read_claims(self, driver: str) -> None:
+        """Add the attachment of each running probe whose claim reports its link."""
+
         def read(node: str) -> Attachment | None:
             statuses = self.pods[node]["status"].get("resourceClaimStatuses") or ()
-            claims = (self._resource(RESOURCE_CLAIMS).get(each["resourceClaimName"]) or {} for each in statuses)
-            for device in (each for claim in claims for each in (claim.get("status") or {}).get("devices") or ()):
+            claims = (self._resource(RESOURCE_CLAIMS).get(status["resourceClaimName"]) or {} for status in statuses)
+            for device in (device for claim in claims for device in (claim.get("status") or {}).get("devices") or ()):
                 if device["driver"] == driver and (name := (device.get("networkData") or {}).get("interfaceName")):
                     return Attachment(device["device"], name)
             return None
 
         running = [node for node, pod in self.pods.items() if _pod_status.is_running(pod)]
-        found = self._on_each([node for node in running if node not in self.attachments], read)
-        self.attachments |= {node: each for node, each in found.items() if each}
+        attachments = self._on_each([node for node in running if node not in self.attachments], read)
+        self.attachments |= {node: attachment for node, attachment in attachments.items() if attachment}
 
     def _events(self, **fields: str) -> Sequence[JsonObject]:
         try:
@@ -195,12 +209,13 @@ class Probes:
             return ()
 
     def _new_delays(self, nodes: Sequence[str]) -> Iterator[str]:
+        """Yield a line for each cause that delays these nodes' probes, unless it was shown before."""
         events = self._events(type="Warning")
         warned = [node for node in nodes if _pod_status.events_of(self.pods[node], events)]
-        for cause, same in grouped(warned, lambda node: _pod_status.delay(self.pods[node], events)).items():
+        for cause, delayed in grouped(warned, lambda node: _pod_status.delay(self.pods[node], events)).items():
             if cause not in self._delays:
                 self._delays.add(cause)
-                yield f"Still waiting for the probe on {listed(same)}: {cause}."
+                yield f"Still waiting for the probe on {listed(delayed)}: {cause}."
 
     def _give_up(self, nodes: Sequence[str]) -> None:
         events = self._events(type="Warning") if nodes else ()
@@ -215,7 +230,10 @@ class Probes:
         self.problems[node] = problem
 
     def _on_each(self, nodes: Iterable[str], request: Callable[[str], _T]) -> dict[str, _T]:
-        """A refusal that concerns one node, such as an exhausted quota, becomes its problem."""
+        """Make a request for each node in parallel, and return the results by node.
+
+        A refusal that concerns one node, such as an exhausted quota, becomes its problem.
+        """
         results = {}
         pool = ThreadPoolExecutor(_REQUESTS_AT_ONCE)
         try:

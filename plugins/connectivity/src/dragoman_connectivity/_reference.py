@@ -1,4 +1,4 @@
-"""The ways to name a network on the command line."""
+"""Parses the argument of ``dragoman connectivity``, which names a DeviceClass or a Multus definition."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Kind(enum.Enum):
 
 
 class Reference(NamedTuple):
-    """``kind`` is None and ``namespace`` is empty where the user has left them open."""
+    """A network as the user named it. ``kind`` is None and ``namespace`` is empty where the user left them open."""
 
     kind: Kind | None
     namespace: str

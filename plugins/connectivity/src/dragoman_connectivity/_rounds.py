@@ -1,4 +1,7 @@
-"""Measures the paths in rounds: first a sample, then what confirms and locates a fault."""
+"""Has the probes of ``dragoman connectivity`` measure paths in rounds, and keeps the results.
+
+The first round measures a sample. Each follow-up repeats the paths that failed, and adds those that locate a fault.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +20,7 @@ Ask = Callable[[Mapping[str, Sequence[Target]]], Mapping[str, Reply]]
 """Has nodes measure their targets. A node whose probe has failed is missing from the answer."""
 
 FOLLOW_UPS: Final = 3
+"""The most rounds after the first."""
 _LONG_PAUSE: Final = 3
 """Seconds of pause in one round from which a probe's silence proves nothing."""
 
@@ -30,54 +34,62 @@ class Rounds:
         self._paths: dict[tuple[str, str], Path] = {}
         self._times_measured = collections.Counter[tuple[str, str]]()
         self._paused = dict.fromkeys(nodes, 0.0)
+        """For how many seconds each node's probe has been paused so far."""
 
     @property
     def paths(self) -> list[Path]:
-        """In the order in which they were planned."""
+        """The paths between the remaining nodes, in the order in which they were planned."""
         alive = {None, *self.nodes}
-        return [each for each in self._paths.values() if each.source in alive and each.destination in alive]
+        return [path for path in self._paths.values() if path.source in alive and path.destination in alive]
 
     def follow_up(self) -> list[Path]:
-        """Each failure must happen twice: a switch port or a policy's list of peers may only have been late."""
-        doubtful = [each for each in self.paths if not each.works or each.lacks_count or each.lacks_size]
-        again = [each for each in doubtful if self._times_measured[each.key] < 2]
+        """Return the paths to measure in the next round.
+
+        Each failure must happen twice: a switch port or a policy's list of peers may only have been late.
+        """
+        doubtful = [path for path in self.paths if not path.works or path.lacks_count or path.lacks_size]
+        again = [path for path in doubtful if self._times_measured[path.key] < 2]
         return [*again, *_plan.next_round(self.nodes, self.paths)]
 
     def measure(self, planned: Sequence[Path]) -> None:
         """Run one round."""
-        by_source = grouped(planned, lambda each: each.source)
+        by_source = grouped(planned, lambda path: path.source)
         paused_before = dict(self._paused)
-        replies = self._ask_all({name: [each.target for each in own] for name, own in by_source.items()})
+        replies = self._ask_all({name: [path.target for path in paths] for name, paths in by_source.items()})
         results: list[tuple[Path, Result]] = []
         for name, reply in replies.items():
             results += zip(by_source.get(name, ()), reply.results, strict=True)
+
         # Only UDP needs the peer's process, which may have paused after its own reply.
         if any(UDP in result.failed for _, result in results):
             self._ask_all({})
         paused = {name for name in self.nodes if self._paused[name] - paused_before[name] > _LONG_PAUSE}
-        self._paths |= {each.key: each for each in planned}
+
+        self._paths |= {path.key: path for path in planned}
         for path, result in results:
             if not _is_void(path, result, paused):
                 self._times_measured[path.key] += 1
                 self._paths[path.key] = replace(path, result=_combined(path, result))
 
     def _ask_all(self, targets: Mapping[str, Sequence[Target]]) -> Mapping[str, Reply]:
+        """Ask every probe, also those without targets, and forget the nodes that do not reply."""
         replies = self._ask({name: targets.get(name, ()) for name in self.nodes})
         self.nodes = {
             name: replace(node, carrier_losses=replies[name].carrier_losses)
             for name, node in self.nodes.items()
             if name in replies
         }
-        self._paused |= {name: each.paused_seconds for name, each in replies.items()}
+        self._paused |= {name: reply.paused_seconds for name, reply in replies.items()}
         return replies
 
 
 def _is_void(path: Path, result: Result, paused: Collection[str]) -> bool:
+    """Return whether a result proves nothing, because UDP failed while the peer's probe was paused."""
     return path.destination in paused and UDP in result.failed and result.neighbour is not False
 
 
 def _combined(path: Path, new: Result) -> Result:
-    """Counts add up, so that a good second round does not hide loss that comes and goes."""
+    """Merge a new result into a path's. Counts add up, so that a good round does not hide loss that comes and goes."""
     old = path.result
     # On a lossy path, what has passed once can fail by chance.
     best = old if path.is_lossy and len(old.passed) > len(new.passed) else new

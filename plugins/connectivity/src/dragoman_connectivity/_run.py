@@ -1,4 +1,8 @@
-"""One test from start to end."""
+"""Runs one test of ``dragoman connectivity`` from start to end.
+
+It finds the network and the nodes that offer it, and starts a probe pod on each. It has the probes measure paths in
+rounds, diagnoses the results, deletes the pods and returns the report. Progress goes to standard error.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +34,7 @@ from dragoman_kit.commands.terminal import printable
 _ROUND_SECONDS: Final = 45
 """A further round starts only if this much time is left."""
 _STATUS_SECONDS: Final = 20
-"""The controller serves a new definition once its nodes offer it, which takes it up to 10 s."""
+"""How long a new definition is awaited. The controller serves it once its nodes offer it, which takes up to 10 s."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,21 +63,25 @@ def run(options: Options, connect: Connect) -> Report | None:
                 "this command needs a real cluster: it runs the agent's image on each node, "
                 "and the sandbox has one node and runs no images"
             )
+
         namespace = options.namespace or _reference.parse(options.network).namespace or cluster.namespace
         network = _find(cluster, options, namespace)
         offers = _offers.offers(cluster, network, options.driver, options.nodes)
-        if all(each.problem for each in offers.values()):
+
+        if all(offer.problem for offer in offers.values()):
             nodes = [Node(name=name, problem=offer.problem) for name, offer in offers.items()]
             report = Report(network=network.name, namespace=namespace, nodes=nodes, paths=(), findings=())
         elif probed := _probe(cluster, network, offers, replace(options, namespace=namespace)):
             report = probed
         else:
             return None
-        untested = {each.name: offers[each.name] for each in report.nodes if each.problem}
+
+        untested = {node.name: offers[node.name] for node in report.nodes if node.problem}
         return replace(report, findings=[*_offers.faults(cluster, network, options.driver, untested), *report.findings])
 
 
 def _probe(cluster: Cluster, network: Network, offers: Mapping[str, Offer], options: Options) -> Report | None:
+    """Start the probes, test the network and clean up. A dry run returns None."""
     assert options.namespace
     ready = [name for name, offer in offers.items() if not offer.problem]
     scan = Scan(cluster, network, options.scan) if options.scan else None
@@ -83,6 +91,7 @@ def _probe(cluster: Cluster, network: Network, offers: Mapping[str, Offer], opti
         image=find_image(cluster, options.driver, options.image),
         seconds=options.timeout or 240 + len(ready) // 2 + (scan.seconds if scan else 0),
     )
+
     _say(_announcement(objects, options.namespace, len(ready)))
     if options.scan:
         _say(f"It also asks for up to {counted(options.scan, 'free address')}, {LOOKUPS_PER_SECOND} a second.")
@@ -91,6 +100,7 @@ def _probe(cluster: Cluster, network: Network, offers: Mapping[str, Offer], opti
     if options.dry_run:
         _say("This was a dry run: nothing was created.")
         return None
+
     deadline = time.monotonic() + objects.seconds
     try:
         probes.start(ready, options.driver, deadline - objects.seconds / 2, _say)
@@ -102,6 +112,7 @@ def _probe(cluster: Cluster, network: Network, offers: Mapping[str, Offer], opti
 
 
 def _find(cluster: Cluster, options: Options, namespace: str) -> Network:
+    """Find the network, and wait for a definition that the controller has not served yet."""
     for waited in range(_STATUS_SECONDS):
         with contextlib.suppress(_network.NoStatus):
             return _network.find(cluster, options.network, namespace, options.driver)
@@ -112,13 +123,14 @@ def _find(cluster: Cluster, options: Options, namespace: str) -> Network:
 
 
 def _announcement(objects: Objects, namespace: str, count: int) -> str:
-    """Say what the test takes. Raises ``DragomanError`` if the pool cannot spare it."""
+    """Return the sentence about what the test takes. Raises ``DragomanError`` if the pool cannot spare it."""
     network, pool = objects.network, objects.network.pool
     if pool and pool.free is not None and pool.free < count:
         raise DragomanError(
             f"the test needs an address on each of {counted(count, 'node')}, but {network.name} has {pool.free} free; "
             "choose fewer nodes with --node"
         )
+
     if pool:
         addresses = counted(count * pool.families, "address")
     elif network.parameters.get("addressFrom") or network.parameters.get("dhcp") or network.parameters.get("inherit"):
@@ -132,11 +144,17 @@ def _announcement(objects: Objects, namespace: str, count: int) -> str:
 
 
 def _test(probes: Probes, network: Network, offers: Mapping[str, Offer], options: Options, deadline: float) -> Report:
-    def ask(targets: Mapping[str, Sequence[Target]]) -> dict[str, Reply]:
-        return probes.ask({name: Order(targets=tuple(own)) for name, own in targets.items()}, deadline)
+    """Have the running probes measure, and diagnose their results."""
 
+    def ask(targets: Mapping[str, Sequence[Target]]) -> dict[str, Reply]:
+        return probes.ask(
+            {name: Order(targets=tuple(node_targets)) for name, node_targets in targets.items()}, deadline
+        )
+
+    # An order without targets has each probe report its link and start to answer.
     replies = ask(dict.fromkeys(probes.pods, ()))
     nodes = {name: _node(name, replies[name], probes, network, offers[name]) for name in offers if name in replies}
+
     rounds = Rounds(nodes, ask)
     rounds.measure(_plan.first_round(nodes, network.gateways))
     skipped = []
@@ -148,6 +166,7 @@ def _test(probes: Probes, network: Network, offers: Mapping[str, Offer], options
             break
         _say(f"Some paths fail. Testing {counted(len(planned), 'path')} to find the cause.")
         rounds.measure(planned)
+
     paths, reports = rounds.paths, probes.agent_reports()
     nodes = {name: reports[name].add_to(node) if name in reports else node for name, node in rounds.nodes.items()}
     problems = {name: offer.problem for name, offer in offers.items()} | probes.problems
@@ -179,7 +198,8 @@ def _node(name: str, reply: Reply, probes: Probes, network: Network, offer: Offe
 
 
 def _policy_words(options: Options) -> list[str]:
-    given = {
+    """Return the arguments with which ``dragoman policy check`` reaches the same cluster and namespace."""
+    flags = {
         "namespace": options.namespace,
         "driver": options.driver,
         "kubeconfig": options.kubeconfig,
@@ -187,7 +207,7 @@ def _policy_words(options: Options) -> list[str]:
         "request-timeout": options.request_timeout,
     }
     program = [f"--config={options.config}"] if options.config else []
-    return [*program, "policy", "check", *(f"--{name}={value}" for name, value in given.items() if value)]
+    return [*program, "policy", "check", *(f"--{name}={value}" for name, value in flags.items() if value)]
 
 
 def _clean_up(probes: Probes, objects: Objects) -> None:

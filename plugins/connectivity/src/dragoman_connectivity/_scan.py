@@ -1,4 +1,7 @@
-"""Looks for outside hosts on the free addresses of a pool."""
+"""The option ``--scan`` of ``dragoman connectivity``: looks for outside hosts on the free addresses of a pool.
+
+A probe has its kernel ask for each address by ARP or neighbour discovery, and reports the MACs that answer.
+"""
 
 from __future__ import annotations
 
@@ -36,16 +39,18 @@ class Scan:
         """Scan, and return the report with the outcome."""
         if deadline - time.monotonic() < self.seconds:
             return replace(report, gaps=[*report.gaps, "the free addresses; raise --timeout"])
+
         addresses = free_addresses(self._pool, self._held_before | self._held(), self._limit)
-        working = {each.source for each in report.paths if each.works}
-        nodes = sorted(report.nodes, key=lambda each: each.name not in working)
+        working = {path.source for path in report.paths if path.works}
+        nodes = sorted(report.nodes, key=lambda node: node.name not in working)
         macs: dict[str, tuple[str, ...]] = {}
         # One probe at a time, which keeps to the rate.
-        for name, own in _shares(nodes, addresses):
-            for reply in probes.ask({name: Order(look_up=own, linger=_LOOKUP_SECONDS)}, deadline).values():
+        for name, share in _shares(nodes, addresses):
+            for reply in probes.ask({name: Order(look_up=share, linger=_LOOKUP_SECONDS)}, deadline).values():
                 macs |= reply.macs
+
         held = self._held()
-        outside = {address: each for address, each in macs.items() if each and address not in held}
+        outside = {address: answers for address, answers in macs.items() if answers and address not in held}
         gaps = list(report.gaps)
         if missed := len(addresses) - len(macs):
             gaps.append(f"{counted(missed, 'free address')}, for which no probe could ask")
@@ -53,18 +58,19 @@ class Scan:
         return replace(report, findings=findings, gaps=gaps, scanned=len(macs))
 
     def _held(self) -> set[str]:
+        """Return the addresses that the cluster's claims have now."""
         held: set[str] = set()
         for claim in Resource(self._cluster, RESOURCE_CLAIMS).list():
             for device in (claim.get("status") or {}).get("devices") or ():
-                held.update(each.partition("/")[0] for each in (device.get("networkData") or {}).get("ips") or ())
+                held.update(cidr.partition("/")[0] for cidr in (device.get("networkData") or {}).get("ips") or ())
         return held
 
 
 def free_addresses(pool: Pool, held: Collection[str], limit: int) -> list[str]:
     """Return the lowest free addresses, from each range in turn."""
-    taken = {*held, *pool.reserved, *(each.gateway for each in pool.ranges)}
+    taken = {*held, *pool.reserved, *(span.gateway for span in pool.ranges)}
     in_turn = itertools.chain.from_iterable(itertools.zip_longest(*map(_addresses, pool.ranges)))
-    return list(itertools.islice((each for each in in_turn if each and each not in taken), limit))
+    return list(itertools.islice((address for address in in_turn if address and address not in taken), limit))
 
 
 def _addresses(span: Range) -> Iterator[str]:
@@ -79,6 +85,7 @@ def _addresses(span: Range) -> Iterator[str]:
         first = max(first, _bounds(span.start)[0])
     if span.end:
         last = min(last, _bounds(span.end)[1])
+
     for number in _without(range(first, last + 1), span.exclude):
         yield str(subnet[number - int(subnet[0])])
 
@@ -93,19 +100,19 @@ def _without(numbers: range, exclusions: Iterable[str]) -> Iterator[int]:
 
 
 def _bounds(text: str) -> tuple[int, int]:
-    """Read an address, a network or ``FIRST-LAST``."""
-    ends = [ipaddress.ip_network(each.strip(), strict=False) for each in text.split("-")]
+    """Return the lowest and the highest address, as numbers, of an address, a network or ``FIRST-LAST``."""
+    ends = [ipaddress.ip_network(end.strip(), strict=False) for end in text.split("-")]
     return int(ends[0][0]), int(ends[-1][-1])
 
 
 def _shares(nodes: Iterable[Node], addresses: Iterable[str]) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """Give each address to the first node that is in its subnet."""
-    left = list(map(ipaddress.ip_address, addresses))
+    """Yield each node with the addresses that it is to ask for. An address goes to the first node in its subnet."""
+    remaining = list(map(ipaddress.ip_address, addresses))
     for node in nodes:
-        subnets = [ipaddress.ip_interface(each).network for each in node.link.addresses] if node.link else []
-        if own := [each for each in left if any(each in subnet for subnet in subnets)]:
-            yield node.name, tuple(map(str, own))
-            left = [each for each in left if each not in own]
+        subnets = [ipaddress.ip_interface(cidr).network for cidr in node.link.addresses] if node.link else []
+        if share := [address for address in remaining if any(address in subnet for subnet in subnets)]:
+            yield node.name, tuple(map(str, share))
+            remaining = [address for address in remaining if address not in share]
 
 
 def _finding(outside: Mapping[str, tuple[str, ...]]) -> NetworkFinding:

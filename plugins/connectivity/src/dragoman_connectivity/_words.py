@@ -1,4 +1,4 @@
-"""Lists and counts in sentences."""
+"""Words for lists, percentages and counts in the messages of ``dragoman connectivity``."""
 
 from __future__ import annotations
 

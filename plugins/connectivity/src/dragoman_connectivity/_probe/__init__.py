@@ -1,1 +1,1 @@
-"""The program in a probe pod. It needs no capability."""
+"""The probe: the program that ``dragoman connectivity`` runs in a pod on each node. It needs no capability."""

@@ -1,4 +1,8 @@
-"""``python -m dragoman_connectivity._probe FILE`` carries out each order that appears in the file."""
+"""The main loop of the probe in a pod of ``dragoman connectivity``: ``python -m dragoman_connectivity._probe FILE``.
+
+The command writes an ``Order`` into an annotation of the pod, which appears in the file. The probe measures the order's
+targets, and prints a ``Reply`` as one line of its log. All the while it answers the other probes.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +41,7 @@ async def _serve(orders: Path) -> None:
         history, pauses = neighbours.MacHistory(netlink, link), _PauseMeter()
         losses_before = links.carrier_losses(netlink, link.name)
         await echo.serve(link)
+
         while True:
             reply = await _carry_out(order, netlink, link, history)
             losses = links.carrier_losses(netlink, link.name) - losses_before
@@ -47,16 +52,18 @@ async def _serve(orders: Path) -> None:
 async def _carry_out(order: Order, netlink: Netlink, link: Link, history: neighbours.MacHistory) -> Reply:
     await neighbours.look_up(link, order.look_up)
     await asyncio.sleep(order.linger)
-    measured = await asyncio.gather(*(checks.check(netlink, link, each, order.seconds) for each in order.targets))
+
+    measured = await asyncio.gather(*(checks.check(netlink, link, target, order.seconds) for target in order.targets))
     results = tuple(
         msgspec.structs.replace(result, macs=history.of(target.via or target.address))
         for target, result in zip(order.targets, measured, strict=True)
     )
-    macs = {each: history.of(each) for each in order.look_up if each in history.macs}
+    macs = {address: history.of(address) for address in order.look_up if address in history.macs}
     return Reply(round=order.round, link=link, results=results, macs=macs, can_count=True)
 
 
 async def _next_order(path: Path, done: int) -> Order:
+    """Wait until the file has an order for a later round than ``done``."""
     while True:
         text = path.read_bytes()  # noqa: ASYNC240 - a small file in memory
         if text and (order := msgspec.json.decode(text, type=Order)).round > done:

@@ -1,5 +1,6 @@
-"""Measures one target: its neighbour entry, each protocol, the largest packet, round-trip time and loss.
+"""A probe's measurements of one target, which is another probe or a gateway.
 
+It checks the neighbour entry and each protocol, and then the round-trip time, the largest packet and the loss.
 Failures are counted in tries and not in seconds, so a pause of this process causes none.
 """
 
@@ -33,13 +34,15 @@ async def check(netlink: Netlink, link: Link, target: Target, seconds: float) ->
     """Measure a target. What does not answer is tried for ``seconds``."""
     with contextlib.ExitStack() as stack:
         clients = {}
-        for protocol in (each for each in target.protocols if each != TCP):
+        for protocol in (protocol for protocol in target.protocols if protocol != TCP):
             with contextlib.suppress(PermissionError):
                 clients[protocol] = stack.enter_context(Client(link, target.address, protocol))
+
         result = await _reach(netlink, link, target, clients, seconds)
-        answering = [clients[each] for each in (UDP, ICMP) if each in result.passed]
+        answering = [clients[protocol] for protocol in (UDP, ICMP) if protocol in result.passed]
         if not answering:
             return result
+
         # The peer's kernel answers ICMP, so that time does not depend on its probe.
         client, timed = answering[0], answering[-1]
         interval = _PEER_INTERVAL if UDP in target.protocols else _GATEWAY_INTERVAL
@@ -47,6 +50,7 @@ async def check(netlink: Netlink, link: Link, target: Target, seconds: float) ->
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(seconds * 1.5):
                 result = replace(result, largest=await _largest(client, min(target.mtu, MAX_PACKET), interval))
+
         if not target.packets:
             return result
         if UDP in result.passed:
@@ -58,17 +62,20 @@ async def check(netlink: Netlink, link: Link, target: Target, seconds: float) ->
 
 
 async def _reach(netlink: Netlink, link: Link, target: Target, clients: Mapping[str, Client], seconds: float) -> Result:
+    """Try all protocols at once, and meanwhile watch whether the next hop answers ARP or neighbour discovery."""
     interval = seconds / _TRIES
     tests = {protocol: client.exchange(interval, _TRIES) for protocol, client in clients.items()}
     if TCP in target.protocols:
         tests[TCP] = _connects(link, target, interval)
+
     running = asyncio.gather(*tests.values())
-    seen = set()
+    neighbour_states = set()
     while not running.done():
         await asyncio.wait([running], timeout=5 * interval)
-        seen.add(neighbours.has_answered(netlink, link, target.via or target.address))
+        neighbour_states.add(neighbours.has_answered(netlink, link, target.via or target.address))
+
     passed = tuple(protocol for protocol, answer in zip(tests, running.result(), strict=True) if answer)
-    answered = True if True in seen else False if False in seen else None
+    answered = True if True in neighbour_states else False if False in neighbour_states else None
     resolves = answered if link.asks_by_broadcast else None
     if passed and resolves is False:
         resolves = await _resolves_later(netlink, link, target, interval)
@@ -90,9 +97,10 @@ async def _resolves_later(netlink: Netlink, link: Link, target: Target, interval
 
 
 async def _connects(link: Link, target: Target, interval: float) -> bool:
-    """Each try is a new connection, since the kernel repeats a SYN too rarely for a lossy path."""
+    """Return whether TCP connects. Each try connects anew: the kernel repeats a SYN too rarely for a lossy path."""
     # A connection confirms a neighbour, unless the other protocols have already made the kernel ask for it.
     await asyncio.sleep(interval)
+
     with contextlib.ExitStack() as stack:
         pending = []
         for _ in range(_TRIES):
@@ -108,7 +116,7 @@ async def _connects(link: Link, target: Target, interval: float) -> bool:
 
 
 async def _round_trip_ms(client: Client, interval: float) -> float:
-    """Return the median, without the first packets if possible: they waited for ARP."""
+    """Return the median round-trip time, without the first packets if possible: they waited for ARP."""
     before = len(client.round_trips)
     for _ in range(_TIMED_PACKETS):
         await client.exchange(interval, tries=5)
@@ -117,7 +125,7 @@ async def _round_trip_ms(client: Client, interval: float) -> float:
 
 
 async def _largest(client: Client, mtu: int, interval: float) -> int:
-    """Return the size of the largest packet that comes back."""
+    """Return the size of the largest packet that comes back, by a binary search that starts at the MTU."""
     size, too_large = mtu, mtu + 1
     while too_large - client.largest > 1:
         overtaken = 0
@@ -130,9 +138,10 @@ async def _largest(client: Client, mtu: int, interval: float) -> int:
 
 
 async def _count_echoes(client: Client, packets: int, seconds: float) -> Count:
-    """Count in batches, and leave out each batch during which a probe was too slow to empty its socket."""
+    """Measure loss with UDP, in batches. A batch does not count if a probe was too slow to empty its socket."""
 
     async def synchronise() -> tuple[int, tuple[int, int]]:
+        """Return the peer's count of packets, and the overflows of its socket and of ours, once it has answered."""
         while not await client.exchange(_PEER_INTERVAL, _TRIES):
             pass
         return client.latest.received, (client.latest.overflows, overflows(client.socket))
@@ -152,6 +161,7 @@ async def _count_echoes(client: Client, packets: int, seconds: float) -> Count:
                 if dropped == dropped_before:
                     sent += batch
                     received += (total - total_before) % WRAP
+
     answered = len(client.round_trips.keys() & sent)
     # A network may duplicate or reorder packets.
     return Count(sent=len(sent), received=min(max(received, answered), len(sent)), answered=answered)

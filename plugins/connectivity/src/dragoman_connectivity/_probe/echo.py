@@ -1,4 +1,4 @@
-"""Numbered echo packets over UDP or ICMP, and the servers that answer other probes."""
+"""A probe's echo client, which sends numbered packets over UDP or ICMP, and the servers that answer other probes."""
 
 from __future__ import annotations
 
@@ -26,16 +26,16 @@ WRAP: Final = 1 << 16
 
 
 class Packet(NamedTuple):
-    """The start of each packet, which is also a valid ICMP echo request.
-
-    A UDP server fills in how many of the sender's counted packets it has ``received``, and its socket's ``overflows``.
-    """
+    """The start of each packet, which is also a valid ICMP echo request."""
 
     icmp_type: int
     is_counted: bool
+    """The packet belongs to a measurement of loss."""
     number: int
     received: int = 0
+    """Filled in by a UDP server: how many of the sender's counted packets it has received."""
     overflows: int = 0
+    """Filled in by a UDP server: how many packets its socket has dropped."""
 
 
 class Client:
@@ -45,7 +45,9 @@ class Client:
         self.round_trips: dict[int, float] = {}
         """Seconds, by the number of each packet that was answered."""
         self.largest = 0
+        """The size of the largest IP packet that was answered."""
         self.latest = Packet(0, is_counted=False, number=-1)
+        """The answer with the highest number."""
         self.socket = open_socket(link, address, protocol)
         self.socket.setsockopt(socket.SOL_SOCKET, _SO_TIMESTAMPNS, 1)
         self._address = address
@@ -114,6 +116,7 @@ async def serve(link: Link) -> None:
 
 
 def _answer(server: socket.socket, received: collections.Counter[object]) -> None:
+    """Echo the waiting packets. ``received`` has the number of counted packets by sender."""
     with contextlib.suppress(OSError):
         while True:
             data, sender = server.recvfrom(MAX_PACKET)
@@ -133,5 +136,8 @@ def _parse(data: bytes) -> Packet | None:
 
 
 def _flags(packet: Packet) -> int:
-    """Counting starts after an answer. If the kernel then doubted the neighbour, lost ARP would add to the loss."""
+    """Return the flags for sending a packet. A counted one confirms the neighbour.
+
+    Counting starts after an answer. If the kernel then doubted the neighbour, lost ARP would add to the loss.
+    """
     return _MSG_CONFIRM if packet.is_counted else 0

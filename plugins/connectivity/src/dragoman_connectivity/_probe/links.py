@@ -1,4 +1,4 @@
-"""Reads the pod's link from the kernel."""
+"""Reads the probe pod's link on the network under test, with its addresses and routes, from the kernel."""
 
 from __future__ import annotations
 
@@ -22,20 +22,21 @@ async def describe(netlink: Netlink, name: str) -> Link:
     """Return the link once its addresses are usable, or after 5 s. Exits if the pod has no such link."""
     link = _require(netlink, name)
     for _ in range(_DAD_POLLS):
-        addresses = [each for each in netlink.addresses(link.index) if not each["flags"] & _DAD_FAILED]
+        addresses = [address for address in netlink.addresses(link.index) if not address["flags"] & _DAD_FAILED]
         chosen = _one_of_each_family(addresses)
-        if chosen and not any(each["flags"] & _TENTATIVE for each in chosen):
+        if chosen and not any(address["flags"] & _TENTATIVE for address in chosen):
             break
         await asyncio.sleep(0.1)
-    usable = [each for each in chosen if not each["flags"] & _TENTATIVE]
+
+    usable = [address for address in chosen if not address["flags"] & _TENTATIVE]
     return Link(
         name=name,
         kind=link.kind or "",
         mac=link.mac or "",
         mtu=link.mtu,
         carrier=bool(link.carrier),
-        addresses=tuple(f"{each.get('local', each['address'])}/{each['prefixlen']}" for each in usable),
-        routes=tuple(dict.fromkeys(_route(each) for each in netlink.routes(link.index) if each["type"] == _UNICAST)),
+        addresses=tuple(f"{entry.get('local', entry['address'])}/{entry['prefixlen']}" for entry in usable),
+        routes=tuple(dict.fromkeys(_route(entry) for entry in netlink.routes(link.index) if entry["type"] == _UNICAST)),
         asks_by_broadcast=neighbours.asks_by_broadcast(name),
     )
 
@@ -52,9 +53,9 @@ def _require(netlink: Netlink, name: str) -> LinkInfo:
 
 
 def _one_of_each_family(addresses: Sequence[Entry]) -> list[Entry]:
-    """A network that assigns no addresses is tested with the link-local IPv6 address."""
-    assigned = [each for each in addresses if ipaddress.ip_address(each["address"]) not in _LINK_LOCAL]
-    first = {each["family"]: each for each in reversed(assigned or addresses)}
+    """Return the first address of each IP family. A network that assigns none is tested with link-local IPv6."""
+    assigned = [entry for entry in addresses if ipaddress.ip_address(entry["address"]) not in _LINK_LOCAL]
+    first = {entry["family"]: entry for entry in reversed(assigned or addresses)}
     return [first[family] for family in sorted(first)]
 
 

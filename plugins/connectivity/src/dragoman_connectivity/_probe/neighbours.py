@@ -1,4 +1,4 @@
-"""What the kernel's neighbour table shows. A probe may not send or read ARP itself.
+"""Reads from the kernel's neighbour table who answers ARP and neighbour discovery, which a probe may not send itself.
 
 A request teaches its receiver the sender's MAC, and the receiver normally confirms that by unicast. So two probes
 would reach each other even if broadcasts passed in only one direction. The agent therefore has a probe's kernel confirm
@@ -76,7 +76,7 @@ def has_answered(netlink: Netlink, link: Link, address: str) -> bool | None:
     An entry with a MAC is not enough: the kernel also learns one from a request, which proves only one direction.
     """
     entries = netlink.neighbours(socket.if_nametoindex(link.name))
-    state = next((each["state"] for each in entries if each.get("dst") == address), 0)
+    state = next((entry["state"] for entry in entries if entry.get("dst") == address), 0)
     if state & _REACHABLE:
         return True
     return False if state & (_INCOMPLETE | _DELAY | _PROBE | _FAILED) else None

@@ -1,4 +1,4 @@
-"""Sockets on the link under test."""
+"""Opens a probe's ICMP, UDP and TCP sockets, which are bound to the link on the network under test."""
 
 from __future__ import annotations
 
@@ -25,17 +25,19 @@ def open_socket(link: Link, address: str, protocol: str, port: int = 0) -> socke
     is_v6 = ":" in address
     kind = socket.SOCK_STREAM if protocol == TCP else socket.SOCK_DGRAM
     number = (socket.IPPROTO_ICMPV6 if is_v6 else socket.IPPROTO_ICMP) if protocol == ICMP else 0
-    made = socket.socket(socket.AF_INET6 if is_v6 else socket.AF_INET, kind | socket.SOCK_NONBLOCK, number)
-    made.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, link.name.encode())
+    sock = socket.socket(socket.AF_INET6 if is_v6 else socket.AF_INET, kind | socket.SOCK_NONBLOCK, number)
+    sock.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, link.name.encode())
+
     if protocol != TCP:
         option = (socket.IPPROTO_IPV6, _IPV6_MTU_DISCOVER) if is_v6 else (socket.IPPROTO_IP, _IP_MTU_DISCOVER)
-        made.setsockopt(*option, _PMTUDISC_PROBE)
+        sock.setsockopt(*option, _PMTUDISC_PROBE)
         for buffer in (socket.SO_RCVBUF, socket.SO_SNDBUF):
-            made.setsockopt(socket.SOL_SOCKET, buffer, _BUFFER_BYTES)
-    own = next((each.partition("/")[0] for each in link.addresses if (":" in each) == is_v6), "")
+            sock.setsockopt(socket.SOL_SOCKET, buffer, _BUFFER_BYTES)
+
+    source = next((cidr.partition("/")[0] for cidr in link.addresses if (":" in cidr) == is_v6), "")
     # A ping socket needs the scope of a link-local address, although it is bound to the link.
-    made.bind((own, port, 0, socket.if_nametoindex(link.name)) if is_v6 else (own, port))
-    return made
+    sock.bind((source, port, 0, socket.if_nametoindex(link.name)) if is_v6 else (source, port))
+    return sock
 
 
 def overflows(receiver: socket.socket) -> int:
