@@ -81,7 +81,7 @@ def command(connect: Connect) -> click.Command:
         help="Output format.",
     )
     @click.pass_context
-    def connectivity(ctx: click.Context, /, output: str, **given: Any) -> None:
+    def connectivity(ctx: click.Context, /, output: str, **arguments: Any) -> None:
         """Test a network between the nodes, and name what is wrong with it.
 
         NETWORK is a NetworkAttachmentDefinition (NAME or NAMESPACE/NAME) or a DeviceClass (NAME or deviceclass/NAME).
@@ -92,7 +92,7 @@ def command(connect: Connect) -> click.Command:
         """
         from dragoman_connectivity import _html, _output, _run  # noqa: PLC0415 - too slow for --help
 
-        report = _run.run(_run.Options(config=ctx.find_root().params.get("config"), **given), connect)
+        report = _run.run(_run.Options(config=ctx.find_root().params.get("config"), **arguments), connect)
         if report:
             click.echo(_html.page(report) if output == "html" else _output.text(report, output))
             ctx.exit(report.exit_code)

@@ -93,8 +93,10 @@ def _unfinished_measurements(paths: Sequence[Path]) -> Iterator[str]:
 
 def _lost_carriers(flapping: Sequence[Node]) -> Iterator[NetworkFinding]:
     for parent, nodes in grouped(flapping, lambda node: node.parent or "the link").items():
-        names, counts = in_order(node.name for node in nodes), {node.carrier_losses or 0 for node in nodes}
-        times = "once" if counts == {1} else f"{'up to ' if len(counts) > 1 else ''}{max(counts)} times"
+        names = in_order(node.name for node in nodes)
+        counts = {node.carrier_losses or 0 for node in nodes}
+        up_to = "up to " if len(counts) > 1 else ""
+        times = "once" if counts == {1} else f"{up_to}{max(counts)} times"
         yield NetworkFinding(
             cause=FaultKind.CARRIER,
             message=f"{parent} on {listed(names)} lost its carrier {times} during the test",

@@ -64,8 +64,12 @@ class _Description:
     """
 
     def __init__(self, fault: Fault, nodes: Mapping[str, Node], tested: Sequence[Path]) -> None:
-        self._fault, self._nodes, self._tested = fault, nodes, tested
-        self._site, self._direction, self._paths = fault.place.site, fault.place.direction, fault.paths
+        self._fault = fault
+        self._nodes = nodes
+        self._tested = tested
+        self._site = fault.place.site
+        self._direction = fault.place.direction
+        self._paths = fault.paths
         self._near = in_order(fault.place.near or nodes_of(self._paths))
         self._far = in_order(fault.place.far or nodes.keys() - self._near)
         self._over = f" over {fault.place.family}" if fault.place.family else ""
@@ -139,7 +143,8 @@ class _Description:
         # Only a third party shows whether the sender's port drops them or the receiver's.
         has_witness = any(path.result.resolves and {*path.ends} != {sender, receiver} for path in self._tested)
         if not others and not has_witness:
-            self._site, self._direction, self._near, self._far = Site.PAIR, Direction.FROM, (sender,), (receiver,)
+            self._site, self._direction = Site.PAIR, Direction.FROM
+            self._near, self._far = (sender,), (receiver,)
 
         frames = "multicasts" if families(self._paths) == ("IPv6",) else "broadcasts"
         message = f"{frames} {self._where()} are lost, so {_discovery(self._paths)} can work in only one direction"
@@ -233,9 +238,8 @@ class _Description:
         try:
             for flow, observations in flows.items():
                 # All probes have the same labels, so the first and the last path stand for the others.
-                first, last = (
-                    denied_by(sample.path, sample.protocol) for sample in (observations[0], observations[-1])
-                )
+                first = denied_by(observations[0].path, observations[0].protocol)
+                last = denied_by(observations[-1].path, observations[-1].protocol)
                 if first and last:
                     denied[flow] = {*first, *last}
                 elif first or last:

@@ -93,13 +93,15 @@ def _details(report: Report) -> Iterator[Element]:
 def _groups(report: Report) -> list[list[str]]:
     """Return the tested nodes, by the groups of findings that they are in. The few that stand out come first."""
     memberships = collections.defaultdict(list)
-    for index, group in enumerate(group for finding in report.findings for group in finding.groups):
+    finding_groups = [group for finding in report.findings for group in finding.groups]
+    for index, group in enumerate(finding_groups):
         for name in group:
             memberships[name].append(index)
 
     names_by_membership = collections.defaultdict(list)
-    for node in (node for node in report.nodes if node.link):
-        names_by_membership[tuple(memberships[node.name])].append(node.name)
+    for node in report.nodes:
+        if node.link:
+            names_by_membership[tuple(memberships[node.name])].append(node.name)
 
     if sum(map(len, names_by_membership.values())) <= _FEW:
         return [[node.name for node in report.nodes if node.link]]

@@ -71,35 +71,36 @@ def infer(paths: Sequence[Path]) -> tuple[list[Fault], list[Path]]:
             candidates = list(_candidates(symptom, observations))
             chosen = _smallest(candidates, bad) or _greedy(candidates, bad)
             faults += _without_overlap(chosen) if symptom is State.FILTERED else chosen
-            unexplained += (observation.path for observation in _left(bad, chosen))
+            unexplained += (observation.path for observation in _unexplained(bad, chosen))
     return faults, list(dict.fromkeys(unexplained))
 
 
-def _is_side_effect(symptom: State, seen: Observation, faults: Sequence[Fault]) -> bool:
+def _is_side_effect(symptom: State, observation: Observation, faults: Sequence[Fault]) -> bool:
     """Return whether the faults of other symptoms already account for a bad observation."""
     if symptom in (State.LOSSY, State.SMALL):
         return False
     if symptom is State.NO_BROADCAST:
-        return _delivery_rate(seen, faults) < _MIN_DELIVERY_FOR_BROADCAST
+        return _delivery_rate(observation, faults) < _MIN_DELIVERY_FOR_BROADCAST
 
     # A peer that has forgotten the sender's MAC needs a broadcast of its own before it can answer.
-    requests = _round_trip(seen) if seen.path.destination else seen
+    requests = _round_trip(observation) if observation.path.destination else observation
     without_broadcasts = [fault.place for fault in faults if fault.symptom is State.NO_BROADCAST]
     if symptom is State.UNREACHABLE and any(place.crossings(requests) for place in without_broadcasts):
         return True
 
-    needed = _MIN_DELIVERY_FOR_PROTOCOL if seen.path.result.passed else _MIN_DELIVERY_FOR_ARP
-    return _delivery_rate(seen, faults) < needed
+    needed = _MIN_DELIVERY_FOR_PROTOCOL if observation.path.result.passed else _MIN_DELIVERY_FOR_ARP
+    return _delivery_rate(observation, faults) < needed
 
 
-def _delivery_rate(seen: Observation, faults: Sequence[Fault]) -> float:
+def _delivery_rate(observation: Observation, faults: Sequence[Fault]) -> float:
     """Return the share of round trips on an observation's path that these faults do not lose."""
-    return math.prod((1 - fault.loss) ** fault.place.crossings(_round_trip(seen)) for fault in faults if fault.loss)
+    round_trip = _round_trip(observation)
+    return math.prod((1 - fault.loss) ** fault.place.crossings(round_trip) for fault in faults if fault.loss)
 
 
-def _round_trip(seen: Observation) -> Observation:
-    source, destination = seen.path.ends
-    return replace(seen, legs=((source, destination), (destination, source)))
+def _round_trip(observation: Observation) -> Observation:
+    source, destination = observation.path.ends
+    return replace(observation, legs=((source, destination), (destination, source)))
 
 
 def _candidates(symptom: State, observations: Sequence[Observation]) -> Iterator[Fault]:
@@ -111,9 +112,9 @@ def _candidates(symptom: State, observations: Sequence[Observation]) -> Iterator
 
     known_effects = set()
     for place in suspects(observations, is_directed=symptom in _DIRECTED):
-        nearby = (
-            [observation for end in sorted(place.near) for observation in by_end[end]] if place.near else observations
-        )
+        nearby = observations
+        if place.near:
+            nearby = [observation for end in sorted(place.near) for observation in by_end[end]]
         crossing = {observation: times for observation in nearby if (times := place.crossings(observation))}
         if not crossing:
             continue
@@ -132,9 +133,8 @@ def _fit_to_observations(fault: Fault) -> Fault:
     if fault.symptom is State.SMALL:
         return _fit_mtu(fault)
     passing = {observation.protocol for observation in fault.explains if not observation.is_bad}
-    return replace(
-        fault, explains={observation: 1 for observation in fault.explains if observation.protocol not in passing}
-    )
+    explains = {observation: 1 for observation in fault.explains if observation.protocol not in passing}
+    return replace(fault, explains=explains)
 
 
 def _fit_loss(fault: Fault) -> Fault:
@@ -167,7 +167,7 @@ def _smallest(candidates: Sequence[Fault], bad: Sequence[Observation]) -> list[F
 
         failed = []
         for faults in sorted(grown, key=lambda faults: sum(fault.place.cost for fault in faults)):
-            if wrong := next(_left(bad, faults), None) or _worst_count(_with_rates(faults)):
+            if wrong := next(_unexplained(bad, faults), None) or _worst_count(_with_rates(faults)):
                 failed.append((faults, wrong))
             else:
                 return _with_rates(faults)
@@ -183,10 +183,10 @@ def _greedy(candidates: Sequence[Fault], bad: Sequence[Observation]) -> list[Fau
         while useful := [fault for fault in useful if not unexplained.isdisjoint(fault.explains)]:
             chosen.append(max(useful, key=lambda fault: len(unexplained.intersection(fault.explains))))
             unexplained.difference_update(chosen[-1].explains)
-    return chosen + _smallest(candidates, list(_left(bad, chosen)))
+    return chosen + _smallest(candidates, list(_unexplained(bad, chosen)))
 
 
-def _left(bad: Sequence[Observation], faults: Sequence[Fault]) -> Iterator[Observation]:
+def _unexplained(bad: Sequence[Observation], faults: Sequence[Fault]) -> Iterator[Observation]:
     """Yield the observations that none of the faults explains."""
     return (observation for observation in bad if not any(observation in fault.explains for fault in faults))
 
@@ -195,16 +195,11 @@ def _without_overlap(filters: Sequence[Fault]) -> list[Fault]:
     """Return the filters, each without the protocols that the other filters drop anyway."""
     kept: list[Fault] = []
     for index, fault in enumerate(filters):
-        protocols = {
-            observation.protocol for observation in _left(list(fault.explains), [*kept, *filters[index + 1 :]])
-        }
+        others = [*kept, *filters[index + 1 :]]
+        protocols = {observation.protocol for observation in _unexplained(list(fault.explains), others)}
         if protocols:
-            kept.append(
-                replace(
-                    fault,
-                    explains={observation: 1 for observation in fault.explains if observation.protocol in protocols},
-                )
-            )
+            explains = {observation: 1 for observation in fault.explains if observation.protocol in protocols}
+            kept.append(replace(fault, explains=explains))
     return kept
 
 
@@ -218,7 +213,7 @@ def _with_rates(faults: Sequence[Fault]) -> list[Fault]:
     while pending:
         fault = pending.pop()
         counts = list(fault.explains)
-        estimated.append(_with_rate(fault, list(_left(counts, pending)) or counts, estimated))
+        estimated.append(_with_rate(fault, list(_unexplained(counts, pending)) or counts, estimated))
     return estimated
 
 
@@ -231,15 +226,16 @@ def _with_rate(fault: Fault, counts: Sequence[Observation], others: Sequence[Fau
     return replace(fault, loss=1 - (arrived / expected) ** (1 / times) if arrived < expected else 0)
 
 
-def _survival(seen: Observation, faults: Sequence[Fault]) -> float:
+def _survival(observation: Observation, faults: Sequence[Fault]) -> float:
     """Return the share of an observation's packets that these faults let pass."""
-    return math.prod((1 - fault.loss) ** fault.explains.get(seen, 0) for fault in faults)
+    return math.prod((1 - fault.loss) ** fault.explains.get(observation, 0) for fault in faults)
 
 
 def _worst_count(faults: Sequence[Fault]) -> Observation | None:
     """Return None if all counts fit the loss rates, and otherwise the count with the most loss beyond them."""
     excess, fits = {}, True
-    for count in (count for fault in faults for count in fault.explains if count.sent):
+    counts = [observation for fault in faults for observation in fault.explains if observation.sent]
+    for count in counts:
         expected = 1 - _survival(count, faults)
         excess[count] = deviation(count.severity, expected, count.sent)
         fits &= abs(excess[count]) < _DEVIATIONS or math.isclose(count.severity, expected, rel_tol=_RATE_TOLERANCE)

@@ -84,15 +84,19 @@ class NoStatus(DragomanError):
 def find(cluster: Cluster, text: str, namespace: str, driver: str) -> Network:
     """Look for a definition, then for a class. Raises ``DragomanError``, also if the network cannot be tested."""
     kind, prefix, name = parse(text)
-    classes, definitions = (
-        Resource(cluster, DEVICE_CLASSES),
-        Resource(cluster, NETWORK_DEFINITIONS, prefix or namespace),
-    )
-    if kind is not Kind.CLASS and (body := definitions.get(name)):
-        return _of_definition(cluster, _definition.read(body), driver)
-    if kind is not Kind.DEFINITION and (body := classes.get(name)):
-        return _of_class(cluster, name, body, driver)
-    raise _unknown(name, [classes] if kind is Kind.CLASS else [definitions] if kind else [definitions, classes])
+    classes = Resource(cluster, DEVICE_CLASSES)
+    definitions = Resource(cluster, NETWORK_DEFINITIONS, prefix or namespace)
+
+    searched = []
+    if kind is not Kind.CLASS:
+        if body := definitions.get(name):
+            return _of_definition(cluster, _definition.read(body), driver)
+        searched.append(definitions)
+    if kind is not Kind.DEFINITION:
+        if body := classes.get(name):
+            return _of_class(cluster, name, body, driver)
+        searched.append(classes)
+    raise _unknown(name, searched)
 
 
 def _of_definition(cluster: Cluster, definition: _definition.Definition, driver: str) -> Network:

@@ -50,7 +50,8 @@ def find_image(cluster: Cluster, driver: str, override: str | None) -> Image:
             raise DragomanError(f"{error}, or name the agent's image with --image") from error
         daemon_sets = []
 
-    for spec in (daemon_set["spec"]["template"]["spec"] for daemon_set in daemon_sets):
+    for daemon_set in daemon_sets:
+        spec = daemon_set["spec"]["template"]["spec"]
         for container in spec["containers"]:
             if {"name": "DRAGOMAN_DRIVER_NAME", "value": driver} in (container.get("env") or ()):
                 is_local = not override and container.get("imagePullPolicy") == "Never"

@@ -70,7 +70,8 @@ def _matching(cluster: Cluster, network: Network, driver: str) -> Iterator[tuple
     slices = Resource(cluster, RESOURCE_SLICES).list(fields={"spec.driver": driver})
     try:
         programs = list(map(Environment().compile, network.selectors))
-        for spec in (resource_slice.spec for resource_slice in decode_list(ResourceSlice, list(slices))):
+        for resource_slice in decode_list(ResourceSlice, list(slices)):
+            spec = resource_slice.spec
             for device in spec.devices or ():
                 if spec.node_name and all(program.evaluate(driver, device) for program in programs):
                     yield spec.node_name, device

@@ -26,9 +26,8 @@ def text(report: Report, output: str) -> str:
         return json.dumps(_data(report), indent=2) if output == "json" else to_yaml(_data(report)).rstrip()
 
     paragraphs = [] if report.findings else [_wrapped(conclusion(report))]
-    paragraphs += (
-        _wrapped(f"{finding.cause}: {finding.message}.") + _wrapped(finding.advice, "  ") for finding in report.findings
-    )
+    for finding in report.findings:
+        paragraphs.append(_wrapped(f"{finding.cause}: {finding.message}.") + _wrapped(finding.advice, "  "))
     paragraphs.append([line for gap in untested(report) for line in _wrapped(f"Not tested: {gap}.")])
     paragraphs += map(_wrapped, notes(report))
 
@@ -47,7 +46,9 @@ def fault_count(report: Report) -> str:
 def conclusion(report: Report) -> str:
     """Return the outcome in one sentence."""
     if report.findings:
-        messages = [finding.message for finding in report.findings[:2]] + ["and more"] * (len(report.findings) > 2)
+        messages = [finding.message for finding in report.findings[:2]]
+        if len(report.findings) > 2:
+            messages.append("and more")
         return f"{fault_count(report)}: {'; '.join(messages)}."
 
     tested = [node.link for node in report.nodes if node.link]

@@ -62,11 +62,12 @@ class Place:
         """How special the place is. The cheaper of two explanations is the more plausible."""
         return 2 * self.site + (self.direction is not Direction.BOTH) + bool(self.family) + 3 * self.spares_gateways
 
-    def crossings(self, seen: Observation) -> int:
+    def crossings(self, observation: Observation) -> int:
         """Return how many of an observation's legs lead through here."""
-        if self.family not in (None, seen.path.family) or (self.spares_gateways and not seen.path.destination):
+        path = observation.path
+        if self.family not in (None, path.family) or (self.spares_gateways and not path.destination):
             return 0
-        return sum(self._is_on(*leg) for leg in seen.legs)
+        return sum(self._is_on(*leg) for leg in observation.legs)
 
     def _is_on(self, sender: str, receiver: str) -> bool:
         if self.direction is not Direction.TO and self._leaves(sender, receiver):

@@ -46,8 +46,11 @@ def next_round(nodes: Mapping[str, Node], paths: Sequence[Path]) -> list[Path]:
     Without them, a sound node whose few peers are all faulty would look faulty too.
     """
     pairs: list[tuple[str, str]] = []
-    for of_family in grouped((path for path in paths if path.destination), lambda path: path.family).values():
-        for joining in ([path for path in of_family if path.result.passed], [path for path in of_family if path.works]):
+    between_nodes = [path for path in paths if path.destination]
+    for of_family in grouped(between_nodes, lambda path: path.family).values():
+        answered = [path for path in of_family if path.result.passed]
+        faultless = [path for path in of_family if path.works]
+        for joining in (answered, faultless):
             # The first node of each smaller group tests a node of the largest, and a few of the other first nodes.
             largest, *others = groups(nodes, (path.ends for path in joining))
             leaders = [group[0] for group in others]
@@ -136,9 +139,12 @@ def _gateway_mtus(node: Node, declared: Collection[str]) -> dict[str, int]:
     """Return the MTU to each of a node's gateways: the declared ones in its subnets, and those of its routes."""
     assert node.link
     subnets = list(map(_network, node.link.addresses))
-    mtus = {
-        gateway: node.link.mtu for gateway in declared if any(ipaddress.ip_address(gateway) in net for net in subnets)
-    }
-    for route in (route for route in node.link.routes if route.gateway):
-        mtus[route.gateway] = min(mtus.get(route.gateway, node.link.mtu), route.mtu or node.link.mtu)
+    mtus = {}
+    for gateway in declared:
+        if any(ipaddress.ip_address(gateway) in subnet for subnet in subnets):
+            mtus[gateway] = node.link.mtu
+
+    for route in node.link.routes:
+        if route.gateway:
+            mtus[route.gateway] = min(mtus.get(route.gateway, node.link.mtu), route.mtu or node.link.mtu)
     return mtus

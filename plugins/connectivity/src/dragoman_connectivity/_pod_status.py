@@ -56,7 +56,8 @@ def failure(pod: JsonObject | None) -> str:
         return f"the probe exited with code {ended.get('exitCode')}: {last_line}"
     if status.get("phase") == "Failed":
         return f"the probe pod failed: {status.get('message') or status.get('reason')}"
-    if (waiting := state.get("waiting") or {}).get("reason") in _HOPELESS:
+    waiting = state.get("waiting") or {}
+    if waiting.get("reason") in _HOPELESS:
         return f"the probe pod does not start: {waiting.get('message') or waiting['reason']}"
     return ""
 

@@ -118,9 +118,8 @@ class Probes:
                 show(f"{len(self.pods) - len(waiting)} of {len(nodes)} probes run")
 
                 is_late = time.monotonic() > began + _UNSCHEDULABLE_SECONDS + len(nodes) / 10
-                if time.monotonic() > deadline or all(
-                    is_late and _pod_status.is_unschedulable(self.pods[node]) for node in waiting
-                ):
+                only_unschedulable = all(is_late and _pod_status.is_unschedulable(self.pods[node]) for node in waiting)
+                if time.monotonic() > deadline or only_unschedulable:
                     break
                 self._pause()
         self._give_up(waiting)
@@ -191,11 +190,12 @@ class Probes:
         """Add the attachment of each running probe whose claim reports its link."""
 
         def read(node: str) -> Attachment | None:
-            statuses = self.pods[node]["status"].get("resourceClaimStatuses") or ()
-            claims = (self._resource(RESOURCE_CLAIMS).get(status["resourceClaimName"]) or {} for status in statuses)
-            for device in (device for claim in claims for device in (claim.get("status") or {}).get("devices") or ()):
-                if device["driver"] == driver and (name := (device.get("networkData") or {}).get("interfaceName")):
-                    return Attachment(device["device"], name)
+            for status in self.pods[node]["status"].get("resourceClaimStatuses") or ():
+                claim = self._resource(RESOURCE_CLAIMS).get(status["resourceClaimName"]) or {}
+                for device in (claim.get("status") or {}).get("devices") or ():
+                    interface = (device.get("networkData") or {}).get("interfaceName")
+                    if device["driver"] == driver and interface:
+                        return Attachment(device["device"], interface)
             return None
 
         running = [node for node, pod in self.pods.items() if _pod_status.is_running(pod)]
@@ -220,7 +220,8 @@ class Probes:
     def _give_up(self, nodes: Sequence[str]) -> None:
         events = self._events(type="Warning") if nodes else ()
         for node in nodes:
-            if _pod_status.is_running(pod := self.pods[node]):
+            pod = self.pods[node]
+            if _pod_status.is_running(pod):
                 self._drop(node, "the probe's claim reports no link in the pod")
             else:
                 self._drop(node, f"the probe pod did not start: {_pod_status.delay(pod, events)}")

@@ -22,4 +22,6 @@ def percent(share: float) -> str:
 
 def counted(number: int, noun: str) -> str:
     """Return ``1 node`` or ``2 nodes``."""
-    return f"{number} {noun}" + ("" if number == 1 else "es" if noun.endswith("s") else "s")
+    if number == 1:
+        return f"{number} {noun}"
+    return f"{number} {noun}es" if noun.endswith("s") else f"{number} {noun}s"

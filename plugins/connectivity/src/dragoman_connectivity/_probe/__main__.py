@@ -66,8 +66,10 @@ async def _next_order(path: Path, done: int) -> Order:
     """Wait until the file has an order for a later round than ``done``."""
     while True:
         text = path.read_bytes()  # noqa: ASYNC240 - a small file in memory
-        if text and (order := msgspec.json.decode(text, type=Order)).round > done:
-            return order
+        if text:
+            order = msgspec.json.decode(text, type=Order)
+            if order.round > done:
+                return order
         await asyncio.sleep(0.1)
 
 

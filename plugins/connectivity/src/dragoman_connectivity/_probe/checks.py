@@ -34,9 +34,10 @@ async def check(netlink: Netlink, link: Link, target: Target, seconds: float) ->
     """Measure a target. What does not answer is tried for ``seconds``."""
     with contextlib.ExitStack() as stack:
         clients = {}
-        for protocol in (protocol for protocol in target.protocols if protocol != TCP):
-            with contextlib.suppress(PermissionError):
-                clients[protocol] = stack.enter_context(Client(link, target.address, protocol))
+        for protocol in target.protocols:
+            if protocol != TCP:
+                with contextlib.suppress(PermissionError):
+                    clients[protocol] = stack.enter_context(Client(link, target.address, protocol))
 
         result = await _reach(netlink, link, target, clients, seconds)
         answering = [clients[protocol] for protocol in (UDP, ICMP) if protocol in result.passed]
@@ -75,7 +76,8 @@ async def _reach(netlink: Netlink, link: Link, target: Target, clients: Mapping[
         neighbour_states.add(neighbours.has_answered(netlink, link, target.via or target.address))
 
     passed = tuple(protocol for protocol, answer in zip(tests, running.result(), strict=True) if answer)
-    answered = True if True in neighbour_states else False if False in neighbour_states else None
+    neighbour_states.discard(None)  # the kernel was not asking then
+    answered = any(neighbour_states) if neighbour_states else None
     resolves = answered if link.asks_by_broadcast else None
     if passed and resolves is False:
         resolves = await _resolves_later(netlink, link, target, interval)
