@@ -22,7 +22,9 @@ log = logging.getLogger("chaos")
 
 def main() -> int:
     arguments = _arguments()
-    endless = schedule.faults(arguments.seed, NODES, arguments.restore_every, arguments.lose_every)
+    endless = schedule.faults(
+        arguments.seed, NODES, arguments.restore_every, arguments.lose_every, arguments.fence_every
+    )
     if arguments.faults is None:
         faults = list(itertools.takewhile(lambda fault: fault.at < arguments.minutes * 60, endless))
     else:
@@ -55,6 +57,7 @@ def main() -> int:
     flags = f" --plant {arguments.plant}" if arguments.plant else ""
     flags += " --separate-cdi-specs" if arguments.separate_cdi_specs else ""
     flags += f" --restore-every {arguments.restore_every} --lose-every {arguments.lose_every}"
+    flags += f" --fence-every {arguments.fence_every}"
     log.error("FAILED; logs are in %s; repeat with --seed %d --faults %d%s", logs, arguments.seed, len(faults), flags)
     return 1
 
@@ -79,6 +82,13 @@ def _arguments() -> argparse.Namespace:
         metavar="N",
         help="lose a node and taint it after this many other faults (default: %(default)s)",
     )
+    parser.add_argument(
+        "--fence-every",
+        type=int,
+        default=schedule.FENCE_EVERY,
+        metavar="N",
+        help="fence a node, and lift its taint early, after this many other faults (default: %(default)s)",
+    )
     parser.add_argument("--plant", choices=planted.BUGS, help="run agents that have this bug")
     parser.add_argument("--separate-cdi-specs", action="store_true", help="turn singleCdiSpec off")
     parser.add_argument("--keep-going", action="store_true", help="go on after a violation, and always keep the logs")
@@ -86,8 +96,8 @@ def _arguments() -> argparse.Namespace:
     arguments = parser.parse_args()
     if min(arguments.faults or 0, arguments.restore_every) < 0 or not 0 <= arguments.minutes < float("inf"):
         parser.error("--faults, --restore-every and --minutes must be 0 or more, and finite")
-    if arguments.lose_every < 1:
-        parser.error("--lose-every must be 1 or more")
+    if min(arguments.lose_every, arguments.fence_every) < 1:
+        parser.error("--lose-every and --fence-every must be 1 or more")
     return arguments
 
 

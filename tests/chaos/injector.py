@@ -19,7 +19,8 @@ from typing import Any
 from tests.chaos import api_servers, kernel, processes
 from tests.chaos.installation import SINGLE_CDI_SPEC
 from tests.chaos.loop import Loop
-from tests.chaos.lost_nodes import lose_node
+from tests.chaos.lost_nodes import controller_nodes, fence_node, lose_node
+from tests.chaos.overload import overloaded
 from tests.chaos.schedule import LOSS, Fault
 from tests.chaos.supervisor import NETWORK, POWER, Supervisor
 from tests.cluster.harness.api import Api, ApiError
@@ -61,7 +62,7 @@ class Injector:
         self.done: Counter[str] = Counter()
         self.on_state_lost: Callable[[str, set[str]], None] = lambda *_: None
         self.on_single_specs_rolled_back: Callable[[], None] = lambda: None
-        self.exclusive: dict[str, Callable[[], None]] = {}
+        self.exclusive: dict[str, Callable[[Fault], None]] = {}
         self._cluster = cluster
         self._values = dict(values)
         self._control_plane = Supervisor(cluster.control_plane)
@@ -72,6 +73,7 @@ class Injector:
         self._turns = dict.fromkeys(("upgrade", "rollback"), threading.Lock())
         self._turns |= dict.fromkeys(("api-outage", "freeze-api-server", "restart-api-servers"), threading.Lock())
         self._turns[LOSS] = threading.Lock()
+        self._turns["overload"] = threading.Lock()
         self._state_faults: set[int] = set()
         self._stack = contextlib.ExitStack()
 
@@ -103,7 +105,7 @@ class Injector:
                     self.begun.append(fault)
                     if fault.kind in self.exclusive:
                         log.info("%s", fault)
-                        self.exclusive[fault.kind]()
+                        self.exclusive[fault.kind](fault)
                         self.done[fault.kind] += 1
                     else:
                         running.append(threads.submit(self._cause, fault))
@@ -119,6 +121,14 @@ class Injector:
         """Switch a node off and delete its Node object."""
         self._stack.enter_context(self._workers[node.name].down(POWER))
         self._cluster.api.delete("Node", node.name)
+
+    def fence_node(self, fault: Fault) -> None:
+        """Fence the fault's node, or the next one if it has the controller, which alone remembers the fencing."""
+        nodes = self._cluster.nodes
+        with contextlib.closing(self._cluster.connect()) as api:
+            spared = controller_nodes(api)
+            node = next(node for node in (*nodes[fault.node :], *nodes) if node.name not in spared)
+            fence_node(api, self._workers[node.name])
 
     @contextlib.contextmanager
     def control_plane_down(self, programs: Sequence[str]) -> Iterator[None]:
@@ -160,6 +170,7 @@ class Injector:
             "api-outage": lambda: self.control_plane_down(self._cluster.api_servers),
             "freeze-api-server": lambda: api_servers.one_frozen(self._cluster.control_plane),
             "restart-api-servers": lambda: api_servers.restarted_in_turn(self._cluster.control_plane, self._api),
+            "overload": lambda: overloaded(self._cluster.control_plane),
             "delete-node": lambda: self._delete_node(node),
             LOSS: lambda: self._lose_node(node),
             "upgrade": lambda: self._upgrade(fault),

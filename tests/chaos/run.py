@@ -17,7 +17,7 @@ from tests.chaos.injector import Injector
 from tests.chaos.loop import Loop
 from tests.chaos.restores import Restores
 from tests.chaos.rules import Finding
-from tests.chaos.schedule import BACKUP, RESTORE, ROUND, Fault
+from tests.chaos.schedule import BACKUP, FENCING, RESTORE, ROUND, Fault
 from tests.chaos.stateful import Stateful
 from tests.chaos.workload import ON_NETWORKS, Workload
 from tests.cluster.harness.nodes.cluster import LIKE_PRODUCTION, Cluster, fresh_cluster
@@ -103,7 +103,11 @@ def _exercise(
         injector.on_state_lost = state_lost
         injector.on_single_specs_rolled_back = load.replace_pods
         restores = Restores(cluster, injector, checker, load)
-        injector.exclusive = {BACKUP: restores.back_up, RESTORE: restores.restore}
+        injector.exclusive = {
+            BACKUP: lambda _: restores.back_up(),
+            RESTORE: lambda _: restores.restore(),
+            FENCING: injector.fence_node,
+        }
 
         def failed() -> bool:
             return bool(checker.violations or outcome.violations) and not keep_going

@@ -31,8 +31,9 @@ KINDS = {
     "kill-controller": Kind(4),
     "kill-kubelet": Kind(5, 6),
     "kill-runtime": Kind(5, 6),
-    "partition": Kind(5, 20),
-    "full-state-disk": Kind(5, 12),
+    "partition": Kind(4, 20),
+    "overload": Kind(2, 20),
+    "full-state-disk": Kind(4, 12),
     "full-cdi-disk": Kind(5, 12),
     "reboot": Kind(2, 5, early=True),
     "api-outage": Kind(1, 10, early=True),
@@ -55,7 +56,10 @@ _UNDONE = 4
 LOSS = "lost-node"
 LOSE_EVERY = RESTORE_EVERY + 2 * _UNDONE
 """Other faults between two losses of a node. Each takes minutes, so a run of three minutes ends before the first."""
-_REPLACE_AGENTS = ("upgrade", "rollback", "delete-node", LOSS)
+FENCING = "fenced-node"
+FENCE_EVERY = 80
+"""Other faults between two fencings of a node, which take as long as a loss."""
+_REPLACE_AGENTS = ("upgrade", "rollback", "delete-node", LOSS, FENCING)
 
 
 @dataclass(frozen=True)
@@ -72,18 +76,25 @@ class Fault:
         return f"#{self.number} at {self.at:.1f} s: {self.kind}, node {self.node + 1}, for {self.seconds:.1f} s"
 
 
-def faults(seed: int, nodes: int, restore_every: int = RESTORE_EVERY, lose_every: int = LOSE_EVERY) -> Iterator[Fault]:
+def faults(
+    seed: int,
+    nodes: int,
+    restore_every: int = RESTORE_EVERY,
+    lose_every: int = LOSE_EVERY,
+    fence_every: int = FENCE_EVERY,
+) -> Iterator[Fault]:
     """Yield faults without end. A longer run begins like a shorter one."""
-    others = _with_losses(_rounds(seed, nodes), lose_every)
+    others = _with_kind(_rounds(seed, nodes), LOSS, lose_every)
+    others = _with_kind(others, FENCING, fence_every)
     for number, fault in enumerate(_with_restores(others, restore_every), start=1):
         yield replace(fault, number=number)
 
 
-def _with_losses(others: Iterator[Fault], every: int) -> Iterator[Fault]:
+def _with_kind(others: Iterator[Fault], kind: str, every: int) -> Iterator[Fault]:
     for count, fault in enumerate(others, start=1):
         yield fault
         if count % every == 0:
-            yield replace(fault, kind=LOSS, seconds=0)
+            yield replace(fault, kind=kind, seconds=0)
 
 
 def _with_restores(others: Iterator[Fault], every: int) -> Iterator[Fault]:

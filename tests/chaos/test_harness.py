@@ -36,8 +36,8 @@ def test_three_minutes_have_every_kind_of_fault_and_some_overlap(seed):
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_a_hundred_faults_lose_a_node(seed):
-    assert schedule.LOSS in {fault.kind for fault in first(seed, 100)}
+def test_a_hundred_faults_lose_a_node_and_fence_one(seed):
+    assert {schedule.LOSS, schedule.FENCING} <= {fault.kind for fault in first(seed, 100)}
 
 
 def test_each_restore_follows_a_backup_with_no_new_agent_pod_in_between():
@@ -46,7 +46,7 @@ def test_each_restore_follows_a_backup_with_no_new_agent_pod_in_between():
     assert len(spans) == kinds.count(schedule.RESTORE) > 0
     for between, restore, _ in spans:
         assert restore
-        assert {"upgrade", "rollback", "delete-node"}.isdisjoint(between.split())
+        assert {"upgrade", "rollback", "delete-node", schedule.FENCING}.isdisjoint(between.split())
 
 
 @pytest.mark.variation

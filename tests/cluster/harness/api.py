@@ -96,6 +96,12 @@ class Wire:
         with self._lock:
             return self._send(method, target, body, headers)
 
+    def send_without_body(self, method: str, target: str, headers: dict[str, str]) -> None:
+        """Begin a request on a new connection. The server waits for its body until ``close``. Raises ``OSError``."""
+        with self._lock:
+            self.close()
+            self._connected().request(method, target, None, headers | {"Content-Length": "1"})
+
     def _send(self, method: str, target: str, body: str | None, headers: dict[str, str]) -> tuple[int, str]:
         if time.monotonic() - self._used > _KEPT:
             self.close()
