@@ -16,7 +16,7 @@ from dragoman.config.loading import check
 
 for layers in json.load(sys.stdin):
     loaded = check(Stack([Layer(f"file {number}", data) for number, data in enumerate(layers)]))
-    print(json.dumps([loaded.effective(), loaded.origins, loaded.warnings, len(loaded.losses)], sort_keys=True))
+    print(json.dumps([loaded.raw, loaded.origins, loaded.warnings, len(loaded.losses)], sort_keys=True))
 """
 KEYS = ["ifaces", "Ifaces", "a.b", "dynaconf_merge", "a[0]"]
 SCALARS = [None, True, 0, "", "eth1", "@del", "@merge [1]", "dynaconf_merge_unique"]

@@ -118,4 +118,4 @@ def test_config_check_warns_of_a_definition_that_cannot_be_translated(tmp_path):
     result = CliRunner().invoke(main, ["config", "check", str(file)])
     warning, summary = result.stderr.splitlines()
     assert ("NetworkAttachmentDefinition typo: mode: " in warning, "brigde" in warning) == (True, True)
-    assert (summary, result.exit_code) == ("2 checked, 0 faults", 0)
+    assert (summary, result.exit_code) == ("2 checked, 0 faults, 1 warning", 0)

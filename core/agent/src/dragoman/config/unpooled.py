@@ -25,7 +25,7 @@ from dragoman_kit.json_access import object_at, objects_at, text_at
 _PCI_FIELDS: Final = ("pciAddrs", "vendorIDs", "deviceIDs", "drivers")
 _VIRTUAL_FIELDS: Final = ("ifNames", "pfNames", "parentIfNames")
 _ALL_FIELDS: Final = (*_VIRTUAL_FIELDS, *_PCI_FIELDS)
-FILTER_FIELDS: Final = {
+_FILTER_FIELDS: Final = {
     "bond": _VIRTUAL_FIELDS,
     "bridge": _VIRTUAL_FIELDS,
     "dummy": ("ifNames", "pfNames"),
@@ -63,7 +63,7 @@ class _Entry:
     parent: str = ""
 
     def may_be_published(self, pools: Sequence[PoolConfig]) -> bool:
-        values: dict[str, FilterValue] = dict.fromkeys(FILTER_FIELDS.get(self.key, _ALL_FIELDS), Match.ALWAYS)
+        values: dict[str, FilterValue] = dict.fromkeys(_FILTER_FIELDS.get(self.key, _ALL_FIELDS), Match.ALWAYS)
         if self.parent:
             values["parentIfNames"] = self.parent
         device = Device(name="any", identity="any", filter_values=values)

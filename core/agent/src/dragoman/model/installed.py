@@ -11,6 +11,7 @@ from packaging.utils import canonicalize_name
 from dragoman.model.sections import is_disabled
 from dragoman_hookspecs import Descriptor, DeviceManager
 from dragoman_hookspecs.descriptors import Schema
+from dragoman_kit.wording import some
 
 MANAGER_PART: Final = "deviceManagerConfigs"
 PLUGIN_PART: Final = "pluginConfigs"
@@ -33,7 +34,7 @@ class Installed:
     @property
     def availability(self) -> str:
         """The end of a sentence that begins "no plugin with this key". A broken plugin may have that key."""
-        return f"can be loaded here ({'; '.join(self.broken)})" if self.broken else "is installed here"
+        return f"can be loaded here ({some(self.broken, 2)})" if self.broken else "is installed here"
 
     def named(self, names: Iterable[str]) -> list[Descriptor]:
         """Return the descriptors of these entry points or distributions."""
