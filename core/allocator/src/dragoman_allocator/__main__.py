@@ -25,12 +25,13 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser.parse_args(arguments)
     if sys.stdin is None or sys.stdout is None:
         parser.error("standard input and standard output must be open")
+
     try:
         serve(sys.stdin.fileno(), sys.stdout.buffer)
     except KeyboardInterrupt:
         return _EXIT_INTERRUPTED
     except OSError as error:
-        # Without this the interpreter would complain about the same again when it flushes at its end.
+        # Discard further output, or the interpreter would report the same error again when it flushes at exit.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         if not isinstance(error, BrokenPipeError):
             parser.exit(1, f"{parser.prog}: {error}\n")

@@ -1,4 +1,7 @@
-"""Names of attributes and capacities. One without a domain belongs to the device's driver."""
+"""Look up a device's attributes and capacities, whose names can be written with or without a domain.
+
+A name without a domain belongs to the device's driver: ``links`` is ``net.dragoman.dev/links`` on Dragoman's devices.
+"""
 
 from __future__ import annotations
 
@@ -14,13 +17,13 @@ def full_name(name: str, driver: str) -> str:
 
 
 def spellings(named: Mapping[str, object], driver: str) -> dict[str, str]:
-    """Return the keys by their full names. Where both spellings are there, the one with the domain counts."""
-    found: dict[str, str] = {}
+    """Map each key's full name to the key as written. If both spellings are present, the one with the domain wins."""
+    keys_by_full_name: dict[str, str] = {}
     for name in named:
-        full = full_name(name, driver)
-        if name == full or full not in found:
-            found[full] = name
-    return found
+        qualified = full_name(name, driver)
+        if name == qualified or qualified not in keys_by_full_name:
+            keys_by_full_name[qualified] = name
+    return keys_by_full_name
 
 
 def look_up(named: Mapping[str, _Value], name: str, driver: str) -> _Value | None:

@@ -1,6 +1,7 @@
-"""Quantities as Kubernetes 1.38 reads them. They differ from earlier ones only from 19 digits on, or below zero.
+"""The quantities of Kubernetes 1.38, and the choice between them and those of ``quantity`` (1.37 and earlier).
 
-``Value()`` saturates instead of wrapping, precision is bounded, and no text loses its exponent.
+The two differ only from 19 digits on, or below zero. In 1.38, ``Value()`` saturates at the limits of 64 bits instead of
+wrapping, precision is bounded, and no printed text loses its exponent. ``amounts`` explains "narrow" and "wide".
 """
 
 from __future__ import annotations
@@ -59,19 +60,24 @@ class SaturatingQuantity(Quantity):
         style = self._format if self._mantissa else other.format
         mantissa, exponent = other.decimal
         mantissa *= sign
+
         if not (self._wide or other.is_wide) and amounts.fits64(mantissa):
             narrow = self._narrow_sum(mantissa, exponent)
             if narrow is not None:
                 return SaturatingQuantity(*narrow, style)
+
         if not (mantissa and self._mantissa):
             return SaturatingQuantity(*((mantissa, exponent) if mantissa else self.decimal), style, wide=True)
-        low = max(min(self._exponent, exponent), max(self._exponent, exponent) - _DIGITS)
-        total = _at(self._mantissa, self._exponent, low) + _at(mantissa, exponent, low)
-        return SaturatingQuantity(amounts.bounded(total), low, style, wide=True)
+
+        common_exponent = max(min(self._exponent, exponent), max(self._exponent, exponent) - _DIGITS)
+        total = _at(self._mantissa, self._exponent, common_exponent) + _at(mantissa, exponent, common_exponent)
+        return SaturatingQuantity(amounts.bounded(total), common_exponent, style, wide=True)
 
     def _canonical(self) -> str:
         if not self._mantissa or self._format == EXPONENT:
             return super()._canonical()
+
+        # An amount for which its format has no suffix is printed with an exponent.
         if self._format == BINARY and self._exponent >= _BINARY_DIGITS:
             lacks_suffix = True
         elif self._format == BINARY and (whole := self._whole()) is not None:
@@ -93,29 +99,34 @@ def text_parser(features: Features) -> Callable[[str], Quantity]:
 
 
 def parse(raw: str | float | Quantity | None) -> Quantity:
-    """See ``quantity.parse``."""
+    """Parse a JSON string or number as ``quantity.parse`` does, by the rules of 1.38."""
     return raw if isinstance(raw, Quantity) else parse_text(_written(raw))
 
 
 @lru_cache(maxsize=16384)
 def parse_text(text: str) -> Quantity:
-    """See ``quantity.parse_text``."""
-    sign, zeros, whole, part, suffix = _parts(text)
+    """Parse a text as ``quantity.parse_text`` does, by the rules of 1.38."""
+    sign, zeros, whole, fraction, suffix = _parts(text)
     style, power = _suffix(suffix, text)
-    digits = (whole or "0") + part
+    digits = (whole or "0") + fraction
+
+    # Use the narrow form if the amount fits it.
     if style == BINARY:
-        narrow = _narrow(text, whole or "0", part, style, power)
+        narrow = _narrow(text, whole or "0", fraction, style, power)
         if narrow is not None:
             return SaturatingQuantity(*narrow.decimal, style, text=narrow.text)
     else:
-        exponent = _exponent(text, suffix if style == EXPONENT and int(digits) else "", power, len(part))
+        exponent = _exponent(text, suffix if style == EXPONENT and int(digits) else "", power, len(fraction))
         if len(digits) <= _NARROW_DIGITS and exponent >= _NANO and amounts.fits64(mantissa := int(sign + digits)):
-            keep = len(digits) < _NARROW_DIGITS and exponent % 3 == 0 and digits[-3:] != "000" and digits[0] != "0"
-            return SaturatingQuantity(mantissa, exponent, style, text=text if keep else None)
-    if not (zeros or whole or part):
+            looks_canonical = (
+                len(digits) < _NARROW_DIGITS and exponent % 3 == 0 and digits[-3:] != "000" and digits[0] != "0"
+            )
+            return SaturatingQuantity(mantissa, exponent, style, text=text if looks_canonical else None)
+
+    if not (zeros or whole or fraction):
         raise InvalidQuantity(_refusal(text))
     if style == BINARY:
-        return _binary(int(sign + digits), len(part), power)
+        return _binary(int(sign + digits), len(fraction), power)
     return _rounded(*_significant(int(sign + digits), exponent, _DIGITS), style)
 
 
@@ -129,22 +140,25 @@ def _exponent(text: str, suffix: str, power: int, places: int) -> int:
 
 
 def _binary(mantissa: int, places: int, power: int) -> Quantity:
+    """Return a wide amount with a binary suffix. It is capped at 64 bits, and has decimal format below 1."""
     mantissa, exponent = _significant(mantissa, -places, _BINARY_DIGITS)
-    found = _rounded(mantissa << power, exponent, BINARY)
-    size = abs(found.decimal[0]), found.decimal[1]
-    if amounts.compare(*size, amounts.LARGEST, 0) > 0:
-        return SaturatingQuantity(found.sign * amounts.LARGEST, 0, BINARY, wide=True)
-    if mantissa and amounts.compare(*size, 1, 0) < 0:
-        return SaturatingQuantity(*found.decimal, DECIMAL, wide=True)
-    return found
+    amount = _rounded(mantissa << power, exponent, BINARY)
+    magnitude = abs(amount.decimal[0]), amount.decimal[1]
+    if amounts.compare(*magnitude, amounts.LARGEST, 0) > 0:
+        return SaturatingQuantity(amount.sign * amounts.LARGEST, 0, BINARY, wide=True)
+    if mantissa and amounts.compare(*magnitude, 1, 0) < 0:
+        return SaturatingQuantity(*amount.decimal, DECIMAL, wide=True)
+    return amount
 
 
 def _significant(mantissa: int, exponent: int, most: int) -> tuple[int, int]:
+    """Round away from zero to at most ``most`` significant digits, and return the new mantissa and exponent."""
     dropped = max(0, len(str(abs(mantissa))) - most)
     return amounts.away_from_zero(mantissa, dropped)[0], exponent + dropped
 
 
 def _rounded(mantissa: int, exponent: int, style: Format) -> Quantity:
+    """Return a wide amount, rounded away from zero to a multiple of 1n."""
     low = max(exponent, _NANO)
     return SaturatingQuantity(_at(mantissa, exponent, low), low, style, wide=True)
 

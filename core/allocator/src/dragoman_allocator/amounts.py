@@ -1,7 +1,9 @@
-"""Amounts as apimachinery's ``resource.Quantity`` holds them: mantissa times a power of ten, narrow (64 bits) or wide.
+"""The integer arithmetic behind ``Quantity``, with the rounding and overflow of Kubernetes' ``resource.Quantity``.
 
-What ``Value()`` and ``MilliValue()`` give beyond 64 bits, and for negative wide amounts, depends on which of the two an
-amount is, so the functions here keep that apart. All are exact otherwise, and no number grows beyond ``MOST_DIGITS``.
+An amount is a mantissa times a power of ten. Kubernetes holds it in one of two forms: *narrow*, with a mantissa of
+64 bits, or *wide*, as a decimal of any size. What ``Value()`` and ``MilliValue()`` return beyond 64 bits, and for
+negative wide amounts, depends on the form, so each form has its own functions here. All are exact otherwise, and no
+number grows beyond ``MOST_DIGITS``.
 """
 
 from __future__ import annotations
@@ -18,7 +20,7 @@ MOST_DIGITS: Final = 3900
 _MOST_BITS: Final = MOST_DIGITS * 10 // 3
 _INT64_DIGITS: Final = 19
 _WRAPPING: Final = frozenset({1, 2, 3, 6, 9})
-"""Powers of ten that apimachinery multiplies by in one step, and then does not look whether 64 bits hold the result."""
+"""Powers of ten by which apimachinery multiplies in one step, without checking for an overflow of 64 bits."""
 
 
 class InvalidQuantity(InvalidInput):
@@ -89,6 +91,7 @@ def wide_value(mantissa: int, exponent: int) -> int:
         return wrap64(wrap64(mantissa) * power)
     if exponent < -MOST_DIGITS - _INT64_DIGITS:
         return int(mantissa != 0)
+
     divisor: int = 10**-exponent
     if mantissa < LARGEST and -exponent < _INT64_DIGITS:
         low = wrap64(mantissa)
@@ -102,18 +105,20 @@ def compare(mantissa: int, exponent: int, other_mantissa: int, other_exponent: i
     """Compare two amounts exactly: -1, 0 or 1. Never builds a power much wider than the operands."""
     if exponent == other_exponent or not mantissa or not other_mantissa or (mantissa < 0) != (other_mantissa < 0):
         return (mantissa > other_mantissa) - (mantissa < other_mantissa)
-    apart = exponent - other_exponent
-    if abs(apart) > 2 * MOST_DIGITS:
-        return 1 if (apart > 0) == (mantissa > 0) else -1
-    if apart > 0:
-        mantissa *= 10**apart
+
+    gap = exponent - other_exponent
+    if abs(gap) > 2 * MOST_DIGITS:
+        return 1 if (gap > 0) == (mantissa > 0) else -1
+
+    if gap > 0:
+        mantissa *= 10**gap
     else:
-        other_mantissa *= 10**-apart
+        other_mantissa *= 10**-gap
     return (mantissa > other_mantissa) - (mantissa < other_mantissa)
 
 
 def without_factors(mantissa: int, factor: int) -> tuple[int, int]:
-    """Take all powers of the factor out of a mantissa other than zero; return what remains and how many there were."""
+    """Divide a non-zero mantissa by the factor as often as possible. Return what remains, and how often that was."""
     times = 0
     while mantissa % factor == 0:
         mantissa //= factor

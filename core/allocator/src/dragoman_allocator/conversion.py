@@ -1,4 +1,8 @@
-"""Converts v1beta1 and v1alpha3 objects to v1, whose devices and requests have another shape. v1beta2 equals v1."""
+"""Convert the JSON of older versions of ``resource.k8s.io`` to v1, before ``decode`` reads it.
+
+v1beta2 has the shape of v1. In v1beta1, a device's fields are nested under ``basic``, and a request has no ``exactly``.
+v1alpha3 is converted to v1beta1 first. The helpers' argument ``at`` is the path of their value, for error messages.
+"""
 
 from __future__ import annotations
 
@@ -61,11 +65,11 @@ def check_device_shape(json: Mapping[str, Any]) -> None:
     """Raise ``InvalidMember`` for a slice with devices in another version's shape, which decode as empty devices."""
     match json:
         case {"apiVersion": version, "spec": {"devices": list(devices)}}:
-            old = version in CONVERTED
+            has_old_shape = version in CONVERTED
             for index, device in enumerate(devices):
-                for field in ("attributes", "capacity", "taints") if old else ("basic",):
+                for field in ("attributes", "capacity", "taints") if has_old_shape else ("basic",):
                     if isinstance(device, Mapping) and field in device:
-                        fix = "move it under basic" if old else "move its content up one level"
+                        fix = "move it under basic" if has_old_shape else "move its content up one level"
                         raise InvalidMember(f"{version} has no such field: {fix}", f"spec.devices[{index}].{field}")
 
 
@@ -116,19 +120,20 @@ def _claim_devices(devices: Any, at: str) -> JsonObject:
 
 
 def _request(request: Mapping[str, Any], at: str) -> JsonObject:
+    """Move the fields of a v1beta1 request into ``exactly``, unless none of them is set."""
     kept = {name: value for name, value in request.items() if name in ("name", "firstAvailable")}
     exactly = {name: value for name, value in request.items() if name in REQUEST_MEMBERS}
     return {**kept, "exactly": exactly} if any(_is_set(*member) for member in exactly.items()) else kept
 
 
 def _is_set(name: str, value: Any) -> bool:
-    # A zero of another type is left where it is, to be refused.
+    # A zero of another type counts as set, so that decoding rejects it.
     zero = _UNSET.get(name)
     return value is not None and not (type(value) is type(zero) and value == zero)
 
 
 def _changed(json: Mapping[str, Any], name: str, change: Callable[[Any, str], Any], at: str) -> JsonObject:
-    """Return the object with one member changed, if it has that member."""
+    """Return a copy of the object in which ``change`` is applied to the field ``name``, unless that is unset."""
     if json.get(name) is None:
         return dict(json)
     return {**json, name: change(json[name], f"{at}.{name}" if at else name)}

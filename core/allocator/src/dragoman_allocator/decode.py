@@ -1,4 +1,9 @@
-"""Objects of resource.k8s.io from JSON of v1, v1beta2, v1beta1 or v1alpha3, and back to JSON."""
+"""Decode the JSON of API objects into the structs of ``objects``, and encode structs as JSON.
+
+Input may be v1, v1beta2, v1beta1 or v1alpha3 of ``resource.k8s.io``. There are two paths. The fast path lets msgspec
+decode v1 text directly into structs. If that fails, or the version is old, the slow path goes through plain values: it
+converts the version and replaces nulls with zero values, and it is the one that reports errors.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +30,8 @@ Json: TypeAlias = bytes | bytearray | memoryview | str
 
 
 class _Head(msgspec.Struct, rename="camel"):
+    """The fields that identify an object or a list, with a list's items still undecoded."""
+
     api_version: str | None = None
     kind: str | None = None
     items: msgspec.Raw = msgspec.Raw(b"null")
@@ -44,10 +51,10 @@ def decode(kind: type[T], json: Json | Mapping[str, Any], *, defaults: bool = Tr
 
 
 def decode_list(kind: type[T], json: Json | list[Any] | None, *, defaults: bool = True) -> list[T]:
-    """Read a list of objects: a JSON array, a ``List`` object of the API, or plain values; None is an empty list.
+    """Decode a list of objects: a JSON array, a ``List`` object of the API, or plain values. None is an empty list.
 
-    An array of v1 objects goes straight into structs and is not asked for their ``kind``. Raises ``InvalidMember`` as
-    ``decode`` does.
+    The ``kind`` field of the items is not checked in the text of a v1 list that decodes directly. Raises
+    ``InvalidMember`` as ``decode`` does.
     """
     if json is None:
         return []
@@ -69,7 +76,7 @@ def encode(value: Any) -> bytes:
 
 
 def reading(read: Callable[[Any], A], json: Any) -> A:
-    """Call a decoder of msgspec. Raises ``InvalidMember``."""
+    """Call ``read``, a decoder of msgspec, on ``json``, and raise its errors as ``InvalidMember``."""
     try:
         return read(json)
     except RecursionError:
@@ -81,16 +88,16 @@ def reading(read: Callable[[Any], A], json: Any) -> A:
 
 
 def read(kind: type[A], json: Json | msgspec.Raw) -> A:
-    """Read JSON as a type, of one version of the API: bare numbers and null as ``decode`` has them, no defaults.
+    """Decode JSON text into any type that msgspec supports, without version conversion or defaults.
 
-    Raises ``InvalidMember``.
+    Bare numbers and null are handled as in ``decode``. Raises ``InvalidMember``.
     """
     hashable: Any = kind
     decoder: msgspec.json.Decoder[A] = _decoder(hashable)
     try:
         return decoder.decode(json)
     except (msgspec.MsgspecError, RecursionError, ValueError):
-        pass  # as in _from_text
+        pass  # Take the slow path, which accepts nulls and reports errors.
     return reading(lambda json: decoder.decode(encode(without_nulls(kind, _ANY.decode(json)))), json)
 
 
@@ -117,23 +124,25 @@ _KIND_NAMES: Final[Mapping[type[Struct], str]] = {PoolStatusRequest: "ResourcePo
 
 
 def _placed(message: str) -> InvalidMember:
+    """Turn a validation message of msgspec into an error with the field's path."""
     what, place = _MESSAGE.fullmatch(message).groups(default="")  # type: ignore[union-attr]  # it matches any text
     what = what.replace("`", "").replace(BareNumber.__name__, "float")
     return InvalidMember(what[:1].lower() + what[1:], place)
 
 
 def _from_text(kind: type[T], json: Json | msgspec.Raw, version: str | None = None) -> T:
-    """Read one object; ``version`` is that of the list it stands in."""
+    """Decode one object from text. ``version`` is that of the enclosing list, if there is one."""
     head = reading(_HEAD.decode, json)
     version = head.api_version or version
     _check(kind, version, head.kind)
+
     if version not in conversion.CONVERTED:
         try:
-            straight: T = _decoder(kind).decode(json)
+            decoded: T = _decoder(kind).decode(json)
         except (msgspec.MsgspecError, RecursionError, ValueError):
-            pass  # null may stand anywhere, which only the slower way allows for; it also says what is wrong
+            pass  # Take the slow path, which accepts null anywhere and reports errors.
         else:
-            return straight
+            return decoded
     return _from_mapping(kind, reading(_ANY.decode, json), version)
 
 
@@ -154,15 +163,17 @@ def _list_from_text(kind: type[T], json: Json) -> list[T]:
         version, items = head.api_version, head.items
         if not (head.kind or "List").endswith("List"):
             raise InvalidMember(f"expected a list, not a {head.kind}")
+
     if not _mentions_old_shape(json):
         try:
-            straight: list[T] | None = _decoder(list[kind] | None).decode(items)  # type: ignore[valid-type]  # run time
+            decoded: list[T] | None = _decoder(list[kind] | None).decode(items)  # type: ignore[valid-type]  # run time
         except (msgspec.MsgspecError, RecursionError, ValueError):
-            pass  # as in _from_text
+            pass  # Take the slow path, which accepts nulls and reports errors.
         else:
-            return straight or []
-    raws = reading(_RAWS.decode, items)
-    return _items(kind, raws or [], version)
+            return decoded or []
+
+    raw_items = reading(_RAWS.decode, items)
+    return _items(kind, raw_items or [], version)
 
 
 def _items(kind: type[T], items: list[Any], version: str | None) -> list[T]:
@@ -183,12 +194,13 @@ def _first(json: Json) -> str:
 
 
 def _mentions_old_shape(json: Json) -> bool:
-    """Alpha versions that are not known count too, so that they are refused by name."""
-    found = re.search(_OLD_VERSION, json) if isinstance(json, str) else re.search(_OLD_VERSION.encode(), json)
-    return found is not None
+    """Return whether the text mentions v1beta1 or any alpha version, so that unknown ones are rejected by name."""
+    mention = re.search(_OLD_VERSION, json) if isinstance(json, str) else re.search(_OLD_VERSION.encode(), json)
+    return mention is not None
 
 
 def _check(kind: type[Struct], version: Any, name: Any) -> None:
+    """Raise ``InvalidMember`` unless an object's ``apiVersion`` and ``kind`` (``name``) suit the struct ``kind``."""
     for value, at in ((version, "apiVersion"), (name, "kind")):
         if not isinstance(value, str | None):
             raise InvalidMember(f"expected str, got {type(value).__name__}", at)

@@ -1,4 +1,7 @@
-"""The API server's defaults, except a taint's ``timeAdded``, which needs a clock."""
+"""Fill in the defaults that the API server applies, such as a request's count of 1. ``decode`` calls this.
+
+A taint's ``timeAdded`` is not filled in, because that needs a clock.
+"""
 
 from __future__ import annotations
 

@@ -7,17 +7,19 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True)
 class Reason:
-    """A failure, apart from its subject: a ``claim`` (``namespace/name``) and a ``part``, such as a request."""
+    """Why an allocation failed, with the subject kept apart from the text so that reports can omit it."""
 
     text: str
     claim: str | None = None
+    """The claim concerned, as ``namespace/name``."""
     part: str = ""
+    """The part of the claim concerned, such as a request."""
 
     def __str__(self) -> str:
         return self.about(None)
 
     def about(self, claim: str | None) -> str:
-        """Return the sentence for a report about ``claim``, which need not be named again."""
+        """Return the reason as a sentence for a report about ``claim``. The sentence does not repeat that name."""
         named = f"claim {self.claim}" if self.claim not in (None, claim) else ""
         subject = ", ".join(filter(None, (named, self.part)))
         return f"{subject}: {self.text}" if subject else self.text
@@ -32,10 +34,9 @@ class InvalidInput(AllocatorError, ValueError):
 
 
 class InvalidMember(InvalidInput):
-    """An invalid field. ``at`` is its path, or empty for the whole object."""
+    """A field of an object is invalid. ``what`` is the problem; ``at`` is the path, or empty for the whole object."""
 
     def __init__(self, what: str, at: str = "") -> None:
-        """Say what is wrong, and where."""
         super().__init__(f"{at}: {what}" if at else what)
         self.what = what
         self.at = at
@@ -47,7 +48,7 @@ class InvalidMember(InvalidInput):
 
 
 class AllocationFailed(AllocatorError):
-    """The whole scheduling attempt ends, on every node: bad selector, unsupported request, too many devices."""
+    """An error that aborts scheduling on every node: a bad selector, an unsupported request, or too many devices."""
 
     def __init__(self, text: str = "", claim: str | None = None, part: str = "") -> None:
         """The arguments are those of ``Reason``, which is kept as ``reason``."""
@@ -59,10 +60,10 @@ class TooManySteps(AllocatorError):
     """A search reached its step limit or was cancelled, so it is unknown whether the claims fit."""
 
     def __init__(self, steps: int) -> None:
-        """``steps`` is how far it came."""
+        """``steps`` is the number of steps that the search took."""
         super().__init__(f"the search was given up after {steps} steps")
         self.steps = steps
 
 
 class FailedOnNode(AllocationFailed):
-    """The attempt fails on this node only, for instance because a pool of it is invalid."""
+    """An error that aborts scheduling on this node only, for example because one of its pools is invalid."""

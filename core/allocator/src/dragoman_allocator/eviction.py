@@ -1,4 +1,8 @@
-"""Which pods a NoExecute taint evicts, and when: what the device taint eviction controller does (KEP-5055)."""
+"""Predict which pods are evicted by NoExecute taints on their devices, and when.
+
+This mirrors Kubernetes' device taint eviction controller (KEP-5055). Index the cluster's taints in ``Taints``, then ask
+for the ``evictions`` of pods or the ``causes`` of one claim.
+"""
 
 from __future__ import annotations
 
@@ -29,11 +33,7 @@ _NEVER: Final = datetime.max.replace(tzinfo=UTC)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cause:
-    """A taint on an allocated device that its claim does not tolerate indefinitely.
-
-    ``rule`` names its DeviceTaintRule, or is "". ``at`` is the eviction time: the taint's time plus
-    ``tolerationSeconds``, or None if unknown.
-    """
+    """A cause of eviction: a taint on an allocated device that the device's claim does not tolerate indefinitely."""
 
     claim: str
     driver: str
@@ -41,22 +41,25 @@ class Cause:
     device: str
     taint: DeviceTaint
     rule: str
+    """The name of the DeviceTaintRule that sets the taint, or "" if the driver does."""
     at: datetime | None
+    """The eviction time: the taint's time plus ``tolerationSeconds``. None if unknown."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Eviction:
-    """A running pod that is evicted at ``at``, or immediately if that is None, with every cause."""
+    """The eviction of a running pod, with all its causes."""
 
     namespace: str
     name: str
     uid: str
     at: datetime | None
+    """When the pod is evicted. None means immediately."""
     causes: tuple[Cause, ...]
 
 
 class Taints:
-    """NoExecute taints by device: those in the newest slices of each pool, and those of rules with a selector."""
+    """An index of NoExecute taints by device, from the newest slices of each pool and from rules with a selector."""
 
     def __init__(
         self, slices: Iterable[AnySlice], rules: Sequence[DeviceTaintRule], features: Features | None = None
@@ -65,13 +68,15 @@ class Taints:
         self.tolerating = (NO_EXECUTE, "") if features is not None and features.since("1.38") else (NO_EXECUTE,)
         self._rules = [rule for rule in rules if rule.spec.taint.effect == NO_EXECUTE and rule.spec.device_selector]
         self._devices: dict[tuple[str, str, str], list[DeviceTaint]] = {}
-        for each in _newest(slices):
-            for device in each.spec.devices or ():
+        for resource_slice in _newest(slices):
+            for device in resource_slice.spec.devices or ():
                 taints = [taint for taint in device.taints or () if taint.effect == NO_EXECUTE]
-                self._devices.setdefault((each.spec.driver, each.spec.pool.name, device.name), taints)
+                self._devices.setdefault(
+                    (resource_slice.spec.driver, resource_slice.spec.pool.name, device.name), taints
+                )
 
     def of(self, result: DeviceResult) -> Iterator[tuple[str, DeviceTaint]]:
-        """Return the name of the rule ("" for the driver's own) and the taint."""
+        """Yield the taints of an allocated device as (rule name, taint). The name is "" for the driver's own taints."""
         for taint in self._devices.get((result.driver, result.pool, result.device), ()):
             yield "", taint
         for rule in self._rules:
@@ -106,29 +111,33 @@ def causes(claim: ResourceClaim, taints: Taints) -> tuple[Cause, ...]:
 
 def evictions(pods: Iterable[Pod], claims: Claims, taints: Taints) -> list[Eviction]:
     """Return the evictions, earliest first. Only bound pods that hold a reservation are considered."""
-    found = [eviction for pod in pods if (eviction := _eviction(pod, claims, taints)) is not None]
-    return sorted(found, key=lambda each: (each.at or _AT_ONCE, each.namespace, each.name))
+    unordered = [eviction for pod in pods if (eviction := _eviction(pod, claims, taints)) is not None]
+    return sorted(unordered, key=lambda eviction: (eviction.at or _AT_ONCE, eviction.namespace, eviction.name))
 
 
 def _eviction(pod: Pod, claims: Claims, taints: Taints) -> Eviction | None:
     if not pod.spec.node_name:
         return None
-    found = tuple(cause for claim in claims.reserved_for(pod) for cause in causes(claim, taints))
-    if not found:
+    pod_causes = tuple(cause for claim in claims.reserved_for(pod) for cause in causes(claim, taints))
+    if not pod_causes:
         return None
-    first = min(cause.at or _AT_ONCE for cause in found)
+
+    earliest = min(cause.at or _AT_ONCE for cause in pod_causes)
     metadata = pod.metadata
     return Eviction(
         namespace=metadata.namespace,
         name=metadata.name,
         uid=metadata.uid,
-        at=None if first is _AT_ONCE else first,
-        causes=found,
+        at=None if earliest is _AT_ONCE else earliest,
+        causes=pod_causes,
     )
 
 
 def _when(taint: DeviceTaint, tolerations: Iterable[DeviceToleration], effects: Sequence[str]) -> datetime:
-    """Return the time, ``_NEVER`` where one toleration has no end. Only those with one of ``effects`` count."""
+    """Return when a taint evicts, or ``_NEVER`` if it is tolerated indefinitely.
+
+    Only tolerations with one of ``effects`` count, and the shortest wins.
+    """
     seconds = None
     for toleration in tolerations:
         if toleration.effect not in effects or not tolerates(toleration, taint):
@@ -137,9 +146,10 @@ def _when(taint: DeviceTaint, tolerations: Iterable[DeviceToleration], effects: 
             return _NEVER
         limit = max(toleration.toleration_seconds, 0)
         seconds = limit if seconds is None else min(seconds, limit)
+
     if taint.time_added is None:
         return _AT_ONCE
-    # The controller counts in nanoseconds of 64 bits: some ten digits of seconds wrap around, and evict at once.
+    # The controller counts nanoseconds in 64 bits, so some ten-digit numbers of seconds wrap around and evict at once.
     delay = timedelta(microseconds=wrap64((seconds or 0) * 10**9) // 1000)
     try:
         return times.parse(taint.time_added) + delay

@@ -1,4 +1,7 @@
-"""Feature gates of Kubernetes 1.34 to 1.38, and which release's rules apply (KEP-4381 and its follow-ups)."""
+"""The DRA feature gates of Kubernetes 1.34 to 1.38 (KEP-4381 and its follow-ups).
+
+Pass a ``Features`` to the rest of the library to select the gates that are on and the release whose rules apply.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from dragoman_allocator.errors import InvalidInput
 RELEASES: Final = ("1.34", "1.35", "1.36", "1.37", "1.38")
 NEWEST: Final = RELEASES[-1]
 _DEFAULT: Final = "1.37"
-"""The release for callers that name none. It stays, so that their results do."""
+"""The release for callers that name none. It never changes, so that their results stay the same."""
 
 _SINCE: Final[Mapping[str, tuple[str | None, str]]] = {
     # gate: (first release where it is on by default, first release that knows it)
@@ -53,18 +56,22 @@ def default_gates(release: str = _DEFAULT) -> frozenset[str]:
 
 @dataclass(frozen=True, slots=True)
 class Features:
-    """Gates that are on, and the release whose rules hold where code changed without a gate.
-
-    ``rules`` is ``"1.38"`` (as in 1.38.0-rc.0), ``"1.37"`` (as fixed in 1.37.2, the default) or ``"1.36"`` and earlier
-    (as in 1.36.2, with its known faults).
-    """
+    """A cluster's feature gates and release, which together determine how it behaves."""
 
     gates: frozenset[str] = field(default_factory=default_gates)
+    """The feature gates that are on."""
     rules: str = _DEFAULT
+    """The release whose rules apply where Kubernetes changed without a gate.
+
+    ``"1.38"`` is 1.38.0-rc.0. ``"1.37"``, the default, is 1.37.2 with its fixes. ``"1.36"`` and earlier are 1.36.2 with
+    its known bugs.
+    """
 
     @classmethod
     def of(cls, value: str | Mapping[str, bool | None] | None, release: str | None = None) -> Self:
-        """Read ``"1.36"`` (that release's default gates), ``"all"``, or gates by name over the defaults of ``release``.
+        """Build features from a release such as ``"1.36"``, from ``"all"``, or from a map of gates to booleans.
+
+        A release selects its default gates. A map overrides the default gates of ``release``.
 
         A gate that is None (null in JSON) is off. The rules are those of ``release``; without it, those of 1.37 or of a
         later release that ``value`` names. Raises ``InvalidInput`` for a release or gate that is not known.
@@ -76,6 +83,7 @@ class Features:
             if value == "all":
                 return cls(known_gates(rules), rules)
             return cls(default_gates(_release(value)), release or max(rules, value))
+
         if not isinstance(value, Mapping):
             raise InvalidInput(f"features are a release, all, or gates by name, not {type(value).__name__}")
         for gate, on in value.items():

@@ -1,4 +1,4 @@
-"""The name rules of the Kubernetes API. Each check returns a list of errors, empty for a valid name.
+"""Check names by the rules of the Kubernetes API. Most checks return a tuple of errors, empty for a valid name.
 
 The messages match the ``detail`` of the API server's field errors. Lengths count UTF-8 bytes. The server's handwritten
 rules call them characters and its declarative rules bytes; ``unit`` chooses the word.
@@ -21,7 +21,7 @@ BYTES: Final = "bytes"
 _LABEL: Final = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 _SUBDOMAIN: Final = rf"{_LABEL}(\.{_LABEL})*"
 _SUBDOMAIN_OF_ANY_CASE: Final = _SUBDOMAIN.replace("a-z", "a-zA-Z\u017f\u212a")
-"""The server's expression is the one above, whatever the case, and a long s and the sign for Kelvin fold to letters."""
+"""``_SUBDOMAIN`` ignoring case, as the server matches it: the long s and the Kelvin sign also fold to letters."""
 _IDENTIFIER: Final = "[A-Za-z_][A-Za-z0-9_]*"
 _KEY: Final = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]"
 _REASON: Final = "[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?"
@@ -34,6 +34,7 @@ _KEY_RULE: Final = (
 )
 
 Complaints = tuple[str, ...]
+"""The messages of the rules that a name breaks."""
 
 
 def size(text: str) -> int:
@@ -51,9 +52,10 @@ def _too_long(text: str, limit: int, unit: str = BYTES) -> Complaints:
 
 
 def _regex(rule: str, pattern: str, *examples: str) -> str:
-    # the odd comma before "or" is the server's
-    shown = " or ".join(f"'{example}', " for example in examples)
-    return f"{rule} (e.g. {shown}regex used for validation is '{pattern}')"
+    """Return the server's message for a name that does not match ``pattern``."""
+    # The odd comma before "or" is in the server's message too.
+    example_text = " or ".join(f"'{example}', " for example in examples)
+    return f"{rule} (e.g. {example_text}regex used for validation is '{pattern}')"
 
 
 def _matches(pattern: str, text: str) -> bool:
@@ -63,36 +65,36 @@ def _matches(pattern: str, text: str) -> bool:
 @lru_cache(maxsize=4096)
 def label(name: str, unit: str = CHARACTERS) -> Complaints:
     """Check an RFC 1123 label: devices, counter sets, counters, requests."""
-    found = _too_long(name, LABEL_LENGTH, unit)
+    errors = _too_long(name, LABEL_LENGTH, unit)
     if _matches(_LABEL, name):
-        return found
+        return errors
     if _matches(_SUBDOMAIN, name):
-        return (*found, "must not contain dots")
+        return (*errors, "must not contain dots")
     rule = (
         "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', "
         "and must start and end with an alphanumeric character"
     )
-    return (*found, _regex(rule, _LABEL, "my-name", "123-abc"))
+    return (*errors, _regex(rule, _LABEL, "my-name", "123-abc"))
 
 
 @lru_cache(maxsize=4096)
 def subdomain(name: str, unit: str = CHARACTERS) -> Complaints:
     """Check an RFC 1123 subdomain: classes, nodes, names of most objects."""
-    found = _too_long(name, SUBDOMAIN_LENGTH, unit)
+    errors = _too_long(name, SUBDOMAIN_LENGTH, unit)
     if _matches(_SUBDOMAIN, name):
-        return found
+        return errors
     rule = "a lowercase RFC 1123 " + _SUBDOMAIN_RULE.format("lower case alphanumeric")
-    return (*found, _regex(rule, _SUBDOMAIN, "example.com"))
+    return (*errors, _regex(rule, _SUBDOMAIN, "example.com"))
 
 
 @lru_cache(maxsize=1024)
 def subdomain_of_any_case(name: str) -> Complaints:
     """Check an RFC 1123 subdomain that may have upper case letters: drivers."""
-    found = _too_long(name, SUBDOMAIN_LENGTH)
+    errors = _too_long(name, SUBDOMAIN_LENGTH)
     if _matches(_SUBDOMAIN_OF_ANY_CASE, name):
-        return found
+        return errors
     rule = "an RFC 1123 " + _SUBDOMAIN_RULE.format("alphanumeric")
-    return (*found, _regex(rule, _SUBDOMAIN, "Example.com"))
+    return (*errors, _regex(rule, _SUBDOMAIN, "Example.com"))
 
 
 @lru_cache(maxsize=4096)
@@ -115,31 +117,33 @@ def label_key(name: str) -> Complaints:
     if "/" in rest:
         rule = _regex("a valid label key " + _KEY_RULE, _KEY, *examples)
         return (f"{rule} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')",)
-    found: Complaints = ()
+
+    errors: Complaints = ()
     if slash:
-        texts = subdomain(prefix, BYTES) if prefix else ("must be non-empty",)
-        found = tuple(f"prefix part {text}" for text in texts)
+        prefix_errors = subdomain(prefix, BYTES) if prefix else ("must be non-empty",)
+        errors = tuple(f"prefix part {text}" for text in prefix_errors)
+
     key = rest if slash else name
     if not key:
-        found = (*found, "name part must be non-empty")
-    found = (*found, *(f"name part {text}" for text in _too_long(key, LABEL_LENGTH)))
+        errors = (*errors, "name part must be non-empty")
+    errors = (*errors, *(f"name part {text}" for text in _too_long(key, LABEL_LENGTH)))
     if _matches(_KEY, key):
-        return found
-    return (*found, "name part " + _regex(_KEY_RULE, _KEY, *examples))
+        return errors
+    return (*errors, "name part " + _regex(_KEY_RULE, _KEY, *examples))
 
 
 @lru_cache(maxsize=4096)
 def label_value(value: str) -> Complaints:
     """Check a label value, which may be empty: taint and toleration values."""
-    found = _too_long(value, LABEL_LENGTH)
+    errors = _too_long(value, LABEL_LENGTH)
     pattern = f"({_KEY})?"
     if _matches(pattern, value):
-        return found
+        return errors
     rule = (
         "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', "
         "and must start and end with an alphanumeric character"
     )
-    return (*found, _regex(rule, pattern, "MyValue", "my_value", "12345"))
+    return (*errors, _regex(rule, pattern, "MyValue", "my_value", "12345"))
 
 
 def reason(text: str) -> Complaints:

@@ -1,4 +1,8 @@
-"""JSON null as Kubernetes reads it: the field's zero value, or unset for an optional field."""
+"""Treat JSON null as Kubernetes does: as the field's zero value, or as unset for an optional field.
+
+msgspec rejects a null that the type does not allow, so ``decode`` first replaces the nulls in the plain values. For
+each type, a function that does so is built once from the type's annotations.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +13,7 @@ from typing import Any, Final, TypeAlias
 from msgspec import inspect
 
 Mend: TypeAlias = Callable[[Any], Any]
+"""A function that returns a plain JSON value with its nulls replaced."""
 
 _ZEROS: Final[Mapping[type[inspect.Type], Any]] = {
     inspect.StrType: "",
@@ -36,9 +41,10 @@ def _mend_type(kind: Any) -> Mend:
 
 
 def _mend(info: inspect.Type) -> Mend:
+    """Build the function that replaces the nulls in values of this type."""
     match info:
         case inspect.UnionType(types=types):
-            (inner,) = (one for one in types if not isinstance(one, inspect.NoneType))
+            (inner,) = (member for member in types if not isinstance(member, inspect.NoneType))
             return _mend(inner)
         case inspect.StructType(fields=fields):
             required = {field.encode_name: _zero(field.type) for field in fields if field.required}
@@ -52,15 +58,15 @@ def _mend(info: inspect.Type) -> Mend:
 
 
 def _zero(info: inspect.Type) -> Any:
-    """Return the plain zero value; None for a type that takes null, as that of quantities does."""
+    """Return the type's zero value as plain JSON, or None for a type that accepts null, such as a quantity."""
     return _mend(info)(_ZEROS.get(type(info)))
 
 
 def _struct(members: Mapping[str, Mend], required: Mapping[str, Any], json: Any) -> Any:
     if not isinstance(json, Mapping):
         return json
-    given = {name: members[name](value) for name, value in json.items() if name in members and value is not None}
-    return {**required, **given}
+    present = {name: members[name](value) for name, value in json.items() if name in members and value is not None}
+    return {**required, **present}
 
 
 def _list(mend: Mend, zero: Any, json: Any) -> Any:

@@ -1,4 +1,8 @@
-"""Quantities of the Kubernetes API (``resource.Quantity``): parsed exactly, compared by value, printed canonically."""
+"""Quantities of the Kubernetes API, such as ``1.5Gi`` or ``100m``: parse, compare, add and print them.
+
+Results match Go's ``resource.Quantity`` up to Kubernetes 1.37, including its rounding and overflow. These depend on
+whether an amount is held *narrow* (in 64 bits) or *wide* (as a decimal of any size); see ``amounts``.
+"""
 
 from __future__ import annotations
 
@@ -63,12 +67,12 @@ class Quantity:
 
     @classmethod
     def of_int(cls, value: int, style: Format = DECIMAL) -> Self:
-        """Return a whole amount of 64 bits (``resource.NewQuantity``)."""
+        """Return an integer amount, wrapped to 64 bits (``resource.NewQuantity``)."""
         return cls(amounts.wrap64(value), 0, style)
 
     @classmethod
     def of_millis(cls, value: int, style: Format = DECIMAL) -> Self:
-        """Return an amount of thousandths of 64 bits (``resource.NewMilliQuantity``)."""
+        """Return an amount of ``value`` thousandths, wrapped to 64 bits (``resource.NewMilliQuantity``)."""
         return cls(amounts.wrap64(value), -3, style)
 
     @property
@@ -95,7 +99,7 @@ class Quantity:
 
     @property
     def nanos(self) -> int:
-        """The exact amount in units of 1n, of which everything parsed is a whole number. Raises ``InvalidQuantity``."""
+        """The exact amount in units of 1n. Raises ``InvalidQuantity`` if it is finer, which no parsed amount is."""
         digits = self._exponent - _NANO
         if digits >= 0:
             return amounts.shift(self._mantissa, digits)
@@ -106,7 +110,7 @@ class Quantity:
 
     @property
     def as_int64(self) -> int | None:
-        """``AsInt64()``: the amount where it is held as a whole 64-bit number (so not for ``1000m``), else None."""
+        """``AsInt64()``: the amount if it is held as a 64-bit integer, which ``1000m`` is not. Otherwise None."""
         if self._wide or self._exponent < 0:
             return None
         return amounts.narrow_scaled(self._mantissa, self._exponent)
@@ -118,7 +122,7 @@ class Quantity:
 
     @property
     def is_wide(self) -> bool:
-        """Whether the amount is held as a decimal of any size, not in 64 bits; ``units`` and ``millis`` show it."""
+        """Whether the amount is held as a decimal of any size, not in 64 bits. It affects ``units`` and ``millis``."""
         return self._wide
 
     @property
@@ -182,24 +186,28 @@ class Quantity:
             narrow = self._narrow_sum(amounts.wrap64(sign * other._mantissa), other._exponent)
             if narrow is not None:
                 return Quantity(*narrow, style)
+
         exponent = min(self._exponent, other._exponent)
         left = amounts.shift(self._mantissa, self._exponent - exponent)
         right = amounts.shift(other._mantissa, other._exponent - exponent)
         return Quantity(amounts.bounded(left + sign * right), exponent, style, wide=True)
 
     def _narrow_sum(self, mantissa: int, exponent: int) -> tuple[int, int] | None:
+        """Return the mantissa and exponent of the sum of two narrow amounts, or None if it overflows 64 bits."""
         if mantissa == 0:
             return self._mantissa, self._exponent
         if self._mantissa == 0:
             return mantissa, exponent
-        low = min(self._exponent, exponent)
-        left = amounts.narrow_scaled(self._mantissa, self._exponent - low)
-        right = amounts.narrow_scaled(mantissa, exponent - low)
+
+        common_exponent = min(self._exponent, exponent)
+        left = amounts.narrow_scaled(self._mantissa, self._exponent - common_exponent)
+        right = amounts.narrow_scaled(mantissa, exponent - common_exponent)
         if left is None or right is None or not amounts.fits64(left + right):
             return None
-        return left + right, low
+        return left + right, common_exponent
 
     def _times(self, product: int) -> Quantity:
+        """Return this narrow amount with ``product`` as its mantissa. It stays narrow if it is a 64-bit integer."""
         if product == 0:
             return Quantity(0, 0 if self._mantissa else self._exponent, self._format)
         narrow = amounts.fits64(product)
@@ -210,17 +218,21 @@ class Quantity:
         return Quantity(product, self._exponent, self._format, wide=not narrow)
 
     def _scaled(self, exponent: int) -> int:
+        """Return the amount as an integer in units of ``10**exponent``."""
         value = amounts.wide_value if self._wide else amounts.narrow_value
         return value(self._mantissa, self._exponent - exponent)
 
     def _canonical(self) -> str:
         if self._mantissa == 0:
             return "0"
+
         if self._format == BINARY and (whole := self._whole()) is not None:
             if whole == amounts.SMALLEST and not self._wide:
                 return str(whole)  # apimachinery cannot negate it to look for factors
             mantissa, times = amounts.without_factors(whole, 1024)
             return f"{mantissa}{_BINARY_SUFFIX.get(10 * times, '')}"
+
+        # Suffixes and printed exponents come in steps of three digits.
         mantissa, zeros = amounts.without_factors(self._mantissa, 10)
         exponent = amounts.wrap32(self._exponent + zeros)
         mantissa, exponent = mantissa * 10 ** (exponent % 3), exponent - exponent % 3
@@ -230,7 +242,7 @@ class Quantity:
         return f"{mantissa}{_DECIMAL_SUFFIX.get(exponent, '')}"
 
     def _whole(self) -> int | None:
-        """Return the amount where binary format can show it: an integer of at least 1024 or at most -1024."""
+        """Return the amount if binary format can show it, that is, an integer of magnitude 1024 or more. Else None."""
         if amounts.compare(abs(self._mantissa), self._exponent, 1024, 0) < 0:
             return None
         if self._exponent >= 0:
@@ -240,7 +252,7 @@ class Quantity:
 
 
 class BareNumber(float):
-    """A number of JSON that keeps its text, because ``1e3`` and ``1000.0`` are different quantities to the API."""
+    """A JSON number that keeps its text, because ``1e3`` and ``1000.0`` are different quantities to the API."""
 
     __slots__ = ("text",)
 
@@ -248,7 +260,7 @@ class BareNumber(float):
 
     @classmethod
     def of(cls, text: str) -> Self:
-        """Read the text of a number as JSON has it."""
+        """Create the number from its JSON text."""
         number = cls(text)
         number.text = text
         return number
@@ -263,6 +275,7 @@ def parse(raw: str | float | Quantity | None) -> Quantity:
 
 
 def _written(raw: str | float | None) -> str:
+    """Return the text of a quantity that JSON has as a string, a number or null."""
     if isinstance(raw, str):
         return raw.strip(_BLANKS)
     if raw is None:
@@ -277,27 +290,31 @@ def parse_text(text: str) -> Quantity:
     """Read a text such as ``4``, ``1.5Gi``, ``100m`` or ``2e3`` with nothing around it. Raises ``InvalidQuantity``."""
     if text == "0":
         return Quantity(0, 0, DECIMAL, text=text)
-    sign, zeros, whole, part, suffix = _parts(text)
+
+    sign, zeros, whole, fraction, suffix = _parts(text)
     style, power = _suffix(suffix, text)
-    narrow = _narrow(text, whole or "0", part, style, power)
+    narrow = _narrow(text, whole or "0", fraction, style, power)
     if narrow is not None:
         return narrow
-    if not (zeros or whole or part):
+
+    if not (zeros or whole or fraction):
         raise InvalidQuantity(_refusal(text))
-    return _wide(int(whole + part or "0"), len(part), style, power, negative=sign == "-")
+    return _wide(int(whole + fraction or "0"), len(fraction), style, power, negative=sign == "-")
 
 
 def ratio_text(part: str | float | Quantity, whole: str | float | Quantity) -> str:
     """Return ``PART/WHOLE`` in one unit: that of ``whole``, or the next smaller in which both are whole numbers."""
     quantities = parse(part), parse(whole)
-    if all(each.format != EXPONENT for each in quantities):
-        powers = {name: 10 ** (power - _NANO) for name, power in _DECIMALS.items()}
-        binaries = {name: powers[""] << power for name, power in _BINARIES.items()}
-        written = str(whole).strip().lstrip("+-.0123456789")
-        units = binaries | {"": powers[""]} if written in binaries else powers
+    if all(quantity.format != EXPONENT for quantity in quantities):
+        # The size of each unit in nanos, by its suffix.
+        decimal_units = {name: 10 ** (power - _NANO) for name, power in _DECIMALS.items()}
+        binary_units = {name: decimal_units[""] << power for name, power in _BINARIES.items()}
+        whole_suffix = str(whole).strip().lstrip("+-.0123456789")
+        units = binary_units | {"": decimal_units[""]} if whole_suffix in binary_units else decimal_units
+
         for suffix, size in sorted(units.items(), key=lambda unit: -unit[1]):
-            if size <= units.get(written, 0) and not any(each.nanos % size for each in quantities):
-                return "/".join(f"{each.nanos // size}{suffix}" for each in quantities)
+            if size <= units.get(whole_suffix, 0) and not any(quantity.nanos % size for quantity in quantities):
+                return "/".join(f"{quantity.nanos // size}{suffix}" for quantity in quantities)
     return f"{part}/{whole}"
 
 
@@ -325,6 +342,7 @@ def _number_text(raw: float) -> str:
 
 
 def _suffix(suffix: str, text: str) -> tuple[Format, int]:
+    """Return the format that a suffix selects, and its power: of two for binary format, otherwise of ten."""
     if suffix in _DECIMALS:
         return DECIMAL, _DECIMALS[suffix]
     if suffix in _BINARIES:
@@ -338,7 +356,7 @@ def _suffix(suffix: str, text: str) -> tuple[Format, int]:
 
 
 def _narrow(text: str, whole: str, part: str, style: Format, power: int) -> Quantity | None:
-    """Read what fits a 64-bit mantissa, keeping a text that looks canonical; None for anything else."""
+    """Build a narrow quantity, or return None if the digits do not fit. A text that looks canonical is kept."""
     negative, digits = text[0] == "-", whole + part
     if style == BINARY:
         if part or len(whole) > 14 - power * 3 // 10:
@@ -354,7 +372,10 @@ def _narrow(text: str, whole: str, part: str, style: Format, power: int) -> Quan
 
 
 def _wide(mantissa: int, places: int, style: Format, power: int, *, negative: bool) -> Quantity:
-    """Read what does not fit, rounded away from zero to 1n; binary format is capped, and is left below 1."""
+    """Build a wide quantity, rounded away from zero to a multiple of 1n.
+
+    An amount in binary format is capped at 64 bits, and changes to decimal format below 1.
+    """
     exponent = -places if style == BINARY else amounts.wrap32(power - places)
     if style == BINARY:
         mantissa <<= power
@@ -362,6 +383,7 @@ def _wide(mantissa: int, places: int, style: Format, power: int, *, negative: bo
         shift = exponent - _NANO
         mantissa = amounts.shift(mantissa, shift) if shift >= 0 else amounts.away_from_zero(mantissa, -shift)[0]
         exponent = _NANO
+
     if style == BINARY and amounts.compare(mantissa, exponent, amounts.LARGEST, 0) > 0:
         mantissa, exponent = amounts.LARGEST, 0
     if style == BINARY and mantissa and amounts.compare(mantissa, exponent, 1, 0) < 0:

@@ -1,4 +1,4 @@
-"""Quote strings as Go does."""
+"""Quote strings as Go does, so that this library's messages match those of Kubernetes."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _ESCAPES: Final = {
 
 
 def quoted(text: str) -> str:
-    """Quote a text as upstream's messages do (``strconv.Quote`` of Go)."""
+    """Return the text in double quotes, with the escapes of Go's ``strconv.Quote``."""
     return f'"{"".join(map(_quoted, text))}"'
 
 

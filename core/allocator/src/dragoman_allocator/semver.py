@@ -1,4 +1,7 @@
-"""Semantic versions 2.0.0, with numbers of 64 bits as Kubernetes reads them."""
+"""Parse and compare semantic versions (2.0.0), the values of a device's ``version`` attributes.
+
+As in Kubernetes, each number of a version must fit 64 bits.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ _LONGEST: Final = 4096
 
 @total_ordering
 class Version:
-    """A version; ordered by precedence, so that equality ignores build metadata. Immutable; made by ``parse``."""
+    """An immutable version, created by ``parse``. Versions compare by precedence, which ignores build metadata."""
 
     __slots__ = ("_precedence", "major", "minor", "patch", "text")
 
@@ -48,7 +51,7 @@ class Version:
 
 
 def is_version(text: str) -> bool:
-    """Return whether the API takes the text as a version: also numbers beyond 64 bits, which ``parse`` refuses."""
+    """Return whether the API accepts the text as a version. Unlike ``parse``, it accepts numbers beyond 64 bits."""
     return _FORM.fullmatch(text) is not None
 
 
@@ -60,6 +63,7 @@ def parse(text: str) -> Version:
         raise InvalidInput(
             f"{text[:100]!r} is not a semantic version: write major.minor.patch without a leading v or zeros"
         )
+
     major, minor, patch, labels, _ = form.groups(default="")
     pre_release = tuple(labels.split(".")) if labels else ()
     if any(len(part) > 20 or int(part) > _LARGEST for part in (major, minor, patch, *pre_release) if part.isdigit()):

@@ -20,4 +20,4 @@ def well_formed(text: bytes) -> bytes:
         text.decode()
     except UnicodeDecodeError:
         text = text.decode(errors="replace").encode()
-    return _ESCAPE.sub(lambda found: rb"\ufffd" if found[1] else found[0], text) if rb"\u" in text else text
+    return _ESCAPE.sub(lambda escape: rb"\ufffd" if escape[1] else escape[0], text) if rb"\u" in text else text

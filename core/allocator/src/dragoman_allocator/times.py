@@ -1,4 +1,4 @@
-"""Times as the API writes them (RFC 3339)."""
+"""Parse the timestamps of API objects (RFC 3339)."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dragoman_allocator.errors import InvalidInput
 
 
 def parse(text: str) -> datetime:
-    """Read a time. Raises ``InvalidInput``."""
+    """Parse a timestamp with a time zone, such as ``2026-01-31T12:00:00Z``. Raises ``InvalidInput``."""
     try:
         moment = datetime.fromisoformat(text)
     except ValueError:

@@ -1,4 +1,4 @@
-"""ResourceClaim and ResourceClaimTemplate."""
+"""Structs for ResourceClaim and ResourceClaimTemplate: what a pod asks for, and what was allocated to it."""
 
 from __future__ import annotations
 
@@ -10,19 +10,19 @@ from dragoman_allocator.objects.meta import Condition, Int64, Metadata, NodeSele
 
 
 class CelSelector(Struct):
-    """``selectors[].cel``."""
+    """A CEL expression that a device must satisfy (``selectors[].cel``)."""
 
     expression: str = ""
 
 
 class DeviceSelector(Struct):
-    """``selectors[]``; no member at all is a kind this library does not know."""
+    """A condition on devices (``selectors[]``). Without ``cel``, it is of a kind that this library does not know."""
 
     cel: CelSelector | None = None
 
 
 class DeviceToleration(Struct):
-    """``tolerations[]``."""
+    """A request's toleration of device taints (``tolerations[]``)."""
 
     key: str = ""
     operator: str = ""
@@ -32,20 +32,20 @@ class DeviceToleration(Struct):
 
 
 class CapacityRequirements(Struct):
-    """``capacity``."""
+    """The amounts of a device's capacities that a request needs (``capacity``)."""
 
     requests: dict[str, RawQuantity] | None = None
 
 
 class DerivedAttribute(Struct):
-    """``derivedAttributes[]`` (1.37, DRADerivedAttributes)."""
+    """An attribute that a CEL expression computes (``derivedAttributes[]``; 1.37, DRADerivedAttributes)."""
 
     name: str = ""
     expression: str = ""
 
 
 class ExactRequest(Struct):
-    """``requests[].exactly``; count and mode have the API server's defaults once decoded."""
+    """A request for devices of one class (``requests[].exactly``). Decoding fills in the default count and mode."""
 
     device_class_name: str = ""
     selectors: list[DeviceSelector] | None = None
@@ -58,7 +58,7 @@ class ExactRequest(Struct):
 
 
 class DeviceSubRequest(Struct):
-    """``requests[].firstAvailable[]``."""
+    """One alternative in a request's prioritized list (``requests[].firstAvailable[]``)."""
 
     name: str = ""
     device_class_name: str = ""
@@ -71,7 +71,7 @@ class DeviceSubRequest(Struct):
 
 
 class DeviceRequest(Struct):
-    """``spec.devices.requests[]``."""
+    """A named request, either exact or with alternatives (``spec.devices.requests[]``)."""
 
     name: str = ""
     exactly: ExactRequest | None = None
@@ -79,7 +79,7 @@ class DeviceRequest(Struct):
 
 
 class DeviceConstraint(Struct):
-    """``spec.devices.constraints[]``."""
+    """An attribute that must match, or differ, among the devices of some requests (``spec.devices.constraints[]``)."""
 
     requests: list[str] | None = None
     match_attribute: str | None = None
@@ -87,21 +87,21 @@ class DeviceConstraint(Struct):
 
 
 class OpaqueConfig(Struct):
-    """``config[].opaque``; parameters as decoded."""
+    """Parameters for one driver, as plain JSON values (``config[].opaque``)."""
 
     driver: str = ""
     parameters: Any = None
 
 
 class ClaimConfig(Struct):
-    """``config[]`` of a claim, or of a class (without requests)."""
+    """A configuration entry of a claim or a class (``config[]``). That of a class has no ``requests``."""
 
     requests: list[str] | None = None
     opaque: OpaqueConfig | None = None
 
 
 class ClaimDevices(Struct):
-    """``spec.devices``."""
+    """A claim's requests, constraints and configuration (``spec.devices``)."""
 
     requests: list[DeviceRequest] | None = None
     constraints: list[DeviceConstraint] | None = None
@@ -109,13 +109,13 @@ class ClaimDevices(Struct):
 
 
 class ClaimSpec(Struct):
-    """``spec``."""
+    """The ``spec`` of a claim."""
 
     devices: ClaimDevices = ClaimDevices()
 
 
 class DeviceResult(Struct):
-    """``status.allocation.devices.results[]``."""
+    """A device, or a share of one, that is allocated to a request (``status.allocation.devices.results[]``)."""
 
     request: str = ""
     driver: str = ""
@@ -131,22 +131,23 @@ class DeviceResult(Struct):
 
 
 class AllocationConfig(Struct):
-    """``status.allocation.devices.config[]``; source is FromClass or FromClaim."""
+    """A configuration entry that was copied into the allocation (``status.allocation.devices.config[]``)."""
 
     source: str = ""
+    """``FromClass`` or ``FromClaim``."""
     requests: list[str] | None = None
     opaque: OpaqueConfig | None = None
 
 
 class AllocationDevices(Struct):
-    """``status.allocation.devices``."""
+    """The allocated devices and their configuration (``status.allocation.devices``)."""
 
     results: list[DeviceResult] | None = None
     config: list[AllocationConfig] | None = None
 
 
 class AllocationResult(Struct):
-    """``status.allocation``."""
+    """What was allocated to a claim, and on which nodes it can be used (``status.allocation``)."""
 
     devices: AllocationDevices = AllocationDevices()
     node_selector: NodeSelector | None = None
@@ -154,7 +155,7 @@ class AllocationResult(Struct):
 
 
 class ConsumerReference(Struct):
-    """``status.reservedFor[]``."""
+    """A pod or another consumer for which the claim is reserved (``status.reservedFor[]``)."""
 
     api_group: str = ""
     resource: str = ""
@@ -163,7 +164,7 @@ class ConsumerReference(Struct):
 
 
 class AllocatedDeviceStatus(Struct):
-    """``status.devices[]``, as far as binding conditions read it."""
+    """A driver's report on an allocated device (``status.devices[]``), with the fields that binding conditions need."""
 
     driver: str = ""
     pool: str = ""
@@ -173,7 +174,7 @@ class AllocatedDeviceStatus(Struct):
 
 
 class ClaimStatus(Struct):
-    """``status``."""
+    """The ``status`` of a claim."""
 
     allocation: AllocationResult | None = None
     reserved_for: list[ConsumerReference] | None = None
@@ -181,7 +182,7 @@ class ClaimStatus(Struct):
 
 
 class ResourceClaim(Struct):
-    """A claim."""
+    """A ResourceClaim: a request for devices and, in its status, their allocation."""
 
     metadata: Metadata = Metadata()
     spec: ClaimSpec = ClaimSpec()
@@ -189,14 +190,14 @@ class ResourceClaim(Struct):
 
 
 class TemplateSpec(Struct):
-    """``spec`` of a template: metadata and spec of the claims made from it."""
+    """The ``spec`` of a template: the metadata and spec of the claims that are created from it."""
 
     metadata: Metadata = Metadata()
     spec: ClaimSpec = ClaimSpec()
 
 
 class ResourceClaimTemplate(Struct):
-    """A template of claims."""
+    """A ResourceClaimTemplate, from which each pod gets a claim of its own."""
 
     metadata: Metadata = Metadata()
     spec: TemplateSpec = TemplateSpec()

@@ -1,4 +1,4 @@
-"""DeviceClass and DeviceTaintRule."""
+"""Structs for the objects that an administrator writes: DeviceClass and DeviceTaintRule."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dragoman_allocator.objects.slices import DeviceTaint
 
 
 class ClassSpec(Struct):
-    """``spec`` of a class."""
+    """The ``spec`` of a class."""
 
     selectors: list[DeviceSelector] | None = None
     config: list[ClaimConfig] | None = None
@@ -16,14 +16,14 @@ class ClassSpec(Struct):
 
 
 class DeviceClass(Struct):
-    """A class that requests name."""
+    """A DeviceClass: selectors and configuration that requests refer to by name."""
 
     metadata: Metadata = Metadata()
     spec: ClassSpec = ClassSpec()
 
 
 class TaintSelector(Struct):
-    """``spec.deviceSelector``: all members that are set must match; none set matches every device."""
+    """The devices that a rule taints (``spec.deviceSelector``): those that match every field that is set."""
 
     driver: str | None = None
     pool: str | None = None
@@ -31,7 +31,7 @@ class TaintSelector(Struct):
 
 
 class TaintRuleSpec(Struct):
-    """``spec`` of a rule; without a selector it taints nothing (1.37.0 and before: everything)."""
+    """The ``spec`` of a rule. Without a selector it taints nothing; up to 1.37.0 it tainted every device."""
 
     device_selector: TaintSelector | None = None
     taint: DeviceTaint = DeviceTaint()

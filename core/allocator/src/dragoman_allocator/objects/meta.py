@@ -1,4 +1,4 @@
-"""What all objects share: metadata, conditions, node selectors."""
+"""The base class of the API structs, and the parts that several kinds share: metadata, conditions, node selectors."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     RawQuantity: TypeAlias = str | int | float | Quantity
     """A quantity as written in JSON. ``quantity.parse`` accepts a string or a number."""
 else:
-    # msgspec hands the text of a number only to members of any type, and 1e3 is another quantity than 1000.0.
+    # msgspec passes a number's text only to fields of type Any, and 1e3 and 1000.0 are different quantities.
     RawQuantity = Any
 
 Int64: TypeAlias = Annotated[int, msgspec.Meta(ge=-(2**63), le=2**63 - 1)]
@@ -27,7 +27,7 @@ class Struct(msgspec.Struct, frozen=True, kw_only=True, rename="camel", omit_def
 
 
 class OwnerReference(Struct):
-    """``metadata.ownerReferences[]``."""
+    """An object's owner (``metadata.ownerReferences[]``)."""
 
     api_version: str = ""
     kind: str = ""
@@ -37,7 +37,7 @@ class OwnerReference(Struct):
 
 
 class Metadata(Struct):
-    """``metadata``; times as written (RFC 3339)."""
+    """An object's ``metadata``. Timestamps stay text (RFC 3339)."""
 
     name: str = ""
     generate_name: str = ""
@@ -54,11 +54,11 @@ class Metadata(Struct):
 
 
 class Condition(Struct, omit_defaults=False):
-    """A condition as meta/v1 has it."""
+    """A status condition (``Condition`` of meta/v1)."""
 
     type: str = ""
     status: str = ""
-    # Left out where nobody observed one, while the other members are written also when they are empty.
+    # Omitted from JSON if unset, whereas the other fields are written even if they are empty.
     observed_generation: Int64 | msgspec.UnsetType | None = msgspec.UNSET
     last_transition_time: str | None = None
     reason: str = ""
@@ -81,6 +81,6 @@ class NodeSelectorTerm(Struct):
 
 
 class NodeSelector(Struct):
-    """Terms of which one must hold."""
+    """A selection of nodes: those that match at least one of the terms."""
 
     node_selector_terms: list[NodeSelectorTerm] = []

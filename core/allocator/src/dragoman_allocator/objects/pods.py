@@ -1,4 +1,4 @@
-"""Pods and nodes, as far as claims, eviction and node-allocatable accounting read them."""
+"""Structs for Pod and Node, with only the fields that claims, eviction and node-allocatable accounting need."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ Resources = dict[str, RawQuantity]
 
 
 class ContainerClaim(Struct):
-    """``resources.claims[]``."""
+    """A container's reference to one of its pod's claims (``resources.claims[]``)."""
 
     name: str = ""
     request: str = ""
 
 
 class ResourceRequirements(Struct):
-    """``resources`` of a container or of a pod."""
+    """The ``resources`` of a container or of a pod."""
 
     requests: Resources | None = None
     limits: Resources | None = None
@@ -31,7 +31,7 @@ class Container(Struct):
 
 
 class PodClaim(Struct):
-    """``spec.resourceClaims[]``."""
+    """A pod's reference to a claim or to a claim template (``spec.resourceClaims[]``)."""
 
     name: str = ""
     resource_claim_name: str | None = None
@@ -39,7 +39,7 @@ class PodClaim(Struct):
 
 
 class PodSpec(Struct):
-    """``spec``."""
+    """The ``spec`` of a pod."""
 
     node_name: str = ""
     containers: list[Container] | None = None
@@ -50,21 +50,22 @@ class PodSpec(Struct):
 
 
 class PodClaimStatus(Struct):
-    """``status.resourceClaimStatuses[]``: the generated claim of a template; None if none is needed."""
+    """The claim that was generated for a pod from a template (``status.resourceClaimStatuses[]``)."""
 
     name: str = ""
     resource_claim_name: str | None = None
+    """None if the pod needs no claim for this entry."""
 
 
 class ClaimMapping(Struct):
-    """``mapping[]`` of a node-allocatable claim status."""
+    """An amount of a node's resource that a claim's devices stand for (``mapping[]``)."""
 
     name: str = ""
     quantity: RawQuantity | None = None
 
 
 class ClaimOverhead(Struct):
-    """``overhead[]`` of a node-allocatable claim status."""
+    """An amount of a node's resource that using a claim's devices costs in addition (``overhead[]``)."""
 
     name: str = ""
     per_pod: RawQuantity | None = None
@@ -72,7 +73,7 @@ class ClaimOverhead(Struct):
 
 
 class NodeAllocatableClaimStatus(Struct):
-    """``status.nodeAllocatableResourceClaimStatuses[]`` (1.37)."""
+    """What a claim takes from the node's resources in 1.37 (``status.nodeAllocatableResourceClaimStatuses[]``)."""
 
     resource_claim_name: str = ""
     containers: list[str] | None = None
@@ -81,9 +82,10 @@ class NodeAllocatableClaimStatus(Struct):
 
 
 class ExtraResources(Struct):
-    """``status.extraNodeAllocatableResources[]`` (1.38); the entry without a container name is the whole pod's."""
+    """What claims add to a container's or a pod's resources in 1.38 (``status.extraNodeAllocatableResources[]``)."""
 
     container_name: str = ""
+    """Empty in the entry for the whole pod."""
     requests: Resources | None = None
     limits: Resources | None = None
 
@@ -95,7 +97,7 @@ class ExtendedClaimStatus(Struct):
 
 
 class PodStatus(Struct):
-    """``status``."""
+    """The ``status`` of a pod."""
 
     phase: str = ""
     resource_claim_statuses: list[PodClaimStatus] | None = None
@@ -113,7 +115,7 @@ class Pod(Struct):
 
 
 class NodeStatus(Struct):
-    """``status`` of a node."""
+    """The ``status`` of a node."""
 
     allocatable: Resources | None = None
     capacity: Resources | None = None

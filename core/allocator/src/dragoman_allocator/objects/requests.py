@@ -1,4 +1,4 @@
-"""ResourcePoolStatusRequest (v1alpha3), as of 1.37."""
+"""Structs for ResourcePoolStatusRequest (v1alpha3, as of 1.37), with which a user asks how many devices are free."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from dragoman_allocator.objects.meta import Condition, Int32, Metadata, RawQuant
 
 
 class PoolStatusRequestSpec(Struct):
-    """``spec``; ``limit`` has the API server's default of 100 once decoded."""
+    """The pools to report on (``spec``). Decoding fills in the API server's default ``limit`` of 100."""
 
     driver: str = ""
     pool_name: str | None = None
@@ -15,7 +15,7 @@ class PoolStatusRequestSpec(Struct):
 
 
 class PartitionSummary(Struct):
-    """``partitionSummary[]``: devices of one type, and how many of them could still be allocated."""
+    """The number of devices of one partition type, and how many could still be allocated (``partitionSummary[]``)."""
 
     attribute: str
     total: int
@@ -24,7 +24,7 @@ class PartitionSummary(Struct):
 
 
 class ShareableCapacity(Struct, omit_defaults=False):
-    """``shareableSummary.capacity[]``."""
+    """One capacity, summed over a pool's shared devices (``shareableSummary.capacity[]``)."""
 
     name: str
     total: RawQuantity
@@ -33,7 +33,7 @@ class ShareableCapacity(Struct, omit_defaults=False):
 
 
 class ShareableSummary(Struct):
-    """``shareableSummary``."""
+    """How much of a pool's shared devices is still free (``shareableSummary``)."""
 
     fully_available_devices: int
     partially_available_devices: int
@@ -41,7 +41,7 @@ class ShareableSummary(Struct):
 
 
 class PoolStatus(Struct):
-    """``status.pools[]``; counts are None if the pool is incomplete."""
+    """The device counts of one pool (``status.pools[]``). They are None if the pool is incomplete."""
 
     driver: str
     pool_name: str
@@ -58,7 +58,7 @@ class PoolStatus(Struct):
 
 
 class PoolStatusRequestStatus(Struct):
-    """``status``; written once."""
+    """The answer to the request (``status``), which is written only once."""
 
     pool_count: int
     pools: list[PoolStatus] | None = None

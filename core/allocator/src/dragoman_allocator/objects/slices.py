@@ -1,4 +1,4 @@
-"""ResourceSlice."""
+"""Structs for ResourceSlice, in which a driver publishes its devices."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dragoman_allocator.objects.meta import Int64, Metadata, NodeSelector, RawQu
 
 
 class Attribute(Struct):
-    """A value with exactly one member set; lists exist since 1.36 (DRAListTypeAttributes)."""
+    """The value of a device attribute, with exactly one field set. Lists exist since 1.36 (DRAListTypeAttributes)."""
 
     int_: Int64 | None = field(name="int", default=None)
     bool_: bool | None = field(name="bool", default=None)
@@ -21,7 +21,7 @@ class Attribute(Struct):
 
 
 class RequestPolicyRange(Struct):
-    """``requestPolicy.validRange``."""
+    """The range of amounts that a share may consume (``requestPolicy.validRange``)."""
 
     min: RawQuantity | None = None
     max: RawQuantity | None = None
@@ -29,7 +29,7 @@ class RequestPolicyRange(Struct):
 
 
 class RequestPolicy(Struct):
-    """``capacity.*.requestPolicy``: what a share may consume."""
+    """The amounts of a capacity that a share may consume (``capacity.*.requestPolicy``)."""
 
     default: RawQuantity | None = None
     valid_values: list[RawQuantity] | None = None
@@ -37,7 +37,7 @@ class RequestPolicy(Struct):
 
 
 class Capacity(Struct):
-    """``capacity.*``."""
+    """An amount that a device has, such as bandwidth (``capacity.*``)."""
 
     value: RawQuantity = "0"
     request_policy: RequestPolicy | None = None
@@ -50,14 +50,14 @@ class Counter(Struct):
 
 
 class CounterSet(Struct):
-    """``spec.sharedCounters[]``."""
+    """Named counters from which several devices draw, such as partitions of one card (``spec.sharedCounters[]``)."""
 
     name: str = ""
     counters: dict[str, Counter] | None = None
 
 
 class CounterConsumption(Struct):
-    """``devices[].consumesCounters[]``."""
+    """What a device draws from one counter set while it is allocated (``devices[].consumesCounters[]``)."""
 
     counter_set: str = ""
     counters: dict[str, Counter] | None = None
@@ -65,7 +65,7 @@ class CounterConsumption(Struct):
 
 
 class DeviceTaint(Struct):
-    """A taint of a device or of a DeviceTaintRule; ``time_added`` as written."""
+    """A taint of a device or of a DeviceTaintRule. ``time_added`` stays text (RFC 3339)."""
 
     key: str = ""
     value: str = ""
@@ -74,7 +74,7 @@ class DeviceTaint(Struct):
 
 
 class NodeAllocatableMapping(Struct):
-    """Capacity or device times a factor gives an amount of cpu, memory or hugepages (KEP-5517)."""
+    """How much cpu, memory or hugepages a device stands for: a factor per device or per unit of capacity (KEP-5517)."""
 
     capacity_key: str | None = None
     capacity_multiplier: RawQuantity | None = None
@@ -89,14 +89,14 @@ class NodeAllocatableOverhead(Struct):
 
 
 class NodeAllocatable(Struct):
-    """``devices[].nodeAllocatableResources.*``."""
+    """What a device takes from one of its node's resources (``devices[].nodeAllocatableResources.*``)."""
 
     mapping: NodeAllocatableMapping | None = None
     overhead: NodeAllocatableOverhead | None = None
 
 
 class Device(Struct):
-    """``spec.devices[]``."""
+    """A published device (``spec.devices[]``)."""
 
     name: str = ""
     attributes: dict[str, Attribute] | None = None
@@ -114,7 +114,7 @@ class Device(Struct):
 
 
 class Pool(Struct):
-    """``spec.pool``."""
+    """The pool that a slice belongs to, with its generation and number of slices (``spec.pool``)."""
 
     name: str = ""
     generation: Int64 = 0
@@ -122,7 +122,7 @@ class Pool(Struct):
 
 
 class SliceSpec(Struct):
-    """``spec``."""
+    """The ``spec`` of a slice."""
 
     driver: str = ""
     pool: Pool = Pool()
@@ -137,7 +137,7 @@ class SliceSpec(Struct):
 
 
 class ResourceSlice(Struct):
-    """A part of a pool."""
+    """A ResourceSlice: some or all of the devices, or of the counter sets, of one pool."""
 
     metadata: Metadata = Metadata()
     spec: SliceSpec = SliceSpec()

@@ -1,4 +1,4 @@
-"""Which release's rules a cluster has, by the versions that it reports."""
+"""Determine which Kubernetes release's rules apply to a cluster, from the versions of its API server and kubelets."""
 
 from __future__ import annotations
 
@@ -20,16 +20,16 @@ def server_version(body: Mapping[str, object]) -> tuple[int, int] | None:
 def kubelet_version(node: Mapping[str, object]) -> tuple[int, int] | None:
     """Return major and minor of a Node's kubelet. No API server is older than that."""
     match node:
-        case {"status": {"nodeInfo": {"kubeletVersion": str(text)}}} if found := _KUBELET.match(text):
-            return int(found[1]), int(found[2])
+        case {"status": {"nodeInfo": {"kubeletVersion": str(text)}}} if numbers := _KUBELET.match(text):
+            return int(numbers[1]), int(numbers[2])
     return None
 
 
 def known_release(version: tuple[int, int]) -> str | None:
     """Return the newest known release that is not later than the version."""
-    return max((each for each in RELEASES if tuple(map(int, each.split("."))) <= version), default=None)
+    return max((release for release in RELEASES if tuple(map(int, release.split("."))) <= version), default=None)
 
 
 def newest_release(versions: Iterable[tuple[int, int] | None]) -> str:
-    """Return the release of the newest version, but none before the default."""
-    return max([Features().rules, *(known_release(each) or "" for each in versions if each)])
+    """Return the known release for the newest of the versions, but at least the library's default release."""
+    return max([Features().rules, *(known_release(version) or "" for version in versions if version)])
