@@ -117,7 +117,8 @@ def parse_text(text: str) -> Quantity:
             return SaturatingQuantity(*narrow.decimal, style, text=narrow.text)
     else:
         exponent = _exponent(text, suffix if style == EXPONENT and int(digits) else "", power, len(fraction))
-        if len(digits) <= _NARROW_DIGITS and exponent >= _NANO and amounts.fits64(mantissa := int(sign + digits)):
+        mantissa = int(sign + digits)
+        if len(digits) <= _NARROW_DIGITS and exponent >= _NANO and amounts.fits64(mantissa):
             looks_canonical = (
                 len(digits) < _NARROW_DIGITS and exponent % 3 == 0 and digits[-3:] != "000" and digits[0] != "0"
             )
@@ -127,7 +128,7 @@ def parse_text(text: str) -> Quantity:
         raise InvalidQuantity(_refusal(text))
     if style == BINARY:
         return _binary(int(sign + digits), len(fraction), power)
-    return _rounded(*_significant(int(sign + digits), exponent, _DIGITS), style)
+    return _rounded(*_significant(mantissa, exponent, _DIGITS), style)
 
 
 def _exponent(text: str, suffix: str, power: int, places: int) -> int:

@@ -93,20 +93,26 @@ class Taints:
 def causes(claim: ResourceClaim, taints: Taints) -> tuple[Cause, ...]:
     """Return the taints that evict a claim's pods; none if it is unallocated or tolerates them all."""
     allocation = claim.status.allocation
-    return tuple(
-        Cause(
-            claim=claim.metadata.name,
-            driver=result.driver,
-            pool=result.pool,
-            device=result.device,
-            taint=taint,
-            rule=rule,
-            at=None if when is _AT_ONCE else when,
-        )
-        for result in (allocation.devices.results or () if allocation else ())
-        for rule, taint in taints.of(result)
-        if (when := _when(taint, result.tolerations or (), taints.tolerating)) is not _NEVER
-    )
+    if not allocation:
+        return ()
+
+    claim_causes = []
+    for result in allocation.devices.results or ():
+        for rule, taint in taints.of(result):
+            when = _when(taint, result.tolerations or (), taints.tolerating)
+            if when is _NEVER:
+                continue
+            cause = Cause(
+                claim=claim.metadata.name,
+                driver=result.driver,
+                pool=result.pool,
+                device=result.device,
+                taint=taint,
+                rule=rule,
+                at=None if when is _AT_ONCE else when,
+            )
+            claim_causes.append(cause)
+    return tuple(claim_causes)
 
 
 def evictions(pods: Iterable[Pod], claims: Claims, taints: Taints) -> list[Eviction]:
@@ -158,11 +164,17 @@ def _when(taint: DeviceTaint, tolerations: Iterable[DeviceToleration], effects: 
 
 
 def _newest(slices: Iterable[AnySlice]) -> list[AnySlice]:
-    everything = list(slices)
+    """Return the slices that belong to the newest generation of their pool."""
+    all_slices = list(slices)
     generations: dict[tuple[str, str], int] = {}
-    for each in everything:
-        key = each.spec.driver, each.spec.pool.name
-        generations[key] = max(generations.get(key, each.spec.pool.generation), each.spec.pool.generation)
-    return [
-        each for each in everything if each.spec.pool.generation == generations[each.spec.driver, each.spec.pool.name]
-    ]
+    for resource_slice in all_slices:
+        spec = resource_slice.spec
+        key = spec.driver, spec.pool.name
+        generations[key] = max(generations.get(key, spec.pool.generation), spec.pool.generation)
+
+    newest = []
+    for resource_slice in all_slices:
+        spec = resource_slice.spec
+        if spec.pool.generation == generations[spec.driver, spec.pool.name]:
+            newest.append(resource_slice)
+    return newest

@@ -361,14 +361,16 @@ def _narrow(text: str, whole: str, part: str, style: Format, power: int) -> Quan
     if style == BINARY:
         if part or len(whole) > 14 - power * 3 // 10:
             return None
-        value, exponent, keep = int(whole), 0, int(whole) % 8 != 0
-        mantissa = value << power
+        value = int(whole)
+        mantissa, exponent = value << power, 0
+        looks_canonical = value % 8 != 0
     else:
         exponent = amounts.wrap32(power - len(part))
         if len(digits) > _NARROW_DIGITS or exponent < _NANO:
             return None
-        mantissa, keep = int(digits), exponent % 3 == 0 and not digits.endswith("000") and digits[0] != "0"
-    return Quantity(-mantissa if negative else mantissa, exponent, style, text=text if keep else None)
+        mantissa = int(digits)
+        looks_canonical = exponent % 3 == 0 and not digits.endswith("000") and digits[0] != "0"
+    return Quantity(-mantissa if negative else mantissa, exponent, style, text=text if looks_canonical else None)
 
 
 def _wide(mantissa: int, places: int, style: Format, power: int, *, negative: bool) -> Quantity:
