@@ -1,4 +1,7 @@
-"""The allocator. It caches what is the same for every attempt, and tracks what existing claims hold."""
+"""``Allocator``, the entry point for computing what the scheduler would allocate.
+
+It caches what is the same for every attempt, such as pools and selector results, and tracks what existing claims hold.
+"""
 
 from __future__ import annotations
 
@@ -33,16 +36,18 @@ from dragoman_allocator.quoting import quoted
 
 @cache
 def _environment(features: Features) -> Environment:
-    # Compiled expressions outlive an allocator: those of the next one are mostly the same.
+    # Shared between allocators, so that the next one reuses the compiled expressions, which are mostly the same.
     return Environment(features, stored=True)
 
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """``results``: one per claim, or None if the claims do not fit; ``steps``: size of the search."""
+    """The result of ``Allocator.allocate``."""
 
     results: list[AllocationResult] | None
+    """One allocation per claim, or None if the claims do not fit."""
     steps: int
+    """How many steps the search took."""
 
 
 class Allocator:
@@ -61,15 +66,17 @@ class Allocator:
         *,
         share_ids: ShareIds = new_share_id,
     ) -> None:
-        """Objects have the API server's defaults. Raises ``InvalidInput`` for a broken quantity of a claim."""
+        """The objects must have the API server's defaults. Raises ``InvalidInput`` for a claim's invalid quantity."""
         features = features or Features()
         self._rules = Rules.of(features)
         self._share_ids = share_ids
+
         self.allocated = AllocatedState(capacity=self._rules.capacity, full_names=self._rules.since_1_38)
         self._invalid: dict[tuple[str, str], str] = {}
         for claim in allocated_claims:
             if claim.status.allocation is not None:
                 self.assume(claim, claim.status.allocation)
+
         catalog = Catalog(slices, taint_rules, self.allocated, self._rules)
         self._pools = PoolBuilder(catalog, self._rules)
         by_name = {device_class.metadata.name: device_class for device_class in classes}
@@ -88,7 +95,7 @@ class Allocator:
         self._invalid.pop((claim.metadata.namespace, claim.metadata.name), None)
 
     def _check_state(self) -> None:
-        """Raise ``AllocationFailed`` if a stored claim has a negative consumed capacity. In 1.38 that stops all."""
+        """Raise ``AllocationFailed`` if a stored claim has a negative consumed capacity, as 1.38 does for any claim."""
         if self._invalid:
             others = len(self._invalid) - 1
             more = f" (and {others} more claims with invalid consumed capacity)" if others else ""
@@ -125,6 +132,7 @@ class Allocator:
             if view.has_invalid_pool:
                 raise FailedOnNode("invalid resource pools were encountered")
             return Outcome(None, search.steps)
+
         results = [
             build(claim, solution, node, self._rules, self._share_ids)
             for claim, solution in zip(claims, solutions, strict=True)
@@ -140,10 +148,11 @@ class Allocator:
 
 
 def _negative_capacity(claim: ResourceClaim, allocation: AllocationResult) -> str | None:
+    """Return the error message for the first negative consumed capacity of an allocation, or None."""
     for result in allocation.devices.results or ():
         for name, raw in sorted((result.consumed_capacity or {}).items()):
             if (amount := parse(raw)).sign < 0:
                 device = f"{result.driver}/{result.pool}/{result.device}"
-                about = f"claim {claim.metadata.namespace}/{claim.metadata.name}, device {device}"
-                return f"{about}: consumed capacity {quoted(name)} must not be negative, got {amount}"
+                subject = f"claim {claim.metadata.namespace}/{claim.metadata.name}, device {device}"
+                return f"{subject}: consumed capacity {quoted(name)} must not be negative, got {amount}"
     return None

@@ -1,4 +1,7 @@
-"""Attributes as constraints compare them: published by the driver, or derived by the request (1.37, KEP-6080)."""
+"""Look up the attribute values that a claim's constraints compare, and cache them per device.
+
+An attribute is either published by the driver, or derived by a CEL expression of the request (1.37, KEP-6080).
+"""
 
 from __future__ import annotations
 
@@ -14,13 +17,16 @@ from dragoman_allocator.objects import Attribute
 Scalar = tuple[str, int | bool | str]
 ValueSet = tuple[str, frozenset[int | bool | str]]
 Value = Scalar | ValueSet | Literal["unknown"]
-"""Kind and value, or kind and set of values where lists are on; unknown where no member is set that counts."""
+"""An attribute as (type, value), or as (type, set of values) if list attributes are on.
+
+It is ``UNKNOWN`` if the attribute has no value of a supported type.
+"""
 
 UNKNOWN: Final = "unknown"
 
 
 class AttributeTable:
-    """The values of one attribute on all devices."""
+    """A cache of one published attribute's value on each device."""
 
     def __init__(self, name: str, *, lists: bool, strict: bool = False) -> None:
         """``lists``: DRAListTypeAttributes is on, so every value is a set. ``strict``: the rules of 1.38 apply."""
@@ -31,7 +37,7 @@ class AttributeTable:
         self._values: dict[DeviceRecord, Value | None] = {}
 
     def value(self, device: DeviceRecord) -> Value | None:
-        """Return the device's value under the full name, or its own driver's under the bare name; None for neither.
+        """Return the device's value, or None if it lacks the attribute. The driver's own domain may be left out.
 
         Raises ``AllocationFailed`` if ``strict`` and the value cannot be compared.
         """
@@ -57,7 +63,7 @@ class AttributeTable:
 
 
 class DerivedTable:
-    """The values of one derived attribute on all devices. The name is used only in errors."""
+    """A cache of one derived attribute's value on each device."""
 
     def __init__(self, expression: str, environment: Environment, *, lists: bool, strict: bool = False) -> None:
         self._strict = strict
@@ -67,7 +73,7 @@ class DerivedTable:
         self._values: dict[DeviceRecord, Value] = {}
 
     def value(self, name: str, device: DeviceRecord) -> Value:
-        """Return the expression's value, cached per device. Raises ``AllocationFailed``."""
+        """Return the expression's value for the device. ``name`` is only for errors. Raises ``AllocationFailed``."""
         value = self._values.get(device)
         if value is None:
             attribute = self._derive(name, device)
@@ -101,14 +107,15 @@ def comparable(attribute: Attribute, *, lists: bool) -> Value:
 def _checked(attribute: Attribute, name: str, device: DeviceRecord, *, lists: bool) -> Value:
     """Return the form that 1.38 compares, in which versions have no build metadata. Raises ``AllocationFailed``."""
     members = ("int", attribute.int_), ("bool", attribute.bool_), ("string", attribute.string)
-    scalar = next(((kind, each) for kind, each in members if each is not None), _as_scalar(attribute))
+    scalar = next(((kind, member) for kind, member in members if member is not None), _as_scalar(attribute))
     value: Value = _as_set(attribute) if lists and scalar == UNKNOWN else scalar
+
     if value != UNKNOWN:
-        kind, found = value
-        elements = found if isinstance(found, frozenset) else frozenset((found,))
+        kind, content = value
+        elements = content if isinstance(content, frozenset) else frozenset((content,))
         with suppress(InvalidInput):
             if kind == "version":
-                elements = frozenset(semver.parse(str(each)).text.partition("+")[0] for each in elements)
+                elements = frozenset(semver.parse(str(version)).text.partition("+")[0] for version in elements)
             return (kind, elements) if lists else (kind, next(iter(elements)))
     raise AllocationFailed(f"device {device.path}: unsupported attribute value for {name}")
 

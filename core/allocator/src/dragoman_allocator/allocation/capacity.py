@@ -1,4 +1,8 @@
-"""Consumable capacity: what a request takes of a device, computed once per device, and whether that is free."""
+"""Consumable capacity (KEP-5075): how much a request would take of a device, and whether that much is free.
+
+A ``Demand`` is what the request asks for. The device's request policy and defaults turn that into ``Amounts``, which
+are computed once per device.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,11 @@ from dragoman_allocator.objects import Capacity, RawQuantity
 
 
 class Amounts:
-    """What one request takes of one device; amounts in units of 1n."""
+    """What one request takes of one device's capacities.
+
+    ``taken`` has each capacity's name and the amount in units of 1n. ``recorded`` has the same amounts as they go into
+    the result's ``consumedCapacity``. ``limits`` are the device's totals, in the order of ``taken``.
+    """
 
     __slots__ = ("_alone", "_limits", "recorded", "taken")
 
@@ -43,7 +51,7 @@ _NOTHING = Amounts([], [], {})
 
 
 class Demand:
-    """The capacity that a request asks for, and what that means on each device."""
+    """The capacity that a request asks for, with a cache of the resulting amounts on each device."""
 
     def __init__(self, requests: Mapping[str, RawQuantity | None], rules: Rules, *, passive: bool = False) -> None:
         """``passive``: the device must be large enough, but nothing of it is taken (admin access in 1.38)."""
@@ -67,6 +75,8 @@ class Demand:
     def _resolve(self, device: DeviceRecord) -> Amounts | None:
         if not self._rules.capacity:
             return _NOTHING
+
+        # From 1.38 on, capacities are matched by their full name, however the device and the request spell them.
         published, driver = device.spec.capacity or {}, device.id[0]
         names = spellings(published, driver) if self._rules.since_1_38 else {name: name for name in published}
         capacities = {key: published[name] for key, name in names.items()}
@@ -75,6 +85,7 @@ class Demand:
             return None
         if self._passive:
             return _NOTHING if all(self._within(key, raw, capacities[key]) for key, raw in requests.items()) else None
+
         amounts = {key: self._amount(key, requests.get(key), capacity) for key, capacity in capacities.items()}
         if any(violates(amounts[key], capacity.request_policy, self._rules) for key, capacity in capacities.items()):
             return None
@@ -87,15 +98,15 @@ class Demand:
         )
 
     def _by_full_name(self, capacities: Mapping[str, Capacity], driver: str) -> dict[str, RawQuantity]:
-        found: dict[str, RawQuantity] = {}
+        requests: dict[str, RawQuantity] = {}
         for name, raw in self._requests.items():
             key = full_name(name, driver)
-            if key in found and key in capacities:
+            if key in requests and key in capacities:
                 bare = key.partition("/")[2]
                 other = bare if name == key else key
                 raise CapacityFault(f'capacity "{bare}" requested both as "{name}" and as "{other}"')
-            found[key] = raw
-        return found
+            requests[key] = raw
+        return requests
 
     def _within(self, name: str, requested: RawQuantity, capacity: Capacity) -> bool:
         amount = self._rules.parse(requested)

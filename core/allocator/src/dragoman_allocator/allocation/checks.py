@@ -10,7 +10,7 @@ DeviceId = tuple[str, str, str]
 
 
 class Check(Enum):
-    """Why a device was not taken for a request."""
+    """A check for which a device can be rejected. The members are in the order in which the scheduler checks."""
 
     IN_USE = "in use"
     BINDING_CONDITIONS = "has binding conditions, which are off"
@@ -31,4 +31,7 @@ class Observer(Protocol):
     """Called each time that a search rejects a device."""
 
     def __call__(self, claim: int, request: str, device: DeviceId, check: Check) -> None:
-        """Take note: index of the claim in the attempt, ``request`` or ``request/subrequest``, first failed check."""
+        """Record that ``check`` was the first that a device failed for a request.
+
+        ``claim`` is the claim's index in the attempt. ``request`` is ``request`` or ``request/subrequest``.
+        """

@@ -1,4 +1,7 @@
-"""Configuration that goes with an allocation: from classes first, then from the claim."""
+"""Collect the configuration entries of an allocation (``status.allocation.devices.config``).
+
+The entries of the requests' classes come first, then those of the claim itself.
+"""
 
 from __future__ import annotations
 
@@ -12,10 +15,11 @@ from dragoman_allocator.objects import AllocationConfig, ClaimConfig, ResourceCl
 
 
 def allocation_config(claim: ResourceClaim, targets: Sequence[Target], rules: Rules) -> list[AllocationConfig]:
-    """Return the entries; ``targets`` has the target of every request."""
+    """Return a claim's configuration entries. ``targets`` has the request or chosen subrequest for each request."""
     entries = _from_classes(targets) + _from_claim(claim.spec.devices.config or (), targets, rules)
     if not rules.fixed:
         return entries
+    # From 1.37 on, an entry that applies to every request does not list them.
     return [replace(entry, requests=None) if _covers_all(entry.requests or (), targets) else entry for entry in entries]
 
 
@@ -35,15 +39,17 @@ def _from_claim(configs: Sequence[ClaimConfig], targets: Sequence[Target], rules
     entries: list[AllocationConfig] = []
     for config in configs:
         entry = AllocationConfig(source="FromClaim", requests=config.requests or None, opaque=config.opaque)
-        named = sum(_names(config.requests or (), target) for target in targets)
+        named_targets = sum(_names(config.requests or (), target) for target in targets)
         if not config.requests:
             entries.append(entry)
-        elif named:
-            entries += [entry] * (1 if rules.fixed else named)
+        elif named_targets:
+            # Before 1.37, the entry is repeated for each request that it names.
+            entries += [entry] * (1 if rules.fixed else named_targets)
     return entries
 
 
 def _names(requests: Sequence[str], target: Target) -> bool:
+    """Return whether the list of request names refers to the target."""
     return any(name in requests for name in target.names)
 
 

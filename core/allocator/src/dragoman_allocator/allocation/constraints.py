@@ -1,4 +1,8 @@
-"""matchAttribute and distinctAttribute of a claim, as stacks that the search pushes to and pops from."""
+"""A claim's ``matchAttribute`` and ``distinctAttribute`` constraints, as the search checks them.
+
+Each constraint is a stack. The search pushes the attribute's value when it takes a device, and pops it when it
+backtracks. Each kind has one class for single values, and one for the sets that list attributes need.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +13,7 @@ from dragoman_allocator.allocation.attributes import UNKNOWN, Value
 
 
 class Constraint(Protocol):
-    """One constraint during one attempt."""
+    """The state of one constraint during one attempt."""
 
     attribute: str
 
@@ -17,13 +21,15 @@ class Constraint(Protocol):
         """Return whether it applies to a request that goes by one of these names."""
 
     def push(self, value: Value) -> bool:
-        """Add a device with the value if the constraint still holds then; False changes nothing."""
+        """Add a device's value if the constraint allows it. Otherwise return False and change nothing."""
 
     def pop(self) -> None:
         """Remove the device that was added last."""
 
 
 class _Named:
+    """The base of all constraints: the attribute, and the requests to which it applies (all, if none is named)."""
+
     def __init__(self, attribute: str, requests: Iterable[str]) -> None:
         self.attribute = attribute
         self._requests = frozenset(requests)
@@ -34,7 +40,7 @@ class _Named:
 
 
 class MatchScalar(_Named):
-    """All devices have the first one's value; the first may have any, even one that nothing equals."""
+    """``matchAttribute``: all devices have the first device's value. The first may have any, even ``UNKNOWN``."""
 
     def __init__(self, attribute: str, requests: Iterable[str]) -> None:
         super().__init__(attribute, requests)
@@ -56,7 +62,7 @@ class MatchScalar(_Named):
 
 
 class MatchSets(_Named):
-    """All devices have an element in common (DRAListTypeAttributes)."""
+    """``matchAttribute`` with DRAListTypeAttributes: all devices have an element in common."""
 
     def __init__(self, attribute: str, requests: Iterable[str]) -> None:
         super().__init__(attribute, requests)
@@ -80,7 +86,7 @@ class MatchSets(_Named):
 
 
 class DistinctScalars(_Named):
-    """No two devices have the same value; a value of no known kind is only taken for the first device."""
+    """``distinctAttribute``: no two devices have the same value. Only the first device may have ``UNKNOWN``."""
 
     def __init__(self, attribute: str, requests: Iterable[str]) -> None:
         super().__init__(attribute, requests)
@@ -99,7 +105,7 @@ class DistinctScalars(_Named):
 
 
 class DistinctSets(_Named):
-    """No two devices have an element in common (DRAListTypeAttributes)."""
+    """``distinctAttribute`` with DRAListTypeAttributes: no two devices have an element in common."""
 
     def __init__(self, attribute: str, requests: Iterable[str]) -> None:
         super().__init__(attribute, requests)
@@ -118,6 +124,7 @@ class DistinctSets(_Named):
 
 
 def _shared(left: Value, right: Value) -> Value | None:
+    """Return the intersection of two sets of values, or None if it is empty or their types differ."""
     if left[0] != right[0] or not isinstance(left[1], frozenset) or not isinstance(right[1], frozenset):
         return None
     common = left[1] & right[1]

@@ -1,4 +1,8 @@
-"""Shared counters of one pool (KEP-4815): what is left after stored results and the running attempt."""
+"""Track how much is left of a pool's shared counters (KEP-4815).
+
+Devices that overlap, such as the partitions of one card, draw from the same counters. The ledger here subtracts both
+the devices that are already allocated and those that the running search has taken.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +13,7 @@ from dragoman_allocator.objects import CounterSet
 from dragoman_allocator.quantity import parse
 
 Charge = tuple[tuple[int, int], ...]
-"""Index of a counter and amount in units of 1n."""
+"""What a device consumes: pairs of a counter's index and an amount in units of 1n."""
 
 
 class CounterLedger:
@@ -21,14 +25,15 @@ class CounterLedger:
     __slots__ = ("_left", "_short", "charges")
 
     def __init__(self, sets: Mapping[str, CounterSet], devices: Iterable[DeviceRecord]) -> None:
-        """Raises ``InvalidInput`` for a broken quantity; every counter that a device names must exist."""
+        """Every counter that a device names must exist in ``sets``. Raises ``InvalidInput`` for an invalid quantity."""
         index: dict[tuple[str, str], int] = {}
         self._left: list[int] = []
-        for name, counters in sets.items():
-            for counter, declared in (counters.counters or {}).items():
-                index[name, counter] = len(self._left)
-                self._left.append(parse(declared.value).nanos)
-        self._short = sum(left < 0 for left in self._left)
+        for set_name, counter_set in sets.items():
+            for counter_name, counter in (counter_set.counters or {}).items():
+                index[set_name, counter_name] = len(self._left)
+                self._left.append(parse(counter.value).nanos)
+        self._short = sum(left < 0 for left in self._left)  # how many counters are below zero
+
         self.charges: dict[DeviceRecord, Charge] = {}
         for device in devices:
             if device.consumes:
@@ -42,7 +47,7 @@ class CounterLedger:
         self._add(self.charges[device], -sign)
 
     def take(self, device: DeviceRecord) -> bool:
-        """Charge the device where that leaves no counter below zero; False changes nothing."""
+        """Subtract the device's charge. If a counter would be below zero, return False and change nothing."""
         charge = self.charges[device]
         self._add(charge, -1)
         if self._short:

@@ -1,4 +1,8 @@
-"""Slices and devices, preprocessed once for all searches."""
+"""Index a cluster's ResourceSlices and devices for the search.
+
+The records here are built once per ``Allocator``. They precompute what the search asks of each device again and again,
+such as its taints, and link the device to the record of who uses it.
+"""
 
 from __future__ import annotations
 
@@ -13,18 +17,18 @@ from dragoman_allocator.objects import Device, DeviceTaintRule, ResourceSlice
 from dragoman_allocator.quantity import parse
 
 Consumption = tuple[tuple[str, str, int], ...]
-"""Counter set, counter and amount in units of 1n."""
+"""What a device consumes: triples of a counter set's name, a counter's name and an amount in units of 1n."""
 
 
 class DeviceLedger(Protocol):
-    """Tracks the allocated devices of a pool."""
+    """State of a pool that depends on which of its devices are allocated, such as what is left of its counters."""
 
     def settle(self, device: DeviceRecord, sign: int) -> None:
         """Record that the device was allocated (1) or released (-1)."""
 
 
 class DeviceRecord:
-    """One device of one slice."""
+    """A device of a slice, with what the search needs to know about it under the given rules."""
 
     __slots__ = (
         "blocking",
@@ -47,14 +51,20 @@ class DeviceRecord:
         self.use = state.of(self.id)
         self.use.watchers.append(self)
         self.ledgers: list[DeviceLedger] = []
+
         self.blocking = blocking(spec.taints or ()) if rules.taints else ()
+        """The taints that a request must tolerate."""
         self.consumes = bool(spec.consumes_counters)
+        """Whether the device consumes shared counters."""
         self.shareable = rules.capacity and bool(spec.allow_multiple_allocations)
         self.unbindable = not rules.binding and bool(
             spec.binding_conditions or (rules.since_1_38 and spec.binds_to_node)
         )
+        """Whether the device needs binding conditions although that feature is off."""
         self.per_device = bool(slice_.spec.per_device_node_selection)
+        """Whether the device selects its nodes itself, instead of its slice."""
         self.skips = bool(slice_.spec.skip_node_operations)
+        """Whether its slice sets ``skipNodeOperations``."""
 
     @property
     def path(self) -> str:
@@ -69,14 +79,14 @@ class DeviceRecord:
     def consumption(self) -> Consumption:
         """Return what the device takes from counters. Raises ``InvalidInput`` for an invalid quantity."""
         return tuple(
-            (part.counter_set, name, parse(counter.value).nanos)
-            for part in self.spec.consumes_counters or ()
-            for name, counter in (part.counters or {}).items()
+            (consumption.counter_set, name, parse(counter.value).nanos)
+            for consumption in self.spec.consumes_counters or ()
+            for name, counter in (consumption.counters or {}).items()
         )
 
 
 class SliceRecord:
-    """One slice and, once they are needed, its devices."""
+    """A ResourceSlice, whose device records are built on first use."""
 
     def __init__(
         self, spec: ResourceSlice, taint_rules: Sequence[DeviceTaintRule], state: AllocatedState, rules: Rules
@@ -106,9 +116,9 @@ class SliceRecord:
     def uses_groups(self) -> bool:
         """Return whether a device declares compatibility groups."""
         return any(
-            part.compatibility_groups
+            consumption.compatibility_groups
             for device in self.object.spec.devices or ()
-            for part in device.consumes_counters or ()
+            for consumption in device.consumes_counters or ()
         )
 
     @cached_property
@@ -118,7 +128,7 @@ class SliceRecord:
 
 
 class Catalog:
-    """All slices, by node and by pool."""
+    """An index of all slices, by node and by pool."""
 
     def __init__(
         self,

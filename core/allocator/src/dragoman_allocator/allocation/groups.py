@@ -1,4 +1,8 @@
-"""Compatibility groups of devices that consume from the same counter set (KEP-5963, DRADeviceCompatibilityGroups)."""
+"""Check the compatibility groups of devices that consume from the same counter set (KEP-5963).
+
+With DRADeviceCompatibilityGroups, such devices can be allocated at the same time only if they all have a group in
+common, or if none of them declares any.
+"""
 
 from __future__ import annotations
 
@@ -10,10 +14,11 @@ Members = frozenset[str] | None
 """What the devices on a counter set have in common; None if they declare no groups at all."""
 
 Saved = list[tuple[str, Members, bool]]
+"""How to undo ``take``: each counter set's name, its previous groups, and whether it had an entry."""
 
 
 class GroupLedger:
-    """Per counter set of a pool, what its devices have in common; a set without devices has no entry."""
+    """The groups that the devices in use have in common, per counter set of a pool. An unused set has no entry."""
 
     __slots__ = ("_common", "_devices", "_stale")
 
@@ -32,10 +37,11 @@ class GroupLedger:
         """Add the device to its counter sets. Return the undo state for ``give``, or None if it is incompatible."""
         if self._stale:
             self._read_stored()
+
         saved: Saved = []
-        for part in device.spec.consumes_counters or ():
-            groups = frozenset(part.compatibility_groups or ()) or None
-            name = part.counter_set
+        for consumption in device.spec.consumes_counters or ():
+            groups = frozenset(consumption.compatibility_groups or ()) or None
+            name = consumption.counter_set
             present = name in self._common
             common = self._common.get(name)
             if present and not _admits(common, groups):
@@ -54,13 +60,14 @@ class GroupLedger:
                 del self._common[name]
 
     def _read_stored(self) -> None:
+        """Recompute the common groups from the devices that are allocated."""
         self._stale = False
         self._common.clear()
         for device in self._devices:
             if device.use.allocated:
-                for part in device.spec.consumes_counters or ():
-                    groups = frozenset(part.compatibility_groups or ()) or None
-                    name = part.counter_set
+                for consumption in device.spec.consumes_counters or ():
+                    groups = frozenset(consumption.compatibility_groups or ()) or None
+                    name = consumption.counter_set
                     self._common[name] = _joined(self._common[name], groups) if name in self._common else groups
 
 

@@ -1,4 +1,7 @@
-"""Node selectors as the scheduler's node affinity reads them (core/v1 NodeSelector)."""
+"""Decide whether a slice or a device is available on a node, by its node name, ``allNodes`` or node selector.
+
+Node selectors (core/v1 NodeSelector) are evaluated as the scheduler evaluates node affinity.
+"""
 
 from __future__ import annotations
 
@@ -23,8 +26,8 @@ def node_matches(node: Node, node_name: str | None, all_nodes: bool | None, sele
 
 def selector_matches(selector: NodeSelector, node: Node) -> bool:
     """Return whether any term matches the node. An empty term matches none. Raises ``InvalidInput``."""
-    if fault := problem(selector):
-        raise InvalidInput(f"failed to parse node selector: {fault}")
+    if error := problem(selector):
+        raise InvalidInput(f"failed to parse node selector: {error}")
     terms = [term for term in selector.node_selector_terms if term.match_expressions or term.match_fields]
     return any(_holds(term, node) for term in terms)
 
@@ -50,6 +53,8 @@ def _label_holds(requirement: NodeSelectorRequirement, labels: Mapping[str, str]
             return value is not None
         case "DoesNotExist":
             return value is None
+
+    # Only Gt and Lt remain, because the selector has been validated.
     number, bound = integer(value or ""), integer(values[0])
     if number is None or bound is None:
         return False

@@ -1,4 +1,8 @@
-"""What is wrong with a node selector, in the words of ``k8s.io/component-helpers/scheduling/corev1/nodeaffinity``."""
+"""Validate a node selector as the scheduler does before it evaluates one.
+
+The messages are those of ``k8s.io/component-helpers/scheduling/corev1/nodeaffinity``. The helpers' argument ``at`` is
+the path of the field that they check.
+"""
 
 from __future__ import annotations
 
@@ -18,18 +22,18 @@ _FOR_FIELDS: Final = ("In", "NotIn")
 
 def problem(selector: NodeSelector) -> str | None:
     """Return why the selector is invalid, if it is. Empty terms are skipped."""
-    found = dict.fromkeys(
+    errors = dict.fromkeys(
         text
         for index, term in enumerate(selector.node_selector_terms)
         for text in _term(term, f"nodeSelectorTerms[{index}]")
     )
-    if len(found) > 1:
-        return f"[{', '.join(found)}]"
-    return next(iter(found), None)
+    if len(errors) > 1:
+        return f"[{', '.join(errors)}]"
+    return next(iter(errors), None)
 
 
 def integer(text: str) -> int | None:
-    """Read a whole number of 64 bits; None for anything else."""
+    """Parse a signed 64-bit integer, or return None if the text is not one."""
     if not _INTEGER.fullmatch(text):
         return None
     try:
@@ -50,13 +54,14 @@ def _label(requirement: NodeSelectorRequirement, at: str) -> Iterator[str]:
     if requirement.operator not in _FOR_LABELS:
         yield _unsupported(requirement, at, _FOR_LABELS)
         return
+
     key, values = requirement.key, requirement.values or []
-    if texts := names.label_key(key):
-        yield f"{at}.key: Invalid value: {quoted(key)}: {'; '.join(texts)}"
+    if errors := names.label_key(key):
+        yield f"{at}.key: Invalid value: {quoted(key)}: {'; '.join(errors)}"
     yield from _operands(requirement, f"{at}.values")
     for index, value in enumerate(values):
-        if texts := names.label_value(value):
-            yield f"{at}.values[{index}][{key}]: Invalid value: {quoted(value)}: {'; '.join(texts)}"
+        if errors := names.label_value(value):
+            yield f"{at}.values[{index}][{key}]: Invalid value: {quoted(value)}: {'; '.join(errors)}"
 
 
 def _operands(requirement: NodeSelectorRequirement, at: str) -> Iterator[str]:

@@ -1,4 +1,8 @@
-"""What a share of a device consumes of a capacity, and whether its request policy allows that (KEP-5075)."""
+"""Apply a capacity's ``requestPolicy`` to the amount that a request asks for (KEP-5075).
+
+``consumed`` fills in the default, or rounds the amount up to the next valid value or step. ``violates`` then checks
+the result against the policy. The arithmetic follows Go's, including its limits of 64 bits.
+"""
 
 from __future__ import annotations
 
@@ -14,14 +18,15 @@ _NOT_REPRESENTABLE = "capacity request cannot be represented in the device's ran
 
 
 class CapacityFault(InvalidInput):
-    """An amount that no device may serve: the whole attempt ends."""
+    """An invalid capacity amount, which aborts the whole attempt instead of only rejecting the device."""
 
 
 class Amount(NamedTuple):
-    """What a share consumes, and how that was written; None if it was calculated."""
+    """What a share consumes of one capacity."""
 
     value: Quantity
     written: RawQuantity | None
+    """The amount as the request or the device spells it, or None if it was calculated."""
 
 
 def consumed(requested: RawQuantity | None, capacity: Capacity, rules: Rules) -> Amount:
@@ -33,6 +38,7 @@ def consumed(requested: RawQuantity | None, capacity: Capacity, rules: Rules) ->
         raise CapacityFault(f"capacity value is negative: request {amount.text}")
     if policy is None:
         return _written(requested, rules)
+
     if policy.valid_range is not None and policy.valid_range.min is not None:
         return _rounded(requested, policy.valid_range, policy.valid_range.min, rules)
     least = rules.parse(requested)
@@ -53,11 +59,13 @@ def violates(amount: Amount, policy: RequestPolicy | None, rules: Rules) -> bool
 
 
 def _rounded(raw: RawQuantity, bounds: RequestPolicyRange, raw_min: RawQuantity, rules: Rules) -> Amount:
+    """Round a requested amount up to the range's minimum, or to its next step."""
     requested, least = rules.parse(raw), rules.parse(raw_min)
     if requested < least:
         return Amount(least, raw_min)
     if bounds.step is None:
         return Amount(requested, raw)
+
     step = rules.parse(bounds.step)
     if _in_millis(bounds, rules):
         return Amount(_rounded_millis(requested, least, step), None)
@@ -89,6 +97,7 @@ def _rounded_millis(requested: Quantity, least: Quantity, step: Quantity) -> Qua
 
 
 def _next_step(requested: int, least: int, step: int) -> int:
+    """Round ``requested`` up to ``least`` plus a whole number of steps."""
     if step == 0:
         raise CapacityFault("the step of the capacity's request policy is zero")
     above = requested - least
@@ -102,6 +111,7 @@ def _out_of_range(amount: Quantity, bounds: RequestPolicyRange, rules: Rules) ->
         return True
     if bounds.step is None:
         return False
+
     step, least = rules.parse(bounds.step), rules.parse(bounds.min if bounds.min is not None else "0")
     if _in_millis(bounds, rules):
         return not _exact_millis(amount) or _off_step(amount.millis - least.millis, step.millis)
@@ -115,10 +125,11 @@ def _off_step(above: int, step: int) -> bool:
 
 
 def _in_millis(bounds: RequestPolicyRange, rules: Rules) -> bool:
+    """Return whether the range is calculated in thousandths (DRAFractionalCapacityRange) instead of whole units."""
     if not rules.fractional:
         return False
-    given = [rules.parse(raw) for raw in (bounds.min, bounds.max, bounds.step) if raw is not None]
-    return all(map(_exact_millis, given)) and (bounds.step is None or rules.parse(bounds.step).millis >= 1)
+    limits = [rules.parse(raw) for raw in (bounds.min, bounds.max, bounds.step) if raw is not None]
+    return all(map(_exact_millis, limits)) and (bounds.step is None or rules.parse(bounds.step).millis >= 1)
 
 
 def _exact_millis(amount: Quantity) -> bool:

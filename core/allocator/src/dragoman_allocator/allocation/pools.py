@@ -1,4 +1,9 @@
-"""The pools that a node can reach: newest generation, completeness, validity and order."""
+"""Gather the DRA pools from which a node can get devices, in the order in which the scheduler searches them.
+
+A pool consists of the slices of its newest generation. It is usable only if none of them is missing, and if they are
+consistent: no duplicate names, and no unknown counters. A pool's slices for other nodes count towards its completeness
+and its counters, but their devices are not offered.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +33,7 @@ class Condition(Enum):
 
 
 class Pool:
-    """A pool as a node sees it; ``reason`` says what is wrong with an invalid one."""
+    """A pool as one node sees it. ``reason`` says what is wrong with an invalid pool."""
 
     __slots__ = ("condition", "counters", "devices", "groups", "id", "reason")
 
@@ -59,22 +64,27 @@ class PoolBuilder:
 
     def gather(self, node: Node) -> list[Pool]:
         """Return the pools in search order. Raises ``AllocationFailed`` for a broken node selector or quantity."""
-        kept: dict[PoolId, list[SliceRecord]] = {}
+        slices_by_pool: dict[PoolId, list[SliceRecord]] = {}
         for record in self._catalog.possible(node.metadata.name):
             if self._relevant(record, node):
-                _keep_newest(kept, record)
-        pools = [pool for pool_id, slices in kept.items() if (pool := self._pool(pool_id, slices)) is not None]
+                _keep_newest(slices_by_pool, record)
+
+        pools = [
+            pool for pool_id, slices in slices_by_pool.items() if (pool := self._pool(pool_id, slices)) is not None
+        ]
         if not self._rules.stable:
             binding = self._rules.binding or not self._rules.since_1_38
             pools.sort(key=lambda pool: (binding and pool.binds, pool.id))
         return pools
 
     def _relevant(self, record: SliceRecord, node: Node) -> bool:
+        """Return whether the slice concerns the node, and uses no feature that is off."""
         spec = record.object.spec
         if not self._rules.partitionable and (spec.per_device_node_selection is not None or record.holds_counters):
             return False
         if record.uses_groups and not self._rules.groups:
             return False
+
         if record.holds_counters and self._rules.counter_slices_everywhere:
             return True
         if spec.node_name or spec.all_nodes or spec.node_selector is not None:
@@ -85,22 +95,29 @@ class PoolBuilder:
         return bool(spec.per_device_node_selection) and any(_gathered(device, node) for device in record.devices)
 
     def _pool(self, pool_id: PoolId, slices: list[SliceRecord]) -> Pool | None:
+        """Return the pool of which a node sees these slices, or None if it has a newer generation elsewhere."""
         key = tuple(map(id, slices))
         if key in self._built:
             return self._built[key]
+
         first = slices[0]
-        wanted, every = first.object.spec.pool.resource_slice_count, slices
-        if len(slices) != wanted:
-            every = self._catalog.of_pool(pool_id)
-            if any(record.generation > first.generation for record in every):
+        expected_count, all_slices = first.object.spec.pool.resource_slice_count, slices
+        if len(slices) != expected_count:
+            # The remaining slices may be for other nodes.
+            all_slices = self._catalog.of_pool(pool_id)
+            if any(record.generation > first.generation for record in all_slices):
                 return None
-            every = [record for record in every if record.generation == first.generation and self._counts(record)]
-        complete = len(every) == wanted
-        pool = self._build(pool_id, slices, every) if complete else Pool(pool_id, [], Condition.INCOMPLETE)
+            all_slices = [
+                record for record in all_slices if record.generation == first.generation and self._counts(record)
+            ]
+
+        complete = len(all_slices) == expected_count
+        pool = self._build(pool_id, slices, all_slices) if complete else Pool(pool_id, [], Condition.INCOMPLETE)
         self._built[key] = pool
         return pool
 
     def _counts(self, record: SliceRecord) -> bool:
+        """Return whether the slice counts towards its pool's completeness."""
         return self._rules.groups or not record.uses_groups
 
     def _build(self, pool_id: PoolId, slices: list[SliceRecord], every: list[SliceRecord]) -> Pool:
@@ -123,6 +140,7 @@ class PoolBuilder:
         )
         if reason:
             return Pool(pool_id, [], Condition.INVALID, reason)
+
         pool = Pool(pool_id, devices)
         if sets:
             pool.counters = self._ledger(slices + far, sets, devices + far_devices)
@@ -132,6 +150,7 @@ class PoolBuilder:
     def _ledger(
         self, slices: list[SliceRecord], sets: dict[str, CounterSet], devices: list[DeviceRecord]
     ) -> CounterLedger:
+        """Return the counter ledger of these slices, which all nodes that see a part of the pool share."""
         key = frozenset(map(id, slices))
         if key not in self._ledgers:
             try:
@@ -147,6 +166,7 @@ def device_reaches(device: DeviceRecord, node: Node) -> bool:
 
 
 def _gathered(device: DeviceRecord, node: Node) -> bool:
+    """Return ``device_reaches``, but raise its error as the scheduler reports it while it gathers pools."""
     try:
         return device_reaches(device, node)
     except InvalidInput as problem:
@@ -181,22 +201,23 @@ def _duplicate(devices: Sequence[DeviceRecord]) -> str | None:
 
 
 def _collect_sets(sets: dict[str, CounterSet], slices: Iterable[SliceRecord]) -> str | None:
+    """Add the slices' counter sets to ``sets``. Return an error message if a name occurs twice."""
     for record in slices:
-        for counters in record.object.spec.shared_counters or ():
-            if counters.name in sets:
-                return f"duplicate counter set name {counters.name}"
-            sets[counters.name] = counters
+        for counter_set in record.object.spec.shared_counters or ():
+            if counter_set.name in sets:
+                return f"duplicate counter set name {counter_set.name}"
+            sets[counter_set.name] = counter_set
     return None
 
 
 def _unknown_counter(sets: dict[str, CounterSet], devices: Iterable[DeviceRecord]) -> str | None:
     for device in devices:
-        for part in device.spec.consumes_counters or ():
-            if part.counter_set not in sets:
-                return f"counter set {part.counter_set} not found"
-            for name in part.counters or ():
-                if name not in (sets[part.counter_set].counters or {}):
-                    return f"counter {name} not found in counter set {part.counter_set}"
+        for consumption in device.spec.consumes_counters or ():
+            if consumption.counter_set not in sets:
+                return f"counter set {consumption.counter_set} not found"
+            for name in consumption.counters or ():
+                if name not in (sets[consumption.counter_set].counters or {}):
+                    return f"counter {name} not found in counter set {consumption.counter_set}"
     return None
 
 

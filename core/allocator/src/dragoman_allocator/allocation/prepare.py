@@ -1,4 +1,8 @@
-"""Turn claims into search plans, and reject those that cannot be searched."""
+"""Turn claims into the plans that the search works on (see ``target``).
+
+This stage also rejects what the scheduler rejects before it searches: an unknown class, a feature that is off, or more
+devices than a claim can hold. The order of the checks decides which error is reported.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,7 @@ Request = ExactRequest | DeviceSubRequest
 
 
 class Library:
-    """A cache of selectors, demands and attribute tables, shared between attempts."""
+    """The device classes, and the caches of selectors, demands and attribute values that all attempts share."""
 
     def __init__(self, classes: Mapping[str, DeviceClass], environment: Environment, rules: Rules) -> None:
         self.classes = classes
@@ -59,6 +63,7 @@ class Library:
             if name not in self._attributes:
                 self._attributes[name] = AttributeTable(name, lists=self.rules.lists, strict=self.rules.since_1_38)
             return self._attributes[name].value
+
         if expression not in self._derived:
             self._derived[expression] = DerivedTable(
                 expression, self._environment, lists=self.rules.lists, strict=self.rules.since_1_38
@@ -76,42 +81,47 @@ class Preparation:
         self._observer = observer
 
     def plan(self, index: int, claim: ResourceClaim) -> ClaimPlan:
-        """Read one claim. Raises ``AllocationFailed``."""
+        """Return the plan for one claim, whose position in the attempt is ``index``. Raises ``AllocationFailed``."""
         name = claim_name(claim)
         plans: list[RequestPlan] = []
-        least = 0
+        min_devices = 0
         for position, request in enumerate(claim.spec.devices.requests or ()):
             self._refuse_features(name, request)
             plan = RequestPlan(self._targets(index, position, name, request), prioritized=bool(request.first_available))
             plans.append(plan)
+
             fewest = min(target.needed for target in plan.targets)
-            if self._rules.fixed and fewest > wrap64(RESULTS_LIMIT - least):
+            if self._rules.fixed and fewest > wrap64(RESULTS_LIMIT - min_devices):
                 raise AllocationFailed(
                     f"adding {fewest} devices exceeds the claim limit of"
-                    f" {RESULTS_LIMIT}, with {least} already accounted for",
+                    f" {RESULTS_LIMIT}, with {min_devices} already accounted for",
                     name,
                     f"request {request.name}",
                 )
-            least = wrap64(least + fewest)
-        if least > RESULTS_LIMIT:
+            min_devices = wrap64(min_devices + fewest)
+
+        if min_devices > RESULTS_LIMIT:
             raise AllocationFailed(
-                f"number of requested devices {least} exceeds the claim limit of {RESULTS_LIMIT}", name
+                f"number of requested devices {min_devices} exceeds the claim limit of {RESULTS_LIMIT}", name
             )
+
         self._constrain(name, claim.spec.devices.constraints or (), plans)
         return ClaimPlan(claim, plans)
 
     def _refuse_features(self, claim: str, request: DeviceRequest) -> None:
+        """Raise ``AllocationFailed`` if the request has subrequests or capacity requests while that feature is off."""
         where = claim, f"request {request.name}"
         if request.first_available and not self._rules.prioritized_list:
             raise AllocationFailed("has subrequests, but the DRAPrioritizedList feature is disabled", *where)
         if self._rules.capacity or self._rules.stable:
             return
-        off = "has capacity requests, but the DRAConsumableCapacity feature is disabled"
+
+        message = "has capacity requests, but the DRAConsumableCapacity feature is disabled"
         if request.exactly is not None and request.exactly.capacity is not None:
-            raise AllocationFailed(off, *where)
-        for sub in request.first_available or ():
-            if sub.capacity is not None:
-                raise AllocationFailed(off, claim, f"subrequest {sub.name}")
+            raise AllocationFailed(message, *where)
+        for subrequest in request.first_available or ():
+            if subrequest.capacity is not None:
+                raise AllocationFailed(message, claim, f"subrequest {subrequest.name}")
 
     def _targets(self, index: int, position: int, claim: str, request: DeviceRequest) -> list[Target]:
         if not request.first_available:
@@ -129,6 +139,7 @@ class Preparation:
         capacity = request.capacity.requests if request.capacity is not None else None
         admin = isinstance(request, ExactRequest) and bool(request.admin_access)
         passive = admin and self._rules.since_1_38
+
         target = Target(
             claim=index,
             request=position,
@@ -153,6 +164,7 @@ class Preparation:
         return target
 
     def _checked_class(self, where: tuple[str, str], request: Request) -> DeviceClass:
+        """Check that the request is supported, and return its device class. Raises ``AllocationFailed``."""
         if request.derived_attributes and not (self._rules.derived and self._rules.copy is Copy.EXPERIMENTAL):
             raise AllocationFailed("cannot handle request with derived attributes, the feature is disabled", *where)
         if None in (expressions := _expressions(request.selectors)):
@@ -162,6 +174,7 @@ class Preparation:
             )
         if not self._rules.admin_access and isinstance(request, ExactRequest) and request.admin_access is not None:
             raise AllocationFailed("admin access is requested, but the feature is disabled", *where)
+
         name = request.device_class_name
         if not name:
             raise AllocationFailed("missing device class name (unsupported request type?)", *where)
@@ -173,6 +186,7 @@ class Preparation:
         return device_class
 
     def _count(self, target: Target, request: Request) -> None:
+        """Set how many devices the target needs, and where its candidates come from."""
         if target.takes_all:
             self._find_all(target)
             target.needed = len(target.everything)
@@ -183,6 +197,7 @@ class Preparation:
             raise AllocationFailed(f"unsupported count mode {request.allocation_mode}", *target.where)
 
     def _find_all(self, target: Target) -> None:
+        """Collect every matching device for a request with ``allocationMode: All``. All pools must be usable."""
         for pool in self._view.pools:
             if pool.condition is not Condition.USABLE:
                 problem = f"resource pool {'/'.join(pool.id)} is {pool.condition.value}"
@@ -200,6 +215,7 @@ class Preparation:
     def _constrain(
         self, claim: str, constraints: tuple[DeviceConstraint, ...] | list[DeviceConstraint], plans: list[RequestPlan]
     ) -> None:
+        """Attach each of a claim's constraints to the targets to which it applies."""
         for number, spec in enumerate(constraints):
             constraint = self._constraint(spec)
             if constraint is None:
@@ -207,8 +223,9 @@ class Preparation:
                     "empty constraint (unsupported constraint type?)", claim, f"constraint #{number}"
                 )
             if spec.match_attribute is None and self._rules.since_1_38 and not self._rules.capacity:
-                off = "has distinctAttribute, but the DRAConsumableCapacity feature is disabled"
-                raise AllocationFailed(off, claim, f"constraint #{number}")
+                message = "has distinctAttribute, but the DRAConsumableCapacity feature is disabled"
+                raise AllocationFailed(message, claim, f"constraint #{number}")
+
             for plan in plans:
                 for target in plan.targets:
                     if constraint.applies(target.names):

@@ -1,4 +1,7 @@
-"""Turns the choices of a search into the allocation of a claim."""
+"""Turn the devices that a search chose for a claim into its ``status.allocation``.
+
+That has three parts: one result per device, the configuration, and a selector for the nodes that can use all devices.
+"""
 
 from __future__ import annotations
 
@@ -70,27 +73,32 @@ def _tolerations(claim: ResourceClaim, target: Target) -> list[DeviceToleration]
             continue
         if target.name == target.label or not target.of_request:
             return request.exactly.tolerations if request.exactly is not None else None
-        for sub in request.first_available or ():
-            if sub.name == target.label:
-                return sub.tolerations
+        for subrequest in request.first_available or ():
+            if subrequest.name == target.label:
+                return subrequest.tolerations
     return None
 
 
 def _node_selector(devices: Sequence[DeviceRecord], node_name: str, rules: Rules) -> NodeSelector | None:
+    """Return a selector for the nodes on which all devices are available, or None if that is every node."""
     expressions: list[NodeSelectorRequirement] = []
     fields: list[NodeSelectorRequirement] = []
     for device in devices:
         scope = device.spec if device.per_device else device.slice.spec
+
+        # A device that is tied to one node decides alone.
         if scope.node_name is not None or (device.spec.binds_to_node and not rules.stable):
             name = scope.node_name if rules.stable and scope.node_name is not None else node_name
-            only = NodeSelectorRequirement(key="metadata.name", operator="In", values=[name])
-            return NodeSelector(node_selector_terms=[NodeSelectorTerm(match_fields=[only])])
+            only_this_node = NodeSelectorRequirement(key="metadata.name", operator="In", values=[name])
+            return NodeSelector(node_selector_terms=[NodeSelectorTerm(match_fields=[only_this_node])])
+
         terms = scope.node_selector.node_selector_terms if scope.node_selector is not None else []
         if len(terms) > 1:
             raise InvalidInput(f"unsupported ResourceSlice.NodeSelector with {len(terms)} terms")
         for term in terms:
             _add_new(fields, term.match_fields)
             _add_new(expressions, term.match_expressions)
+
     if not (expressions or fields):
         return None
     term = NodeSelectorTerm(match_expressions=expressions or None, match_fields=fields or None)

@@ -1,4 +1,9 @@
-"""Which of the scheduler's allocator implementations a set of feature gates selects, and its behaviour."""
+"""Translate a cluster's feature gates and release into the switches that the allocator's code tests.
+
+Kubernetes has three implementations of its allocator, and the feature gates select one. They differ in more than their
+features, for example in the order in which they try devices. This library has one implementation, which follows
+``Rules`` to behave like the selected one.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +37,10 @@ class Copy(IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class Rules:
-    """The behaviour of one allocator. Features that its implementation lacks are off."""
+    """The switches for one allocator's behaviour. Most stand for one feature gate; ``of`` shows which.
+
+    Features that the selected implementation lacks are off.
+    """
 
     copy: Copy
     admin_access: bool
@@ -52,6 +60,7 @@ class Rules:
     since_1_38: bool = False
     """Rules of 1.38, whose three implementations differ only in ``locates_errors``."""
     parse: Parser = quantity.parse
+    """The release's parser for quantities."""
 
     @classmethod
     def of(cls, features: Features) -> Self:
@@ -79,7 +88,7 @@ class Rules:
 
     @property
     def locates_errors(self) -> bool:
-        """Whether the error for an unreadable attribute names claim and request, as in the stable copy of 1.38."""
+        """Whether the error for an unreadable attribute names claim and request, as 1.38's stable allocator does."""
         return self.since_1_38 and not (self.lists or self.derived or self.groups or self.node_operations)
 
     @property

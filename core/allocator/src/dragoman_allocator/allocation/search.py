@@ -1,7 +1,13 @@
-"""The search: depth first, one device after the other, the first complete solution wins.
+"""The backtracking search that chooses devices for claims, in the same order as the scheduler.
 
-The stack is a list of frames rather than Python's own, so that its depth has no limit; one *step* is one call of the
-recursion that upstream has.
+It goes depth first through the claims, their requests and each request's devices. The first complete solution wins.
+Upstream does this by recursion. Here the stack is an explicit list of frames, so that its depth has no limit:
+
+- a ``Choice`` is one device of a request, which is replaced by the next candidate on backtracking;
+- a ``_Preference`` is a request with subrequests, which are tried in order;
+- a ``_ClaimEnd`` marks where the search moved on to the next claim.
+
+One *step* corresponds to one call of upstream's recursion.
 """
 
 from __future__ import annotations
@@ -28,14 +34,23 @@ _STEPS_BETWEEN_QUESTIONS = 2000
 
 
 class _Outcome(Enum):
+    """What the last step led to, which decides whether the search goes deeper or backtracks."""
+
     CALL = auto()
+    """Go one step deeper."""
     DONE = auto()
+    """Every claim has its devices."""
     FAILED = auto()
+    """There is no solution below this point."""
     EXCEEDED = auto()
+    """The claim would exceed its limit of devices, which choosing other devices cannot change."""
 
 
 class Choice:
-    """A candidate device for a target, with the state needed to undo the choice."""
+    """The choice of one device for a target, with the state that is needed to undo it.
+
+    ``index`` counts the target's devices. ``position`` is where in its candidates the search for a device continues.
+    """
 
     __slots__ = ("_charged", "_groups", "_pushed", "_taken", "amounts", "device", "index", "pool", "position", "target")
 
@@ -55,6 +70,7 @@ class Choice:
         self.device, self.pool, self.amounts = device, pool, amounts
         if rules.since_1_38 and not (device.shareable or self.target.admin) and device.use.shared:
             return Check.IN_USE  # it was shareable when others got their shares
+
         failed = self._charge(rules) if device.consumes else None
         if failed is None and device.blocking and untolerated(device.blocking, self.target.tolerations):
             failed = Check.TAINT
@@ -65,6 +81,7 @@ class Choice:
         if failed is not None:
             self.release()
             return failed
+
         self._taken = True
         if not device.shareable:
             self._marks().append(self.target.claim)
@@ -94,13 +111,17 @@ class Choice:
         return self.device.use.admin_marks if self.target.passive else self.device.use.marks
 
     def _charge(self, rules: Rules) -> Check | None:
+        """Check the device's compatibility groups and take its counters. Return the failed check, if any."""
         if not rules.partitionable:
             return Check.COUNTERS_OFF
         if self.target.passive:
             return None
+
+        # A shared device is charged only once, for its first share.
         use = self.device.use
         if self.device.shareable and (use.attempt_shares or (use.shared if rules.fixed else use.recorded)):
             return None
+
         if self.pool.groups is not None:
             self._groups = self.pool.groups.take(self.device)
             if self._groups is None:
@@ -119,14 +140,14 @@ class Choice:
 
 @dataclass(frozen=True, slots=True)
 class Solution:
-    """What was found for one claim: the target of every request, and the devices in their order."""
+    """What the search found for one claim: the chosen target of every request, and the devices in their order."""
 
     targets: list[Target]
     choices: list[Choice]
 
 
 class _Preference:
-    """The subrequests of a request being tried one after the other."""
+    """A stack frame for a request with subrequests. ``index`` is the subrequest that is being tried."""
 
     __slots__ = ("all_exceeded", "index", "plan")
 
@@ -137,13 +158,13 @@ class _Preference:
 
 
 class _ClaimEnd:
-    """Where the search went on to the next claim."""
+    """A stack frame that marks where the search went on to the next claim."""
 
     __slots__ = ()
 
 
 class Search:
-    """One attempt on one node, optionally bounded by ``limit`` steps and by ``give_up``."""
+    """One search for devices on one node, optionally bounded by ``limit`` steps and by ``give_up``."""
 
     def __init__(
         self,
@@ -164,8 +185,9 @@ class Search:
         self._refuse_skips = rules.copy is Copy.EXPERIMENTAL and not (
             rules.node_operations and _NODE_OPERATIONS in (node.status.declared_features or ())
         )
+
         self._stack: list[Choice | _Preference | _ClaimEnd] = []
-        self._results = [0] * len(plans)
+        self._results = [0] * len(plans)  # how many devices each claim has so far
         self._go_to(0, 0)
 
     def run(self) -> list[Solution] | None:
@@ -200,6 +222,7 @@ class Search:
         self._next_question = min(self._limit, self.steps + _STEPS_BETWEEN_QUESTIONS)
 
     def _go_to(self, claim: int, request: int, target: Target | None = None, index: int = 0, start: int = 0) -> None:
+        """Set where the next step begins: at the target's device number ``index``, with candidates from ``start``."""
         self._claim = claim
         self._request = request
         self._target = target
@@ -207,13 +230,16 @@ class Search:
         self._start = start
 
     def _enter(self) -> _Outcome:
+        """Take one step forward from the current position."""
         if self._claim == len(self._plans):
             return _Outcome.DONE
+
         requests = self._plans[self._claim].requests
         if self._request == len(requests):
             self._stack.append(_ClaimEnd())
             self._go_to(self._claim + 1, 0)
             return _Outcome.CALL
+
         plan = requests[self._request]
         if self._target is None and plan.prioritized:
             self._stack.append(_Preference(plan))
@@ -229,21 +255,24 @@ class Search:
             return _Outcome.CALL
         if self._results[self._claim] + target.needed - self._index > RESULTS_LIMIT:
             return _Outcome.EXCEEDED
+
         choice = Choice(target, self._index, self._start)
         self._stack.append(choice)
         return self._advance(choice)
 
     def _advance(self, choice: Choice) -> _Outcome:
-        """Take the next device for a choice on top of the stack, which goes where there is none."""
+        """Take the next candidate for the choice on top of the stack. If there is none, pop the choice."""
         target = choice.target
         if not (self._pick_all(choice) if target.takes_all else self._pick(choice)):
             self._stack.pop()
             return _Outcome.FAILED
+
         self._results[target.claim] += 1
         self._go_to(target.claim, target.request, target, choice.index + 1, 0 if self._permute else choice.position)
         return _Outcome.CALL
 
     def _go_back(self, outcome: _Outcome) -> _Outcome:
+        """Backtrack by one frame: try its next alternative, or pop it and pass the failure on."""
         frame = self._stack[-1]
         if isinstance(frame, Choice):
             frame.release()
@@ -253,27 +282,32 @@ class Search:
         elif isinstance(frame, _Preference):
             return self._next_preference(frame, outcome)
         else:
+            # A claim's device limit does not concern the claims before it.
             outcome = _Outcome.FAILED
         self._stack.pop()
         return outcome
 
     def _next_preference(self, frame: _Preference, outcome: _Outcome) -> _Outcome:
+        """Move on to a request's next subrequest, or fail if that was the last."""
         frame.all_exceeded = frame.all_exceeded and outcome is _Outcome.EXCEEDED
         frame.index += 1
         if frame.index == len(frame.plan.targets):
             self._stack.pop()
             return _Outcome.EXCEEDED if frame.all_exceeded else _Outcome.FAILED
+
         target = frame.plan.targets[frame.index]
         self._go_to(target.claim, target.request, target)
         return _Outcome.CALL
 
     def _pick(self, choice: Choice) -> bool:
+        """Take the next candidate that passes all checks, and return whether there was one. This is the hot loop."""
         target = choice.target
         selection = target.selection
         assert selection is not None
         members = selection.members
         position = choice.position
         admin = target.admin
+
         while position < len(members) or selection.extend(target):
             member = members[position]
             position += 1
@@ -281,7 +315,8 @@ class Search:
                 continue
             device, pool, amounts = member
             use = device.use
-            # What ``blocked`` says, without a call: most devices of a search that goes back and forth end here.
+
+            # ``Wanted.blocked``, inlined to save a call: in a search that backtracks, most devices are rejected here.
             if (target.claim in use.marks if admin else use.held or use.marks) or target.claim in use.admin_marks:
                 failed = Check.IN_USE
             elif amounts is None and (amounts := selection.settle(position - 1, target)) is None:
@@ -296,11 +331,13 @@ class Search:
                     choice.position = position
                     return True
                 failed = refused
+
             if target.observer is not None:
                 target.report(device.id, failed)
         return False
 
     def _pick_all(self, choice: Choice) -> bool:
+        """Take the next device of a request for all devices, which has no alternatives. Return whether it passes."""
         target = choice.target
         device, pool, amounts = target.everything[choice.index]
         if target.blocked(device.use):
@@ -311,6 +348,7 @@ class Search:
             failed = choice.take(device, pool, amounts, self._rules)
         if failed is None:
             return True
+
         target.report(device.id, failed)
         if failed is Check.CONSTRAINT:
             raise AllocationFailed(
@@ -319,6 +357,7 @@ class Search:
         return False
 
     def _solutions(self) -> list[Solution]:
+        """Read each claim's solution off the stack of a successful search."""
         solutions = [Solution([plan.targets[0] for plan in claim.requests], []) for claim in self._plans]
         for frame in self._stack:
             if isinstance(frame, Choice):

@@ -1,4 +1,7 @@
-"""CEL selectors of classes and requests: each verdict is computed once per expression and device."""
+"""Evaluate the CEL selectors of classes and requests on devices.
+
+Each expression is compiled on first use, and its result is cached per device for the lifetime of the allocator.
+"""
 
 from __future__ import annotations
 
@@ -26,18 +29,18 @@ class SelectorFailed(AllocatorError):
     """A selector does not compile or fails on a device; the text begins with ``selector #i``."""
 
     def __init__(self, text: str, *, of_class: bool) -> None:
-        """``of_class``: the selector stands in the class, not in the request."""
+        """``of_class`` is true if the selector belongs to the class, and false if it belongs to the request."""
         super().__init__(text)
         self.of_class = of_class
 
 
 class Selector:
-    """One expression and its verdicts."""
+    """One CEL expression, with a cache of whether each device matches it."""
 
     __slots__ = ("_environment", "_hide_sharing", "_program", "expression", "verdicts")
 
     def __init__(self, expression: str, environment: Environment, *, hide_sharing: bool) -> None:
-        """``hide_sharing``: ``device.allowMultipleAllocations`` is always false, as the stable copy has it."""
+        """With ``hide_sharing``, ``device.allowMultipleAllocations`` is false, as in upstream's stable allocator."""
         self.expression = expression
         self.verdicts: dict[DeviceRecord, bool] = {}
         self._environment = environment
@@ -61,7 +64,7 @@ class Selector:
 
 
 class Chain:
-    """The selectors of a request in their order: first those of its class."""
+    """The selectors that a device must pass for a request, in order: those of the class, then those of the request."""
 
     def __init__(self, of_class: Sequence[Selector | None], of_request: Sequence[Selector | None]) -> None:
         self._steps = [(True, i, s) for i, s in enumerate(of_class)] + [(False, i, s) for i, s in enumerate(of_request)]
@@ -88,7 +91,7 @@ class Chain:
 
 
 class SelectorCache:
-    """All selectors of an allocator, by expression."""
+    """A cache of an allocator's selectors and chains, by their expressions."""
 
     def __init__(self, environment: Environment, *, hide_sharing: bool) -> None:
         self._environment = environment
@@ -101,7 +104,9 @@ class SelectorCache:
         key = (of_class, of_request)
         chain = self._chains.get(key)
         if chain is None:
-            chain = self._chains[key] = Chain([self._get(e) for e in of_class], [self._get(e) for e in of_request])
+            chain = self._chains[key] = Chain(
+                [self._get(expression) for expression in of_class], [self._get(expression) for expression in of_request]
+            )
         return chain
 
     def _get(self, expression: str | None) -> Selector | None:

@@ -1,4 +1,4 @@
-"""Taints of devices, DeviceTaintRules and tolerations (KEP-5055)."""
+"""Decide which taints a device has, from its driver or from DeviceTaintRules, and which are tolerated (KEP-5055)."""
 
 from __future__ import annotations
 
@@ -24,19 +24,21 @@ def untolerated(taints: Iterable[DeviceTaint], tolerations: Sequence[DeviceToler
 def rules_for(
     rule_set: Sequence[DeviceTaintRule], slice_: ResourceSlice, *, fixed: bool
 ) -> list[tuple[str | None, DeviceTaint]]:
-    """Return device name (None: every device) and taint of the rules that concern the slice, in the order of the rules.
+    """Return the taints that rules put on the slice's devices, in the order of the rules.
+
+    Each entry is (device name, taint), with None as the name for every device.
 
     A rule without a selector taints nothing; before 1.37.1 it tainted everything (``fixed`` False).
     """
-    found: list[tuple[str | None, DeviceTaint]] = []
+    taints: list[tuple[str | None, DeviceTaint]] = []
     for rule in rule_set:
         selector = rule.spec.device_selector
         if selector is None:
             if not fixed:
-                found.append((None, rule.spec.taint))
+                taints.append((None, rule.spec.taint))
         elif selector.driver in (None, slice_.spec.driver) and selector.pool in (None, slice_.spec.pool.name):
-            found.append((selector.device, rule.spec.taint))
-    return found
+            taints.append((selector.device, rule.spec.taint))
+    return taints
 
 
 def blocking(taints: Iterable[DeviceTaint]) -> tuple[DeviceTaint, ...]:

@@ -1,4 +1,8 @@
-"""One request, or one of its subrequests, as the search works on it."""
+"""The plans that ``prepare`` builds from claims, and that the search works on.
+
+A ``ClaimPlan`` has one ``RequestPlan`` per request. That has one ``Target``, or one per subrequest if the request has
+alternatives (``firstAvailable``).
+"""
 
 from __future__ import annotations
 
@@ -15,30 +19,36 @@ from dragoman_allocator.allocation.wanted import Wanted
 from dragoman_allocator.objects import ResourceClaim
 
 Look = Callable[[DeviceRecord], Value | None]
-"""Returns what a constraint compares of a device; may raise ``AllocationFailed``."""
+"""A function that returns a device's value for a constraint, or None if it has none. May raise ``AllocationFailed``."""
 
 
 @dataclass(slots=True, eq=False, kw_only=True)
 class Target(Wanted):
-    """How many devices are needed, and where they may come from."""
+    """A request or subrequest as the search sees it: ``Wanted``, plus the number of devices and the candidates."""
 
     needed: int = 0
+    """The number of devices to allocate."""
     everything: list[tuple[DeviceRecord, Pool, Amounts]] = field(default_factory=list)
+    """For ``allocationMode: All``, every matching device."""
     constraints: list[tuple[Constraint, Look]] = field(default_factory=list)
+    """The constraints that apply, each with the function that looks up its attribute."""
     selection: Selection | None = None
+    """For ``allocationMode: ExactCount``, the candidate devices."""
 
 
 @dataclass(slots=True)
 class RequestPlan:
-    """One request; ``targets`` are its subrequests by preference if it is ``prioritized``, else the request itself."""
+    """The plan for one request of a claim."""
 
     targets: list[Target]
+    """The subrequests in order of preference, or else only the request itself."""
     prioritized: bool
+    """Whether the request has subrequests."""
 
 
 @dataclass(slots=True)
 class ClaimPlan:
-    """One claim."""
+    """The plan for one claim."""
 
     claim: ResourceClaim
     requests: list[RequestPlan]

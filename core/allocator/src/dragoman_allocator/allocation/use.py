@@ -1,4 +1,8 @@
-"""What allocated claims hold: whole devices, shares of devices and consumed capacity."""
+"""Track who uses each device: as a whole, or as shares that consume capacity.
+
+Use by stored results (the allocations that claims already have) is counted apart from use by the running attempt,
+which the search adds and takes back as it goes.
+"""
 
 from __future__ import annotations
 
@@ -12,18 +16,14 @@ from dragoman_allocator.quantity import parse
 
 
 class Watcher(Protocol):
-    """What changes when a stored result takes or releases a device."""
+    """An object to notify when stored results begin or cease to use a device."""
 
     def settle(self, sign: int) -> None:
         """Record that the device was allocated (1) or released (-1)."""
 
 
 class DeviceUse:
-    """Who uses one device: claims stored before, and the attempt that runs.
-
-    ``held`` counts results that hold the whole device, ``recorded`` those with consumed capacity; amounts in 1n.
-    ``marks`` are the attempt's claims that took the device, ``admin_marks`` those that keep it only from themselves.
-    """
+    """The use of one device, by stored results and by the running attempt. Amounts are in units of 1n."""
 
     __slots__ = (
         "admin_marks",
@@ -39,13 +39,21 @@ class DeviceUse:
 
     def __init__(self) -> None:
         self.held = 0
+        """The number of stored results that hold the whole device."""
         self.shares: dict[str, int] = {}
+        """The number of stored results per share ID."""
         self.recorded = 0
+        """The number of stored results that record a consumed capacity."""
         self.consumed: dict[str, int] = {}
+        """What stored results consume, by capacity."""
+
         self.marks: list[int] = []
+        """The indexes of the attempt's claims that took the whole device."""
         self.admin_marks: list[int] = []
+        """The indexes of the claims that took it for admin access (1.38), which blocks only the same claim."""
         self.attempt_shares = 0
         self.attempt_consumed: dict[str, int] = {}
+
         self.watchers: list[Watcher] = []
 
     @property
@@ -69,7 +77,7 @@ class DeviceUse:
 
 
 class AllocatedState:
-    """Use of all devices by stored results, by (driver, pool, device)."""
+    """The ``DeviceUse`` of every device, kept up to date as stored results are added and removed."""
 
     def __init__(self, *, capacity: bool, full_names: bool = False) -> None:
         """``capacity``: DRAConsumableCapacity is on; without it a share holds the whole device.
@@ -100,13 +108,14 @@ class AllocatedState:
             if result.admin_access:
                 continue
             use = self.of((result.driver, result.pool, result.device))
-            before = use.allocated
+            was_allocated = use.allocated
             if self._capacity and result.share_id is not None:
                 _count_share(use, result.share_id, sign)
                 _count_capacity(use, result, sign, full_names=self._full_names)
             else:
                 use.held += sign
-            if use.allocated is not before:
+
+            if use.allocated is not was_allocated:
                 for watcher in use.watchers:
                     watcher.settle(sign)
 

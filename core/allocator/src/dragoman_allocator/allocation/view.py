@@ -1,4 +1,8 @@
-"""A node's devices, and the lazily computed candidates for each request."""
+"""Find a node's candidate devices for a request: those that match it, regardless of which other devices are chosen.
+
+A ``NodeView`` holds the node's pools. For each kind of request it caches a ``Selection``, which examines devices only
+as far as the search gets.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import Node
 
 Member = tuple[DeviceRecord, Pool, Amounts | None]
-"""A device, its pool and what the request takes of it; None if that was not looked at yet."""
+"""A candidate: a device, its pool, and what the request takes of it (None if the device is not yet examined)."""
 
 
 class NodeView:
@@ -35,12 +39,15 @@ class NodeView:
         return selection
 
     def examine(self, wanted: Wanted, device: DeviceRecord) -> Amounts | Check:
-        """Check what does not depend on other devices: selectors, the device's own scope, the capacity asked for.
+        """Run the checks that do not depend on other devices: selectors, node selection and the requested capacity.
+
+        Return what the request would take of the device, or the check that failed.
 
         Raises ``AllocationFailed``.
         """
         if device.unbindable:
             return Check.BINDING_CONDITIONS
+
         try:
             failed = wanted.chain.first_false(device)
         except SelectorFailed as problem:
@@ -49,6 +56,7 @@ class NodeView:
             raise AllocationFailed(str(problem), wanted.claim_name) from problem
         if failed is not None:
             return Check.CLASS_SELECTOR if failed[0] else Check.REQUEST_SELECTOR
+
         if device.per_device and not self._reaches(device):
             return Check.NODE
         return self._amounts(wanted, device)
@@ -82,20 +90,22 @@ class Selection:
         self._view = view
         self._scanned = 0
         self.members: list[Member | None] = []
+        """The candidates found so far. One that fails a later examination is replaced by None."""
 
     def extend(self, wanted: Wanted) -> bool:
-        """Find one more member; False at the end of the node's devices. Raises ``AllocationFailed``."""
+        """Append the next candidate, or return False if the node has no more. Raises ``AllocationFailed``."""
         candidates = self._view.candidates
         while self._scanned < len(candidates):
             device, pool = candidates[self._scanned]
             amounts = None
             if not wanted.blocked(device.use):
-                found = self._view.examine(wanted, device)
-                if isinstance(found, Check):
-                    wanted.report(device.id, found)
+                verdict = self._view.examine(wanted, device)
+                if isinstance(verdict, Check):
+                    wanted.report(device.id, verdict)
                     self._scanned += 1
                     continue
-                amounts = found
+                amounts = verdict
+
             self._scanned += 1
             self.members.append((device, pool, amounts))
             return True
@@ -106,10 +116,10 @@ class Selection:
         member = self.members[position]
         assert member is not None
         device, pool, _ = member
-        found = self._view.examine(wanted, device)
-        if isinstance(found, Check):
-            wanted.report(device.id, found)
+        verdict = self._view.examine(wanted, device)
+        if isinstance(verdict, Check):
+            wanted.report(device.id, verdict)
             self.members[position] = None
             return None
-        self.members[position] = (device, pool, found)
-        return found
+        self.members[position] = (device, pool, verdict)
+        return verdict

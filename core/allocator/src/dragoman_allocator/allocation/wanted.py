@@ -1,4 +1,7 @@
-"""What a request, or one of its subrequests, asks of each single device."""
+"""The requirements that a request or subrequest has for each single device.
+
+``view`` finds candidate devices with these. ``target`` adds what only the search needs, such as the number of devices.
+"""
 
 from __future__ import annotations
 
@@ -14,24 +17,30 @@ from dragoman_allocator.objects import DeviceClass, DeviceToleration
 
 @dataclass(slots=True, eq=False, kw_only=True)
 class Wanted:
-    """What is asked for.
-
-    ``name`` is ``request`` or ``request/subrequest``; ``of_request`` and ``label`` are the first and the last part.
-    """
+    """A request or subrequest, with what it requires of each device."""
 
     claim: int
+    """The claim's index in the attempt."""
     request: int
+    """The request's index in the claim."""
     claim_name: str
     name: str
+    """The full name: ``request`` or ``request/subrequest``."""
     of_request: str
+    """The first part of the full name: the name of the request."""
     label: str
+    """The last part of the full name, which errors use."""
     device_class: DeviceClass
     chain: Chain
+    """The selectors of the class and of the request."""
     demand: Demand
+    """The requested capacity."""
     tolerations: Sequence[DeviceToleration]
     admin: bool
     takes_all: bool
+    """Whether ``allocationMode`` is ``All``."""
     derived: dict[str, str]
+    """The CEL expressions of derived attributes, by the attribute's name."""
     observer: Observer | None
     passive: bool = False
     """Admin access as in 1.38: it takes no capacity or counters, and keeps the device from no other claim."""
@@ -43,7 +52,7 @@ class Wanted:
 
     @property
     def names(self) -> tuple[str, str]:
-        """What constraints and configuration may call it: by its own name, or by that of the whole request."""
+        """The names by which constraints and configuration can refer to it: its full name, and the request's."""
         return self.name, self.of_request
 
     @property
@@ -52,10 +61,10 @@ class Wanted:
         return self.claim_name, f"request {self.label}"
 
     def blocked(self, use: DeviceUse) -> bool:
-        """Return whether the device is somebody else's: for admin access only this claim's own devices are."""
+        """Return whether the device is already taken. For admin access, only this claim's own use counts."""
         return (self.claim in use.marks if self.admin else bool(use.held or use.marks)) or self.claim in use.admin_marks
 
     def report(self, device: DeviceId, check: Check) -> None:
-        """Tell the observer, if there is one, that the device was rejected."""
+        """Report a rejected device to the observer, if there is one."""
         if self.observer is not None:
             self.observer(self.claim, self.name, device, check)

@@ -1,4 +1,4 @@
-"""Whether the pods for which a claim is reserved still need it."""
+"""Determine whether a pod for which a claim is reserved still needs it, or has finished, gone or been replaced."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Slices by pool: the newest generation of each, over all nodes."""
+"""Group ResourceSlices by pool for counting. Only each pool's newest generation is kept, from all nodes."""
 
 from __future__ import annotations
 
@@ -41,30 +41,33 @@ class PoolSlices:
     @property
     def node_name(self) -> str | None:
         """The node, if every slice names the same one."""
-        names = {each.spec.node_name or None for each in self.slices}
+        names = {resource_slice.spec.node_name or None for resource_slice in self.slices}
         return names.pop() if len(names) == 1 else None
 
     @property
     def counter_sets(self) -> list[CounterSet]:
         """The shared counters of all slices."""
-        return [each for part in self.slices for each in part.spec.shared_counters or ()]
+        return [
+            counter_set for resource_slice in self.slices for counter_set in resource_slice.spec.shared_counters or ()
+        ]
 
     def devices(self) -> Iterator[Device | LeanDevice]:
         """Iterate over the devices of all slices, including duplicates."""
-        for part in self.slices:
-            yield from part.spec.devices or ()
+        for resource_slice in self.slices:
+            yield from resource_slice.spec.devices or ()
 
 
 def gather(slices: Iterable[AnySlice], driver: str | None, pool: str | None) -> dict[PoolKey, PoolSlices]:
-    """Group slices by pool, sorted; None (or an empty pool name) takes all drivers or pools."""
-    found: dict[PoolKey, list[AnySlice]] = {}
-    for each in slices:
-        spec = each.spec
+    """Group slices by pool, in sorted order. A ``driver`` of None selects all drivers, and no ``pool`` all pools."""
+    slices_by_pool: dict[PoolKey, list[AnySlice]] = {}
+    for resource_slice in slices:
+        spec = resource_slice.spec
         if (driver is not None and spec.driver != driver) or (pool and spec.pool.name != pool):
             continue
-        known = found.setdefault((spec.driver, spec.pool.name), [])
-        if known and spec.pool.generation > known[0].spec.pool.generation:
-            known.clear()
-        if not known or spec.pool.generation == known[0].spec.pool.generation:
-            known.append(each)
-    return {key: PoolSlices(*key, found[key]) for key in sorted(found)}
+
+        newest = slices_by_pool.setdefault((spec.driver, spec.pool.name), [])
+        if newest and spec.pool.generation > newest[0].spec.pool.generation:
+            newest.clear()
+        if not newest or spec.pool.generation == newest[0].spec.pool.generation:
+            newest.append(resource_slice)
+    return {key: PoolSlices(*key, slices_by_pool[key]) for key in sorted(slices_by_pool)}

@@ -1,4 +1,4 @@
-"""Who holds the devices of a pool."""
+"""List the claims, and the pods behind them, that hold the devices of each pool."""
 
 from __future__ import annotations
 
@@ -12,24 +12,26 @@ from dragoman_allocator.pool_status.gather import PoolKey
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Holder:
-    """One allocation result: the device, the claim (``namespace/name``), and for whom it is reserved."""
+    """A claim's hold on a device or on a share of it: one allocation result."""
 
     device: str
     claim: str
+    """The claim, as ``namespace/name``."""
     request: str
     share_id: str | None
     admin_access: bool
     consumed_capacity: Mapping[str, RawQuantity]
     reserved_for: tuple[str, ...]
+    """The consumers for which the claim is reserved, such as ``pods/web-0``."""
 
 
 def holders(claims: Iterable[ResourceClaim]) -> dict[PoolKey, list[Holder]]:
-    """Return the holders by pool, sorted by device and claim; also those of devices that are gone, and admin access."""
-    found: defaultdict[PoolKey, list[Holder]] = defaultdict(list)
+    """Return the holders by pool, sorted by device and claim. Admin access and vanished devices are included."""
+    holders_by_pool: defaultdict[PoolKey, list[Holder]] = defaultdict(list)
     for claim in claims:
         allocation = claim.status.allocation
         for result in (allocation.devices.results if allocation else None) or ():
-            found[result.driver, result.pool].append(
+            holders_by_pool[result.driver, result.pool].append(
                 Holder(
                     device=result.device,
                     claim=f"{claim.metadata.namespace}/{claim.metadata.name}",
@@ -37,9 +39,12 @@ def holders(claims: Iterable[ResourceClaim]) -> dict[PoolKey, list[Holder]]:
                     share_id=result.share_id,
                     admin_access=bool(result.admin_access),
                     consumed_capacity=result.consumed_capacity or {},
-                    reserved_for=tuple(f"{each.resource}/{each.name}" for each in claim.status.reserved_for or ()),
+                    reserved_for=tuple(
+                        f"{consumer.resource}/{consumer.name}" for consumer in claim.status.reserved_for or ()
+                    ),
                 )
             )
-    for each in found.values():
-        each.sort(key=lambda holder: (holder.device, holder.claim, holder.request))
-    return dict(found)
+
+    for pool_holders in holders_by_pool.values():
+        pool_holders.sort(key=lambda holder: (holder.device, holder.claim, holder.request))
+    return dict(holders_by_pool)

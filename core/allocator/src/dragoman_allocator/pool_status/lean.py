@@ -1,7 +1,8 @@
-"""Slices and claims with only what pool status reads: a fifth of the time and a third of the memory of whole objects.
+"""Reduced structs for slices and claims, with only the fields that pool status reads.
 
-Attributes and capacity are most of a slice and needed of few devices, so they stay JSON until they are asked for.
-The shape is that of ``resource.k8s.io/v1`` and v1beta2; of v1beta1, ``dragoman_allocator.decode`` makes whole objects.
+They take a fifth of the time and a third of the memory of the full structs in ``objects``. Attributes and capacity are
+most of a slice and are needed for few devices, so they stay JSON text until they are accessed. The shape is that of
+``resource.k8s.io/v1`` and v1beta2. For v1beta1, use ``dragoman_allocator.decode`` and the full structs.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ def _read(decoder: msgspec.json.Decoder[_Read], json: Raw, what: str) -> _Read:
     try:
         return decoder.decode(json)
     except (msgspec.MsgspecError, RecursionError, ValueError):
-        pass  # null may stand in it, and what is wrong otherwise is told
+        pass  # Take the slow path, which accepts nulls and reports errors.
     kind: Any = decoder.type
     try:
         value: _Read = read(kind, json)
@@ -47,7 +48,7 @@ def _read(decoder: msgspec.json.Decoder[_Read], json: Raw, what: str) -> _Read:
 
 
 class LeanDevice(Struct):
-    """``spec.devices[]``."""
+    """A device (``spec.devices[]``) whose attributes and capacity are decoded on each access."""
 
     name: str = ""
     attributes_json: Raw = field(name="attributes", default=_NULL)
@@ -68,7 +69,7 @@ class LeanDevice(Struct):
 
 
 class LeanSliceSpec(Struct):
-    """``spec`` of a slice."""
+    """The ``spec`` of a slice."""
 
     driver: str = ""
     pool: Pool = Pool()
@@ -79,13 +80,13 @@ class LeanSliceSpec(Struct):
 
 
 class LeanSlice(Struct):
-    """A part of a pool."""
+    """A ResourceSlice, reduced to what pool status reads."""
 
     spec: LeanSliceSpec = LeanSliceSpec()
 
 
 class LeanResult(Struct):
-    """``status.allocation.devices.results[]``."""
+    """An allocated device (``status.allocation.devices.results[]``)."""
 
     driver: str = ""
     pool: str = ""
@@ -95,13 +96,13 @@ class LeanResult(Struct):
 
 
 class LeanAllocationDevices(Struct):
-    """``status.allocation.devices``."""
+    """The allocated devices of a claim (``status.allocation.devices``)."""
 
     results: list[LeanResult] | None = None
 
 
 class LeanAllocation(Struct):
-    """``status.allocation``."""
+    """The allocation of a claim (``status.allocation``)."""
 
     devices: LeanAllocationDevices = LeanAllocationDevices()
 
@@ -113,7 +114,7 @@ class LeanClaimStatus(Struct):
 
 
 class LeanClaim(Struct):
-    """A claim."""
+    """A ResourceClaim, reduced to its allocated devices."""
 
     status: LeanClaimStatus = LeanClaimStatus()
 

@@ -1,4 +1,9 @@
-"""``partitionSummary`` (1.37): for each partition type, how many exist and how many could still be allocated."""
+"""Compute a pool's ``partitionSummary`` (1.37): per partition type, how many devices exist and can still be allocated.
+
+Partitions are devices that draw from the same shared counters, so a free one may be blocked by others that are in use.
+A string attribute names each device's type. For each type on its own, the free devices are deducted one by one from
+what the allocated devices leave of the counters, and those that fit are counted.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +19,7 @@ from dragoman_allocator.quantity import Quantity, parse
 from dragoman_allocator.quoting import quoted
 
 Costs = Sequence[CounterConsumption]
+"""What one device consumes of the pool's counters."""
 Counters = dict[tuple[str, str], Quantity]
 """What remains by counter set and counter."""
 
@@ -22,9 +28,13 @@ _UNACCOUNTED = "CounterAccountingUnavailable:"
 
 @dataclass(slots=True)
 class _Group:
+    """The devices of one partition type."""
+
     cost: list[str]
+    """What each of them consumes, in a form that can be compared."""
     total: int = 0
     free: list[Costs] = field(default_factory=list)
+    """The costs of each device that is not in use."""
 
 
 def partition_summary(
@@ -42,11 +52,13 @@ def partition_summary(
     if not pool.counter_sets:
         text = f"PartitionTypeMissing: pool {pool} declares partitionTypeAttribute but publishes no sharedCounters"
         raise NoView(text)
+
     counters = _counters(pool) if strict else None
     groups = _groups(pool, devices, in_use, counters)
     if len(groups) > MAX_ENTRIES:
         text = f"pool {pool} has {len(groups)} partition types, exceeding the maximum of {MAX_ENTRIES}"
         raise NoView(f"PartitionSummaryOverCap: {text}")
+
     baseline = _baseline(pool, in_use) if counters is None else _strict_baseline(pool, in_use, counters)
     return [
         PartitionSummary(
@@ -57,11 +69,14 @@ def partition_summary(
 
 
 def _with_attribute(pool: PoolSlices, default: str | None) -> Iterator[tuple[Device | LeanDevice, str]]:
-    declared = any(each.spec.partition_type_attribute and each.spec.devices for each in pool.slices)
-    for part in pool.slices:
-        attribute = part.spec.partition_type_attribute if declared else default
+    """Yield the devices to summarise, each with the name of the attribute that has its partition type."""
+    declared = any(
+        resource_slice.spec.partition_type_attribute and resource_slice.spec.devices for resource_slice in pool.slices
+    )
+    for resource_slice in pool.slices:
+        attribute = resource_slice.spec.partition_type_attribute if declared else default
         if attribute:
-            for device in part.spec.devices or ():
+            for device in resource_slice.spec.devices or ():
                 yield device, attribute
 
 
@@ -71,6 +86,7 @@ def _groups(
     in_use: Container[str],
     counters: Counters | None,
 ) -> dict[tuple[str, str], _Group]:
+    """Group the devices that consume counters by attribute and partition type. Raises ``NoView``."""
     groups: dict[tuple[str, str], _Group] = {}
     for device, attribute in devices:
         if not device.consumes_counters:
@@ -78,6 +94,7 @@ def _groups(
         type_ = _type(pool, device, attribute)
         if counters is not None and (fault := _cost_fault(pool, device.consumes_counters, counters)):
             raise NoView(f"{_UNACCOUNTED} device {quoted(device.name)} in pool {pool}: {fault}")
+
         cost = _cost(device.consumes_counters)
         group = groups.setdefault((attribute, type_), _Group(cost))
         if group.cost != cost:
@@ -91,28 +108,29 @@ def _groups(
 
 def _type(pool: PoolSlices, device: Device | LeanDevice, attribute: str) -> str:
     attributes = device.attributes or {}
-    found = attributes.get(attribute) or attributes.get(attribute.removeprefix(f"{pool.driver}/"))
-    if found is None or found.string is None:
+    value = attributes.get(attribute) or attributes.get(attribute.removeprefix(f"{pool.driver}/"))
+    if value is None or value.string is None:
         name = quoted(device.name)
         text = f"device {name} in pool {pool} does not carry partition type attribute {quoted(attribute)}"
         raise NoView(f"PartitionTypeMissing: {text}")
-    return found.string
+    return value.string
 
 
 def _cost(costs: Costs) -> list[str]:
     # Compared as text, as upstream does: 1Gi is 1024Mi, but not 1073741824.
     return sorted(
-        f"{each.counter_set}/{name}={parse(counter.value).text}"
-        for each in costs
-        for name, counter in (each.counters or {}).items()
+        f"{consumption.counter_set}/{name}={parse(counter.value).text}"
+        for consumption in costs
+        for name, counter in (consumption.counters or {}).items()
     )
 
 
 def _baseline(pool: PoolSlices, in_use: Container[str]) -> Counters:
+    """Return what the devices in use leave of the pool's counters."""
     remaining = {
-        (counters.name, name): parse(counter.value)
-        for counters in pool.counter_sets
-        for name, counter in (counters.counters or {}).items()
+        (counter_set.name, name): parse(counter.value)
+        for counter_set in pool.counter_sets
+        for name, counter in (counter_set.counters or {}).items()
     }
     for device in pool.devices():
         if device.consumes_counters and device.name in in_use:
@@ -122,17 +140,18 @@ def _baseline(pool: PoolSlices, in_use: Container[str]) -> Counters:
 
 def _counters(pool: PoolSlices) -> Counters:
     """Return the pool's counters; of two sets with one name, the last counts."""
-    sets = {each.name: each.counters or {} for each in pool.counter_sets}
+    sets = {counter_set.name: counter_set.counters or {} for counter_set in pool.counter_sets}
     return {(name, key): parse(counter.value) for name, counters in sets.items() for key, counter in counters.items()}
 
 
 def _cost_fault(pool: PoolSlices, costs: Costs, counters: Counters) -> str | None:
-    for each in costs:
-        where = f"set {quoted(each.counter_set)}"
-        if all(known.name != each.counter_set for known in pool.counter_sets):
+    """Return an error message if the costs name an unknown counter or a negative amount."""
+    for consumption in costs:
+        where = f"set {quoted(consumption.counter_set)}"
+        if all(known.name != consumption.counter_set for known in pool.counter_sets):
             return f"counter {where} not found"
-        for name, counter in (each.counters or {}).items():
-            if (each.counter_set, name) not in counters:
+        for name, counter in (consumption.counters or {}).items():
+            if (consumption.counter_set, name) not in counters:
                 return f"counter {quoted(name)} in {where} not found"
             if (amount := parse(counter.value)).sign < 0:
                 return f"counter {quoted(name)} in {where}: capacity value is negative: request {amount}"
@@ -140,6 +159,7 @@ def _cost_fault(pool: PoolSlices, costs: Costs, counters: Counters) -> str | Non
 
 
 def _strict_baseline(pool: PoolSlices, in_use: Collection[str], counters: Counters) -> Counters:
+    """Return ``_baseline`` as 1.38 computes it. Raises ``NoView`` if the cost of a device in use is not known."""
     remaining = dict(counters)
     costs = {device.name: device.consumes_counters or () for device in pool.devices()}
     for name in sorted(in_use):
@@ -153,6 +173,7 @@ def _strict_baseline(pool: PoolSlices, in_use: Collection[str], counters: Counte
 
 
 def _allocatable(free: Sequence[Costs], remaining: Counters) -> int:
+    """Count how many of the free devices fit together, taken in order. This uses up ``remaining``."""
     count = 0
     for costs in free:
         amounts = _amounts(costs)
@@ -164,9 +185,9 @@ def _allocatable(free: Sequence[Costs], remaining: Counters) -> int:
 
 def _amounts(costs: Costs) -> list[tuple[tuple[str, str], Quantity]]:
     return [
-        ((each.counter_set, name), parse(counter.value))
-        for each in costs
-        for name, counter in (each.counters or {}).items()
+        ((consumption.counter_set, name), parse(counter.value))
+        for consumption in costs
+        for name, counter in (consumption.counters or {}).items()
     ]
 
 

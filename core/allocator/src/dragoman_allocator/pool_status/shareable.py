@@ -1,4 +1,4 @@
-"""``shareableSummary`` (1.37): capacity of the devices that several claims may share."""
+"""Compute a pool's ``shareableSummary`` (1.37): the total, consumed and available capacity of its shared devices."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ def shareable_summary(pool: PoolSlices, used: PoolUsage, *, either_spelling: boo
     devices = [device for device in pool.devices() if device.allow_multiple_allocations]
     if not devices:
         return None
+
     totals: defaultdict[str, list[RawQuantity]] = defaultdict(list)
     for device in devices:
         for name, capacity in (device.capacity or {}).items():
@@ -33,6 +34,7 @@ def shareable_summary(pool: PoolSlices, used: PoolUsage, *, either_spelling: boo
     if len(totals) > MAX_ENTRIES:
         text = f"pool {pool} has {len(totals)} shareable capacity keys, exceeding the maximum of {MAX_ENTRIES}"
         raise NoView(f"ShareableSummaryOverCap: {text}")
+
     partial = sum(device.name in used.devices for device in devices)
     consumed = {
         name: look_up(used.consumed, name, pool.driver) if either_spelling else used.consumed.get(name)
@@ -46,12 +48,12 @@ def shareable_summary(pool: PoolSlices, used: PoolUsage, *, either_spelling: boo
 
 
 def _capacity(name: str, total: Iterable[RawQuantity], consumed: Iterable[RawQuantity]) -> ShareableCapacity:
-    whole, gone = _sum(total), _sum(consumed)
-    available = whole - gone
-    left = available.text if available > parse(_ZERO) else _ZERO
-    return ShareableCapacity(name=name, total=whole.text, consumed=gone.text, available=left)
+    total_sum, consumed_sum = _sum(total), _sum(consumed)
+    available = total_sum - consumed_sum
+    available_text = available.text if available > parse(_ZERO) else _ZERO
+    return ShareableCapacity(name=name, total=total_sum.text, consumed=consumed_sum.text, available=available_text)
 
 
 def _sum(amounts: Iterable[RawQuantity]) -> Quantity:
-    # From zero on, so that one amount alone too prints canonically and brings its own format.
+    # Start from zero, so that even a single amount prints canonically and brings its own format.
     return sum(map(parse, amounts), parse(_ZERO))

@@ -1,4 +1,8 @@
-"""The status of pools, and the answer to a request for it."""
+"""Count the devices of pools, and answer a ResourcePoolStatusRequest as kube-controller-manager does.
+
+``describe`` computes one ``PoolStatus`` per pool. ``pool_status`` wraps these in a request's status, and decides what
+happens while a pool is incomplete. A pool's *views* are its partition summary and its shareable summary.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,7 @@ from dragoman_allocator.pool_status.views import NoView
 
 DEFAULT_LIMIT: Final = 100
 MAX_ERROR: Final = 256
-"""Bytes of ``validationError``."""
+"""The maximum length of ``validationError``, in bytes."""
 
 _WAITING: Final = "WaitingForPools"
 _WAIT: Final = timedelta(seconds=15)
@@ -31,7 +35,7 @@ _Views = tuple[list[PartitionSummary] | None, ShareableSummary | None, str | Non
 
 
 class PoolIncomplete(AllocatorError):
-    """Slices of a pool are missing, so that the controller writes nothing and tries again.
+    """Slices of a pool are missing, so the controller would write nothing and try again.
 
     ``status`` is what it would have written, with the pool marked.
     """
@@ -43,12 +47,14 @@ class PoolIncomplete(AllocatorError):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Selection:
-    """Which pools: None takes all. ``limit`` is how many are described, of those sorted by driver and name."""
+    """The pools to describe. A field that is None does not restrict them."""
 
     driver: str | None = None
     pool_name: str | None = None
     limit: int | None = None
+    """How many pools are described, in the order of driver and name."""
     default_partition_type_attribute: str | None = None
+    """The attribute that names partition types, for pools whose slices declare none."""
 
 
 def describe(
@@ -62,10 +68,11 @@ def describe(
 
     Raises ``InvalidInput`` for a quantity that cannot be read.
     """
-    found = gather(slices, selection.driver, selection.pool_name)
-    listed = list(found.values())[: selection.limit]
+    selected = gather(slices, selection.driver, selection.pool_name)
+    listed = list(selected.values())[: selection.limit]
     used = usage(claims, {(pool.driver, pool.name) for pool in listed})
     selectors = effective_selectors(rules) if features.on("DRADeviceTaintRules") else []
+
     statuses = []
     for pool in listed:
         held = used[pool.driver, pool.name]
@@ -76,7 +83,7 @@ def describe(
             statuses.append(_counted(pool, *_taken(pool, held, selectors, features), views))
         else:
             statuses.append(_counted(pool, held.results, 0, (None, None, None)))
-    return len(found), statuses
+    return len(selected), statuses
 
 
 def pool_status(
@@ -96,6 +103,7 @@ def pool_status(
     spec = request.spec
     if spec.limit is not None and spec.limit < 0:
         raise InvalidInput(f"spec.limit of request {request.metadata.name} is {spec.limit}: it must be 1 to 1000")
+
     selection = Selection(
         driver=spec.driver,
         pool_name=spec.pool_name,
@@ -107,6 +115,7 @@ def pool_status(
     incomplete = next((pool for pool in pools if pool.total_devices is None), None)
     if incomplete is None:
         return status
+
     if features.since("1.38"):
         since = None if request.status is None else waiting_since(request.status)
         if since is None:
@@ -117,8 +126,8 @@ def pool_status(
 
 
 def waiting_since(status: PoolStatusRequestStatus) -> str | None:
-    """Return since when the request waits for pools ("" if it does not say), or None if it has its answer."""
-    conditions = {each.type: each for each in reversed(status.conditions or ())}
+    """Return the time since which the request has waited for pools ("" if unknown), or None if it is not waiting."""
+    conditions = {condition.type: condition for condition in reversed(status.conditions or ())}
     waiting = conditions.get(_WAITING)
     if waiting is None or waiting.status != "True" or conditions.keys() & {"Complete", "Failed"}:
         return None
@@ -169,7 +178,7 @@ def _taken(
 
 
 def _counted(pool: PoolSlices, allocated: int, unavailable: int, views: _Views) -> PoolStatus:
-    total = sum(len(each.spec.devices or ()) for each in pool.slices)
+    total = sum(len(resource_slice.spec.devices or ()) for resource_slice in pool.slices)
     partitions, shareable, error = views
     return PoolStatus(
         driver=pool.driver,
@@ -195,11 +204,13 @@ def _views(pool: PoolSlices, used: PoolUsage, default: str | None, features: Fea
         partitions = partition_summary(pool, used.devices, default, strict=features.since("1.38")) or None
     except (NoView, InvalidInput) as fault:
         errors.append(str(fault))
+
     try:
         shareable = shareable_summary(pool, used, either_spelling=features.since("1.38"))
     except (NoView, InvalidInput) as fault:
         errors.append(str(fault))
-    # An error of either view clears the partitions; shareable capacity stands beside an error of the partitions.
+
+    # An error of either summary clears the partitions. The shareable summary survives an error of the partitions.
     return (None, shareable, errors[0]) if errors else (partitions, shareable, None)
 
 

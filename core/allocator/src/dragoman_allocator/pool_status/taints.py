@@ -1,4 +1,4 @@
-"""Which devices are unavailable: a taint NoSchedule or NoExecute of the driver or of an administrator's rule."""
+"""Find a pool's unavailable devices: those with a NoSchedule or NoExecute taint, from the driver or from a rule."""
 
 from __future__ import annotations
 
@@ -22,15 +22,19 @@ def effective_selectors(rules: Iterable[DeviceTaintRule]) -> list[TaintSelector]
 
 
 def count_unavailable(pool: PoolSlices, selectors: Sequence[TaintSelector]) -> int:
-    """Count the devices of a pool with such a taint; an allocated device counts too."""
+    """Count the devices of a pool that have a blocking taint, including allocated ones."""
     return len(unavailable_names(pool, selectors))
 
 
 def unavailable_names(pool: PoolSlices, selectors: Sequence[TaintSelector]) -> list[str]:
     """Return the names of the devices that ``count_unavailable`` counts."""
-    here = [each for each in selectors if each.driver in (None, pool.driver) and each.pool in (None, pool.name)]
-    names = {each.device for each in here}
-    if None in names:
+    pool_selectors = [
+        selector
+        for selector in selectors
+        if selector.driver in (None, pool.driver) and selector.pool in (None, pool.name)
+    ]
+    names = {selector.device for selector in pool_selectors}
+    if None in names:  # a selector without a device name taints the whole pool
         return [device.name for device in pool.devices()]
     return [device.name for device in pool.devices() if (device.taints and _tainted(device)) or device.name in names]
 

@@ -1,4 +1,4 @@
-"""What claims hold of the pools that are asked for."""
+"""Add up, per pool, which devices and how much capacity the allocated claims use."""
 
 from __future__ import annotations
 
@@ -13,21 +13,21 @@ from dragoman_allocator.pool_status.lean import AnyClaim
 
 @dataclass(slots=True)
 class PoolUsage:
-    """``devices``: names with a result that is not admin access, also of devices that are gone.
-
-    ``results``: all results. ``consumed``: by capacity name as published, the amounts of all shares.
-    """
+    """What claims use of one pool."""
 
     devices: set[str] = field(default_factory=set)
+    """The names of the devices that are allocated other than for admin access, even if they are no longer published."""
     results: int = 0
+    """The number of allocation results, including admin access."""
     consumed: defaultdict[str, list[RawQuantity]] = field(default_factory=lambda: defaultdict(list))
+    """The amounts of all shares, by the capacity's name as published."""
 
 
 def usage(
     claims: Iterable[AnyClaim], pools: Container[PoolKey], *, without: Container[tuple[PoolKey, str]] = ()
 ) -> defaultdict[PoolKey, PoolUsage]:
-    """Return the usage of these pools by claims of all namespaces, ``without`` that of some devices."""
-    found: defaultdict[PoolKey, PoolUsage] = defaultdict(PoolUsage)
+    """Return the usage of these pools by claims of all namespaces. The devices in ``without`` are left out."""
+    usage_by_pool: defaultdict[PoolKey, PoolUsage] = defaultdict(PoolUsage)
     for claim in claims:
         allocation = claim.status.allocation
         if allocation is None:
@@ -36,11 +36,12 @@ def usage(
             key = (result.driver, result.pool)
             if key not in pools or (key, result.device) in without:
                 continue
-            used = found[key]
+
+            used = usage_by_pool[key]
             used.results += 1
             if result.admin_access:
                 continue
             used.devices.add(result.device)
             for name, amount in (result.consumed_capacity or {}).items():
                 used.consumed[name].append(amount)
-    return found
+    return usage_by_pool

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 MAX_ENTRIES: Final = 32
-"""Entries of ``partitionSummary`` and of ``shareableSummary.capacity``."""
+"""The maximum number of entries in ``partitionSummary`` and in ``shareableSummary.capacity``."""
 
 
 class NoView(Exception):

@@ -1,4 +1,8 @@
-"""Why claims do not fit: failed checks per device, unusable pools, conflicting requests, and remedies."""
+"""Explain why claims do not fit on a node: failed checks per device, unusable pools, conflicts and remedies.
+
+The scheduler only says that claims cannot be allocated. ``Explainer`` runs the same search and, if it fails, looks
+further. It returns ``NodeReasons``, which ``summary`` and ``gist`` put into a sentence, and ``to_json`` into JSON.
+"""
 
 from dragoman_allocator.reasons.data import to_json
 from dragoman_allocator.reasons.explainer import Explainer

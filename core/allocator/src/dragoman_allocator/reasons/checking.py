@@ -1,4 +1,8 @@
-"""Every check that one device fails for one request, in words and as data."""
+"""List every check that one device fails for one request, each as a ``Finding`` with a sentence and data.
+
+The search in ``allocation`` stops at a device's first failed check. This module repeats those checks without stopping,
+and adds the details: which selector is false, who holds the device, which counter is short.
+"""
 
 from __future__ import annotations
 
@@ -27,11 +31,11 @@ from dragoman_allocator.reasons.model import Finding
 UNWANTED: Final = frozenset(
     {Check.BINDING_CONDITIONS, Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR, Check.NODE, Check.CAPACITY_UNFIT}
 )
-"""Checks that fail for devices which the request does not ask for, whatever is free."""
+"""The checks that a device fails because the request does not ask for it, no matter what is free."""
 
 _NODE_OPERATIONS: Final = "DRAOptionalNodeOperations"
 _ORDER: Final = {check: rank for rank, check in enumerate(Check)}
-# Requests for all devices look for what matches before they look at who uses it, and at what is left of it last.
+# A request for all devices checks whether a device matches before whether it is in use, and its free capacity last.
 _ORDER_OF_ALL: Final = _ORDER | {Check.IN_USE: _ORDER[Check.CAPACITY_UNFIT] + 0.5, Check.CAPACITY_USED: len(_ORDER)}
 
 
@@ -59,17 +63,21 @@ class Checking:
         try:
             passes = isinstance(self._view.examine(self._target, device), Amounts)
         except AllocationFailed:
+            # The scheduler skips a device in use before it examines it, unless the request is for all devices.
             if held and not self._takes_all:
                 return tuple(held)
             raise
+
         held = held or self._shared(device)
-        found = [*held, *self._taints(device), *self._counters(device, pool), *self._capacity(device, request)]
+        findings = [*held, *self._taints(device), *self._counters(device, pool), *self._capacity(device, request)]
         if device.skips and self._refuse_skips:
-            found.append(
+            findings.append(
                 Finding(check=Check.NODE_OPERATIONS, text="skips node operations, which the node does not support")
             )
-        found += self._needs(device, found) if passes else [*self._selectors(device, request), *self._scope(device)]
-        return tuple(sorted(found, key=lambda each: self._order[each.check]))
+        findings += (
+            self._needs(device, findings) if passes else [*self._selectors(device, request), *self._scope(device)]
+        )
+        return tuple(sorted(findings, key=lambda finding: self._order[finding.check]))
 
     def _needs(self, device: DeviceRecord, found: Iterable[Finding]) -> list[Finding]:
         try:
@@ -86,6 +94,7 @@ class Checking:
         return [Finding(check=Check.IN_USE, text=f"held by {_named(held)}", data=_holders(held))]
 
     def _shared(self, device: DeviceRecord) -> list[Finding]:
+        """Report a device that is no longer shareable but still has shares, which blocks it from 1.38 on."""
         if not self._facts.rules.since_1_38 or device.shareable or self._target.admin or not device.use.shared:
             return []
         held = self._facts.holders(device.id)
@@ -111,6 +120,7 @@ class Checking:
             )
 
     def _false(self, device: DeviceRecord, selectors: Sequence[DeviceSelector] | None) -> Iterator[tuple[int, str]]:
+        """Yield the index and expression of each selector that rejects the device."""
         for index, selector in enumerate(selectors or ()):
             expression = selector.cel.expression if selector.cel is not None else ""
             try:
@@ -124,22 +134,24 @@ class Checking:
             if device.per_device and not device_reaches(device, self._view.node):
                 yield Finding(check=Check.NODE, text="is for other nodes")
         except InvalidInput:
-            return  # as in _false
+            return  # the scheduler does not get here: an earlier check fails
 
     def _capacity(self, device: DeviceRecord, request: Request) -> Iterator[Finding]:
         try:
             amounts = self._target.demand.on(device)
         except InvalidInput:
-            return  # as in _false
+            return  # the scheduler does not get here: an earlier check fails
         if amounts is None:
             yield self._unfit(device, request)
         elif not amounts.fit(device.use):
             yield from self._used(device, amounts)
 
     def _used(self, device: DeviceRecord, amounts: Amounts) -> Iterator[Finding]:
+        """Report each capacity of which the device has too little, in total or still free."""
         held = self._facts.holders(device.id)
         # Before 1.37, a request for all devices left out those whose capacity others use.
         check = Check.CAPACITY_UNFIT if self._takes_all and not self._facts.rules.fixed else Check.CAPACITY_USED
+
         for (key, taken), (name, asked) in zip(amounts.taken, amounts.recorded.items(), strict=True):
             total = parse((device.spec.capacity or {})[name].value)
             free = total - parse(f"{device.use.consumed.get(key, 0)}n")
@@ -163,6 +175,8 @@ class Checking:
             return
         if self._target.passive or (device.shareable and (use.shared if rules.fixed else use.recorded)):
             return
+
+        # Take the device on trial, and return it at once.
         if pool.groups is not None:
             saved = pool.groups.take(device)
             if saved is None:
@@ -176,22 +190,25 @@ class Checking:
                 pool.counters.give(device)
 
     def _short(self, device: DeviceRecord, pool: Pool) -> Iterator[Finding]:
+        """Report each counter of the pool that would fall below zero with this device."""
         assert pool.counters is not None
         users = [other.id for other in pool.counters.charges if other.use.allocated]
         held = [holder for user in users for holder in self._facts.holders(user)]
-        for short in self._facts.shortages(device, pool.counters):
-            text = f"counter {short.counter} of {short.counter_set}: {short.needed} needed"
+
+        for shortage in self._facts.shortages(device, pool.counters):
+            text = f"counter {shortage.counter} of {shortage.counter_set}: {shortage.needed} needed"
             data = {
-                "counterSet": short.counter_set,
-                "counter": short.counter,
-                "needed": short.needed,
-                "left": short.left,
-                "total": short.total,
+                "counterSet": shortage.counter_set,
+                "counter": shortage.counter,
+                "needed": shortage.needed,
+                "left": shortage.left,
+                "total": shortage.total,
             }
-            if short.for_ever:
-                yield Finding(check=Check.COUNTERS, text=f"{text}, the pool has {short.total}", data=data)
+            if shortage.for_ever:
+                yield Finding(check=Check.COUNTERS, text=f"{text}, the pool has {shortage.total}", data=data)
                 continue
-            text += f", {short.left} left"
+
+            text += f", {shortage.left} left"
             yield Finding(
                 check=Check.COUNTERS,
                 text=f"{text}, devices in use by {_named(held)}" if held else text,
@@ -210,6 +227,7 @@ class Checking:
             )
 
     def _constraints(self, device: DeviceRecord) -> Iterator[Finding]:
+        """Report each attribute that a constraint compares and for which the device has no usable value."""
         lacking: dict[str, None] = {}
         for constraint, look in self._target.constraints:
             value = look(device)
@@ -217,6 +235,7 @@ class Checking:
                 constraint.pop()
             else:
                 lacking[constraint.attribute] = None
+
         for attribute in lacking:
             yield Finding(
                 check=Check.CONSTRAINT,
@@ -225,11 +244,13 @@ class Checking:
             )
 
     def _unfit(self, device: DeviceRecord, request: Request) -> Finding:
+        """Say why the device cannot serve the requested capacity even if it is unused."""
         asked = (request.capacity.requests if request.capacity is not None else None) or {}
         published = device.spec.capacity or {}
         missing = [name for name in asked if name not in published]
         if self._facts.rules.since_1_38:
             missing = [name for name in missing if look_up(published, name, device.id[0]) is None]
+
         if missing:
             text = f"has no capacity {', '.join(missing)}"
             return Finding(check=Check.CAPACITY_UNFIT, text=text, data={"missing": missing})
@@ -241,7 +262,7 @@ class Checking:
 def _named(held: Sequence[Holder]) -> str:
     if not held:
         return "a claim that is gone"
-    names = list(dict.fromkeys(_holder(each) for each in held))
+    names = list(dict.fromkeys(_holder(holder) for holder in held))
     return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")
 
 
@@ -251,5 +272,7 @@ def _holder(held: Holder) -> str:
 
 
 def _holders(held: Sequence[Holder]) -> JsonObject:
-    entries = [{"claim": each.claim, "request": each.request, "reservedFor": list(each.reserved_for)} for each in held]
+    entries = [
+        {"claim": holder.claim, "request": holder.request, "reservedFor": list(holder.reserved_for)} for holder in held
+    ]
     return {"holders": entries} if entries else {}

@@ -1,4 +1,8 @@
-"""Find a minimal set of requests and constraints that does not fit, by removing them one at a time."""
+"""Find and describe a minimal set of requests and constraints that cannot be satisfied together.
+
+``Core`` starts with everything that the claims ask for. It drops one part at a time, as long as a trial allocation of
+the rest still fails. ``describe`` turns what remains into a ``Conflict``.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ from dragoman_allocator.reasons.trials import Part, Trials, Verdict, reduced
 from dragoman_allocator.reasons.values import Values
 
 Refusals = Mapping[tuple[str, str], Mapping[DeviceId, Counter[Check]]]
-"""By claim and request: what a search turned devices down for, and how often."""
+"""For each claim and request: the checks for which a search rejected each device, and how often."""
 
 
 class Core:
@@ -25,70 +29,88 @@ class Core:
         self._trials = trials
         self.claims = claims
         self.minimal = True
-        self.requests = [(n, index) for n, claim in enumerate(claims) for index in range(len(_requests(claim)))]
-        self.constraints = [(n, index) for n, claim in enumerate(claims) for index in range(len(_constraints(claim)))]
+        self.requests = [
+            (claim_index, index) for claim_index, claim in enumerate(claims) for index in range(len(_requests(claim)))
+        ]
+        self.constraints = [
+            (claim_index, index)
+            for claim_index, claim in enumerate(claims)
+            for index in range(len(_constraints(claim)))
+        ]
 
     def shrink(self) -> None:
         """Remove what the conflict does not need. Try each request alone first, then remove parts one at a time."""
-        # A capacity may only count the devices of other requests, whose own shortfall then says more.
+        # Requests for capacity go last: a capacity may only count the devices of other requests, whose own shortfall
+        # then says more.
         for part in sorted(self.requests, key=self._asks_for_capacity):
             if self._misfits([part], []):
                 self.requests, self.constraints, self.minimal = [part], [], True
                 return
+
         for part in list(self.constraints):
-            rest = [each for each in self.constraints if each != part]
+            rest = [other for other in self.constraints if other != part]
             if self._misfits(self.requests, rest):
                 self.constraints = rest
+
         for part in list(self.requests):
-            rest = [each for each in self.requests if each != part]
+            rest = [other for other in self.requests if other != part]
             if rest and self._misfits(rest, self.constraints):
                 self.requests = rest
+
+        # Drop the constraints that apply to none of the remaining requests.
         names = {(n, request.name) for n, index in self.requests for request in [_requests(self.claims[n])[index]]}
         self.constraints = [part for part in self.constraints if self._binds(part, names)]
 
     def kept(self) -> list[ResourceClaim]:
-        """Return the claims with what is left."""
+        """Return the claims with only the remaining requests and constraints."""
         return reduced(self.claims, self.requests, self.constraints)
 
     def administers(self) -> bool:
-        """Return whether what is left asks for administrator's access."""
-        asked = (_requests(self.claims[n])[index].exactly for n, index in self.requests)
-        return any(request is not None and request.admin_access for request in asked)
+        """Return whether a remaining request asks for admin access."""
+        requests = (_requests(self.claims[claim_index])[index].exactly for claim_index, index in self.requests)
+        return any(request is not None and request.admin_access for request in requests)
 
     def _asks_for_capacity(self, part: Part) -> bool:
-        number, index = part
-        exactly = _requests(self.claims[number])[index].exactly
+        claim_index, index = part
+        exactly = _requests(self.claims[claim_index])[index].exactly
         return exactly is not None and exactly.capacity is not None
 
     def _binds(self, part: Part, names: set[tuple[int, str]]) -> bool:
-        number, index = part
-        named = _constraints(self.claims[number])[index].requests
-        if not named:
-            return any(n == number for n, _ in names)
-        return any((number, each.partition("/")[0]) in names for each in named)
+        """Return whether a constraint applies to one of the requests in ``names``: (claim index, request name)."""
+        claim_index, index = part
+        constrained = _constraints(self.claims[claim_index])[index].requests
+        if not constrained:
+            return any(other_index == claim_index for other_index, _ in names)
+        return any((claim_index, name.partition("/")[0]) in names for name in constrained)
 
     def _misfits(self, requests: Sequence[Part], constraints: Sequence[Part]) -> bool:
+        """Return whether these parts certainly do not fit. An undecided trial clears ``minimal``."""
         verdict = self._trials.verdict(reduced(self.claims, requests, constraints))
         self.minimal = self.minimal and verdict is not Verdict.UNKNOWN
         return verdict is Verdict.MISFITS
 
 
 def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals, values: Values) -> Conflict:
-    """Describe the remaining conflict."""
+    """Return the conflict that remains in ``core``, with the sentence that suits its cause."""
     names = [
-        RequestName(claim=claim_name(core.claims[n]), request=_requests(core.claims[n])[index].name)
-        for n, index in core.requests
+        RequestName(claim=claim_name(core.claims[claim_index]), request=_requests(core.claims[claim_index])[index].name)
+        for claim_index, index in core.requests
     ]
-    reasons = [each for each in surveyed if RequestName(claim=each.claim, request=_parent(each.request)) in names]
-    constraints = [_constraint(core.claims[n], index, reasons, values) for n, index in core.constraints]
+    reasons = [
+        request for request in surveyed if RequestName(claim=request.claim, request=_parent(request.request)) in names
+    ]
+    constraints = [
+        _constraint(core.claims[claim_index], index, reasons, values) for claim_index, index in core.constraints
+    ]
+
     shortfalls: tuple[RequestReasons, ...] = ()
     if constraints:
         text = words.unsatisfied(names, constraints)
-    elif len(names) == 1 and all(each.missing or each.error for each in reasons):
+    elif len(names) == 1 and all(request.missing or request.error for request in reasons):
         shortfalls = tuple(reasons)
         text = "; ".join(map(words.shortfall, shortfalls))
     else:
-        # A device that is shared, or looked at by an administrator, may serve several requests.
+        # A device that is shared, or taken for admin access, may serve several requests.
         alone = not core.administers() and not any(map(values.shareable, reasons))
         text = _cause(names, reasons, _refused(reasons, refusals), alone=alone)
     return Conflict(
@@ -99,11 +121,12 @@ def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals,
 def _cause(
     names: Sequence[RequestName], reasons: Sequence[RequestReasons], refused: Mapping[Check, int], *, alone: bool
 ) -> str:
-    """Say why requests do not fit together; ``alone``: each device is for one of them only."""
+    """Say why requests do not fit together. ``alone`` means that each device can serve only one of them."""
     least = _least(reasons)
-    if least > RESULTS_LIMIT and len({each.claim for each in names}) == 1:
+    if least > RESULTS_LIMIT and len({name.claim for name in names}) == 1:
         return words.over_limit(names, least)
-    fitting = {each.device for request in reasons for each in request.devices if not each.findings}
+
+    fitting = {device.device for request in reasons for device in request.devices if not device.findings}
     wanted = sum(request.wanted or 0 for request in reasons)
     if alone and len(reasons) == len(names) and all(request.wanted for request in reasons) and wanted > len(fitting):
         return words.scarce(names, wanted, fitting)
@@ -111,39 +134,42 @@ def _cause(
 
 
 def _least(reasons: Iterable[RequestReasons]) -> int:
-    """Return how many devices the requests take with the smallest of the subrequests that they could have alone."""
+    """Return the fewest devices that the requests need, each with its smallest subrequest that fits on its own."""
     least: dict[tuple[str, str], int] = {}
-    for each in reasons:
-        if not each.missing and each.error is None:
-            number = each.fits if each.wanted is None else each.wanted
-            key = each.claim, _parent(each.request)
-            least[key] = min(least.get(key, number), number)
+    for request in reasons:
+        if not request.missing and request.error is None:
+            count = request.fits if request.wanted is None else request.wanted
+            key = request.claim, _parent(request.request)
+            least[key] = min(least.get(key, count), count)
     return sum(least.values())
 
 
 def _refused(reasons: Iterable[RequestReasons], refusals: Refusals) -> Counter[Check]:
-    """Count devices that fit alone by what they were turned down for."""
-    found: Counter[Check] = Counter()
+    """Count the devices that fit on their own, by the checks for which the search rejected them."""
+    counts: Counter[Check] = Counter()
     for request in reasons:
         by_device = refusals.get((request.claim, request.request), {})
-        for each in request.devices:
-            if not each.findings:
-                found.update(set(by_device.get(each.device, ())))
-    if len(found) > 1:
-        del found[Check.IN_USE]  # by one of these requests, which explains nothing
-    return found
+        for device in request.devices:
+            if not device.findings:
+                counts.update(set(by_device.get(device.device, ())))
+
+    if len(counts) > 1:
+        del counts[Check.IN_USE]  # in use by one of these same requests, which explains nothing
+    return counts
 
 
 def _constraint(claim: ResourceClaim, index: int, reasons: Iterable[RequestReasons], values: Values) -> ConstraintName:
     spec = _constraints(claim)[index]
     kind = "matchAttribute" if spec.match_attribute is not None else "distinctAttribute"
     attribute = spec.match_attribute if spec.match_attribute is not None else spec.distinct_attribute or ""
-    found = {
-        each.request: values.of(claim, each, attribute)
-        for each in reasons
-        if each.claim == claim_name(claim) and _applies(spec, each.request)
+    values_by_request = {
+        request.request: values.of(claim, request, attribute)
+        for request in reasons
+        if request.claim == claim_name(claim) and _applies(spec, request.request)
     }
-    return ConstraintName(claim=claim_name(claim), index=index, kind=kind, attribute=attribute, values=found)
+    return ConstraintName(
+        claim=claim_name(claim), index=index, kind=kind, attribute=attribute, values=values_by_request
+    )
 
 
 def _applies(spec: DeviceConstraint, request: str) -> bool:

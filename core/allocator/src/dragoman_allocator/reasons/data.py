@@ -1,4 +1,4 @@
-"""Reasons as plain JSON."""
+"""Convert an explanation (``NodeReasons``) to plain JSON values, for programs that read it."""
 
 from __future__ import annotations
 
@@ -9,18 +9,18 @@ from dragoman_allocator.reasons.model import Conflict, DeviceReasons, NodeReason
 
 
 def to_json(reasons: NodeReasons) -> JsonObject:
-    """Return everything but results; members that would be empty are left out."""
+    """Return the reasons as JSON, without the allocation results. Empty top-level fields are left out."""
     members = {
         "text": words.summary(reasons),
         "error": reasons.error,
         "undecided": reasons.undecided,
-        "requests": [_request(each) for each in reasons.requests],
+        "requests": [_request(request) for request in reasons.requests],
         "pools": [
-            {"driver": each.driver, "pool": each.pool, "fault": each.fault.value, "text": each.text}
-            for each in reasons.pools
+            {"driver": pool.driver, "pool": pool.pool, "fault": pool.fault.value, "text": pool.text}
+            for pool in reasons.pools
         ],
         "conflict": _conflict(reasons.conflict) if reasons.conflict is not None else None,
-        "remedies": [{"kind": each.kind, "text": each.text, **each.data} for each in reasons.remedies],
+        "remedies": [{"kind": remedy.kind, "text": remedy.text, **remedy.data} for remedy in reasons.remedies],
     }
     return {name: value for name, value in members.items() if value}
 
@@ -39,7 +39,7 @@ def _request(request: RequestReasons) -> JsonObject:
         "fits": request.fits,
         "missing": request.missing,
         "tally": {word(check): number for check, number in request.tally.items()},
-        "devices": [_device(each) for each in request.devices],
+        "devices": [_device(device) for device in request.devices],
     }
     return members if request.error is None else {**members, "error": request.error}
 
@@ -48,7 +48,9 @@ def _device(device: DeviceReasons) -> JsonObject:
     driver, pool, name = device.device
     members: JsonObject = {"driver": driver, "pool": pool, "device": name}
     if device.findings:
-        members["failed"] = [{"check": word(each.check), "text": each.text, **each.data} for each in device.findings]
+        members["failed"] = [
+            {"check": word(finding.check), "text": finding.text, **finding.data} for finding in device.findings
+        ]
     if device.refused:
         members["refused"] = [word(check) for check in device.refused]
     return members
@@ -57,15 +59,15 @@ def _device(device: DeviceReasons) -> JsonObject:
 def _conflict(conflict: Conflict) -> JsonObject:
     return {
         "text": conflict.text,
-        "requests": [{"claim": each.claim, "request": each.request} for each in conflict.requests],
+        "requests": [{"claim": request.claim, "request": request.request} for request in conflict.requests],
         "constraints": [
             {
-                "claim": each.claim,
-                "index": each.index,
-                each.kind: each.attribute,
-                "values": {name: list(values) for name, values in each.values.items()},
+                "claim": constraint.claim,
+                "index": constraint.index,
+                constraint.kind: constraint.attribute,
+                "values": {name: list(values) for name, values in constraint.values.items()},
             }
-            for each in conflict.constraints
+            for constraint in conflict.constraints
         ],
         "minimal": conflict.minimal,
     }

@@ -1,4 +1,8 @@
-"""Compute what claims would be allocated on a node, or why they do not fit."""
+"""``Explainer``, the entry point that allocates claims on a node or explains why they do not fit.
+
+If the allocator's search fails, the explainer checks every device for every request (``survey``), lists unusable pools
+(``pools``), narrows the claims down to a minimal conflict (``conflict``), and can try changes (``remedies``).
+"""
 
 from __future__ import annotations
 
@@ -24,11 +28,11 @@ from dragoman_allocator.reasons.trials import Trials
 from dragoman_allocator.reasons.values import Values
 
 SEARCH_STEPS: Final = 1_000_000
-"""Steps of the search for all claims; the scheduler would have given up by then (DRASchedulerFilterTimeout, 10 s)."""
+"""The main search's step limit. The scheduler would have given up by then (DRASchedulerFilterTimeout, 10 s)."""
 TRIAL_STEPS: Final = 10_000
-"""Steps of one search for a conflict or a remedy."""
+"""The step limit of one trial search, for a conflict or a remedy."""
 ALL_TRIALS: Final = 100_000
-"""Steps of all these together."""
+"""The step limit of all trial searches on one node together."""
 
 
 class Explainer:
@@ -47,7 +51,7 @@ class Explainer:
         *,
         nearest: int | None = None,
     ) -> None:
-        """``claims`` are the allocated ones; more do no harm. Raises ``InvalidInput`` for a broken quantity."""
+        """``claims`` must include the allocated claims. Raises ``InvalidInput`` for an invalid quantity."""
         claims = list(claims)
         self._allocator = allocator
         self._facts = Facts(slices, taint_rules, claims, Rules.of(features))
@@ -69,19 +73,22 @@ class Explainer:
         ``remedies``, single changes that might make them fit are tried. Raises ``InvalidInput`` for an invalid
         quantity.
         """
-        found = NodeReasons(node=node.metadata.name)
+        reasons = NodeReasons(node=node.metadata.name)
         try:
             outcome = self._allocator.allocate(claims, node, steps_limit=steps, give_up=give_up)
         except TooManySteps as given_up:
-            return self._why(replace(found, undecided=True, steps=given_up.steps), claims, node)
+            return self._why(replace(reasons, undecided=True, steps=given_up.steps), claims, node)
         except FailedOnNode as failure:
             return self._misfit(
-                replace(found, error=str(failure), failure=failure.reason), claims, node, remedies=remedies
+                replace(reasons, error=str(failure), failure=failure.reason), claims, node, remedies=remedies
             )
         except AllocationFailed as failure:
-            return self._why(replace(found, error=str(failure), failure=failure.reason, everywhere=True), claims, node)
-        found = replace(found, results=outcome.results, steps=outcome.steps)
-        return found if found.results is not None else self._misfit(found, claims, node, remedies=remedies)
+            return self._why(
+                replace(reasons, error=str(failure), failure=failure.reason, everywhere=True), claims, node
+            )
+
+        reasons = replace(reasons, results=outcome.results, steps=outcome.steps)
+        return reasons if reasons.results is not None else self._misfit(reasons, claims, node, remedies=remedies)
 
     def _why(self, found: NodeReasons, claims: Sequence[ResourceClaim], node: Node) -> NodeReasons:
         requests = Survey(self._allocator, self._facts, node, self._nearest).of(claims)
@@ -113,6 +120,7 @@ class Explainer:
         return Remedies(self._allocator, trials, claims, self._allocated).found(requests, conflict)
 
     def _refusals(self, core: Core, trials: Trials) -> Refusals:
+        """Search once more for the conflict's requests, and record why each device is rejected."""
         kept = core.kept()
         refusals: defaultdict[tuple[str, str], defaultdict[DeviceId, Counter[Check]]]
         refusals = defaultdict(lambda: defaultdict(Counter))
@@ -127,12 +135,15 @@ class Explainer:
         try:
             return self._allocator.plan([], node)[0]
         except AllocationFailed:
-            return None  # a node selector of a slice is broken, which is the error that was told
+            return None  # a slice's node selector is invalid, which has already been reported as the error
 
 
 def _refused(request: RequestReasons, refusals: Refusals) -> RequestReasons:
+    """Return the request with the search's rejections added to those of its devices that fit on their own."""
     by_device = refusals.get((request.claim, request.request), {})
-    return replace(request, devices=[_refused_device(each, by_device.get(each.device, {})) for each in request.devices])
+    return replace(
+        request, devices=[_refused_device(device, by_device.get(device.device, {})) for device in request.devices]
+    )
 
 
 def _refused_device(device: DeviceReasons, checks: Iterable[Check]) -> DeviceReasons:

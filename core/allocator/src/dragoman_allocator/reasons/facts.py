@@ -1,4 +1,7 @@
-"""Context for findings: a device's holders, the rule behind a taint, and remaining counters."""
+"""Look up the details that explanations name: who holds a device, which rule set a taint, what is left of a counter.
+
+The allocator itself keeps only counts, so these come from the cluster's original objects.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +21,7 @@ from dragoman_allocator.quantity import Quantity, parse
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shortage:
-    """A counter that would fall below zero; with ``for_ever``, even if it were unused. Amounts are API strings."""
+    """A counter that would fall below zero if a device were allocated. The amounts are quantities as text."""
 
     counter_set: str
     counter: str
@@ -26,10 +29,11 @@ class Shortage:
     left: str
     total: str
     for_ever: bool
+    """Whether the device needs more than the total, so that releasing other devices cannot help."""
 
 
 class Facts:
-    """Indexes over the objects of a cluster."""
+    """Indexes over a cluster's slices, taint rules and allocated claims."""
 
     def __init__(
         self,
@@ -41,10 +45,11 @@ class Facts:
         self.rules = rules
         self.slices: dict[PoolId, list[ResourceSlice]] = {}
         self._pools: dict[str | None, set[PoolId]] = {}
-        for each in slices:
-            pool_id = each.spec.driver, each.spec.pool.name
-            self.slices.setdefault(pool_id, []).append(each)
-            self._pools.setdefault(each.spec.node_name or None, set()).add(pool_id)
+        for resource_slice in slices:
+            pool_id = resource_slice.spec.driver, resource_slice.spec.pool.name
+            self.slices.setdefault(pool_id, []).append(resource_slice)
+            self._pools.setdefault(resource_slice.spec.node_name or None, set()).add(pool_id)
+
         self._taint_rules = taint_rules if rules.taint_rules else ()
         self._holders: dict[DeviceId, list[Holder]] = {}
         for (driver, pool), held in holders(claims).items():
@@ -53,7 +58,7 @@ class Facts:
                     self._holders.setdefault((driver, pool, holder.device), []).append(holder)
 
     def pools(self, node: str) -> list[PoolId]:
-        """Return the pools with slices that name the node or none, sorted."""
+        """Return the pools that have a slice for this node or a slice without a node name, sorted."""
         return sorted(self._pools.get(node, set()) | self._pools.get(None, set()))
 
     def holders(self, device: DeviceId) -> Sequence[Holder]:
@@ -69,6 +74,7 @@ class Facts:
             for name, taint in rules_for([rule], device.slice, fixed=self.rules.fixed):
                 if name in (None, device.spec.name):
                     sources.append((rule.metadata.name, (taint,)))
+
         for rule_name, taints in sources:
             for taint in blocking(taints):
                 if untolerated((taint,), tolerations):
@@ -79,9 +85,10 @@ class Facts:
         totals = self._totals(device)
         left = _left(totals, ledger)
         needed: dict[tuple[str, str], Quantity] = {}
-        for part in device.spec.consumes_counters or ():
-            for name, counter in (part.counters or {}).items():
-                needed[part.counter_set, name] = parse(counter.value)
+        for consumption in device.spec.consumes_counters or ():
+            for name, counter in (consumption.counters or {}).items():
+                needed[consumption.counter_set, name] = parse(counter.value)
+
         return [
             Shortage(
                 counter_set=key[0],
@@ -110,9 +117,9 @@ def _left(totals: Mapping[tuple[str, str], Quantity], ledger: CounterLedger) -> 
     left = dict(totals)
     for other in ledger.charges:
         if other.use.allocated:
-            for part in other.spec.consumes_counters or ():
-                for name, counter in (part.counters or {}).items():
-                    left[part.counter_set, name] -= parse(counter.value)
+            for consumption in other.spec.consumes_counters or ():
+                for name, counter in (consumption.counters or {}).items():
+                    left[consumption.counter_set, name] -= parse(counter.value)
     return left
 
 

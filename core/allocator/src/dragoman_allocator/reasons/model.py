@@ -1,4 +1,8 @@
-"""Reasons as data: what was found out about devices, requests, pools and claims on one node."""
+"""The records that ``Explainer`` returns.
+
+``NodeReasons`` is the whole answer for one node. It has a ``RequestReasons`` per request, which has a ``DeviceReasons``
+per device, which has a ``Finding`` per failed check.
+"""
 
 from __future__ import annotations
 
@@ -27,46 +31,47 @@ class Finding:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceReasons:
-    """All checks that a device fails on its own, in the scheduler's order.
-
-    The scheduler stops at the first. With none, the device fits on its own. ``refused`` lists why the search rejected
-    it anyway, because of devices chosen earlier.
-    """
+    """Why one device cannot serve one request."""
 
     device: DeviceId
     findings: tuple[Finding, ...]
+    """All checks that the device fails on its own, in the scheduler's order. The scheduler stops at the first."""
     refused: tuple[Check, ...] = ()
+    """For a device without findings: why the search rejected it anyway, because of devices chosen earlier."""
 
     @property
     def ranked(self) -> list[Finding]:
-        """The findings, with those first that waiting will not cure."""
-        return sorted(self.findings, key=lambda each: each.check in TEMPORARY)
+        """The findings, starting with those that waiting will not resolve."""
+        return sorted(self.findings, key=lambda finding: finding.check in TEMPORARY)
 
     @property
     def foreign(self) -> bool:
         """Whether the device is outside the request's class, so that freeing it would not help."""
-        return any(each.check is Check.CLASS_SELECTOR for each in self.findings)
+        return any(finding.check is Check.CLASS_SELECTOR for finding in self.findings)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RequestReasons:
-    """A request, or ``request/subrequest``; ``wanted`` devices, None for all that match.
-
-    ``fits`` devices pass every check alone, ``missing`` lack for it; ``devices`` are sorted near misses first, and
-    ``tally`` counts first failed checks of all devices. ``error`` ends the attempt on every node.
-    ``causes`` counts each device by the first of its ``ranked`` findings.
-    """
+    """How the devices of a node measure up to one request or subrequest, considered on its own."""
 
     claim: str
     request: str
+    """The name: ``request`` or ``request/subrequest``."""
     device_class: str
     wanted: int | None
+    """The number of devices requested, or None for all that match."""
     fits: int
+    """The number of devices that pass every check on their own."""
     missing: int
+    """The number of devices that the request lacks."""
     devices: Sequence[DeviceReasons]
+    """The devices, starting with those that come nearest to fitting."""
     tally: Mapping[Check, int]
+    """All rejected devices, counted by the first check that they fail."""
     causes: Mapping[Check, int] = field(default_factory=dict)
+    """All rejected devices, counted by the first of their ``ranked`` findings."""
     error: str | None = None
+    """An error that aborts the attempt on every node."""
 
 
 class Fault(StrEnum):
@@ -97,31 +102,29 @@ class RequestName:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConstraintName:
-    """A constraint of a claim by its index; ``kind`` is ``matchAttribute`` or ``distinctAttribute``.
-
-    ``values`` gives, per request that it applies to, the values of devices that fit alone (a few of them).
-    """
+    """A constraint that is part of a conflict."""
 
     claim: str
     index: int
+    """The position in the claim's constraints."""
     kind: str
+    """``matchAttribute`` or ``distinctAttribute``."""
     attribute: str
     values: Mapping[str, Sequence[str]]
+    """For each request to which it applies, a few of the attribute's values on devices that fit on their own."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conflict:
-    """Requests and constraints that cannot be satisfied together on the node, although any subset can.
-
-    ``minimal`` is False if the step limit was reached first, so the set may be larger than necessary.
-    ``shortfalls`` has the request, or its subrequests, if the conflict is only that they lack devices.
-    """
+    """Requests and constraints that cannot be satisfied together on the node, although any subset can."""
 
     requests: tuple[RequestName, ...]
     constraints: tuple[ConstraintName, ...]
     minimal: bool
+    """False if the step limit was reached first, so that the set may be larger than necessary."""
     text: str
     shortfalls: tuple[RequestReasons, ...] = ()
+    """The request, or its subrequests, if the conflict is only that they lack devices."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -135,19 +138,20 @@ class Remedy:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeReasons:
-    """The outcome on one node: ``results`` if the claims fit, otherwise the reasons.
-
-    ``error`` aborted the attempt, on all nodes if ``everywhere``. ``undecided`` means that the search hit its limit.
-    ``failure`` is the error with its subject as a separate field.
-    """
+    """The outcome on one node: ``results`` if the claims fit, otherwise the reasons."""
 
     node: str
     results: Sequence[AllocationResult] | None = None
     steps: int = 0
+    """How many steps the search took."""
     error: str | None = None
+    """The error that aborted the attempt."""
     failure: Reason | None = None
+    """The same error, with its subject as a separate field."""
     everywhere: bool = False
+    """Whether the error aborts the attempt on all nodes."""
     undecided: bool = False
+    """Whether the search hit its limit, so that the claims may or may not fit."""
     requests: Sequence[RequestReasons] = ()
     pools: Sequence[PoolFault] = ()
     conflict: Conflict | None = None
@@ -155,12 +159,14 @@ class NodeReasons:
 
     @property
     def distance(self) -> int:
-        """How far the node is from fitting: failed checks of the nearest devices, 100 for a device that is not there.
+        """A score for how far the node is from fitting. It is 0 if the claims fit.
 
-        0 where the claims fit.
+        It counts the failed checks of the devices that come nearest, and 100 for each device that does not exist.
         """
         if self.results is not None:
             return 0
+
+        # Of a request's subrequests, the nearest counts.
         by_request: dict[tuple[str, str], int] = {}
         for request in self.requests:
             key = request.claim, request.request.partition("/")[0]
@@ -172,6 +178,6 @@ _FAR = 100
 
 
 def _distance(request: RequestReasons) -> int:
-    failed = sorted(len(each.findings) for each in request.devices if each.findings and not each.foreign)
+    failed = sorted(len(device.findings) for device in request.devices if device.findings and not device.foreign)
     nearest = failed[: request.missing]
     return sum(nearest) + _FAR * (request.missing - len(nearest))

@@ -1,4 +1,4 @@
-"""Pools of which a node sees slices but from which nothing can be allocated there, and why."""
+"""Report the pools that have slices for a node but offer it no devices: incomplete, invalid or obsolete ones."""
 
 from __future__ import annotations
 
@@ -23,14 +23,20 @@ def faults(facts: Facts, node: Node, pools: Sequence[Pool]) -> list[PoolFault]:
 
 
 def _fault(facts: Facts, node: Node, pool_id: PoolId, pool: Pool | None) -> Iterator[PoolFault]:
+    """Yield what is wrong with one pool, if anything. ``pool`` is None if the allocator left it out."""
     driver, name = pool_id
     where = f"pool {driver}/{name}"
     if pool is None:
         slices = facts.slices[pool_id]
-        newest = max(each.spec.pool.generation for each in slices)
-        here = [each.spec.pool.generation for each in slices if _reaches(each, node)]
-        if here and max(here) < newest:
-            text = f"{where} is obsolete here: this node's slices have generation {max(here)}, the pool is at {newest}"
+        newest = max(resource_slice.spec.pool.generation for resource_slice in slices)
+        generations_here = [
+            resource_slice.spec.pool.generation for resource_slice in slices if _reaches(resource_slice, node)
+        ]
+        if generations_here and max(generations_here) < newest:
+            text = (
+                f"{where} is obsolete here: this node's slices have generation {max(generations_here)},"
+                f" the pool is at {newest}"
+            )
             yield PoolFault(driver=driver, pool=name, fault=Fault.OBSOLETE, text=text)
     elif pool.condition is Condition.INCOMPLETE:
         text = f"{where} is incomplete: {_counted(facts, node, pool_id)}"
@@ -41,11 +47,12 @@ def _fault(facts: Facts, node: Node, pool_id: PoolId, pool: Pool | None) -> Iter
 
 
 def _counted(facts: Facts, node: Node, pool_id: PoolId) -> str:
+    """Say how many of an incomplete pool's slices exist."""
     slices = facts.slices[pool_id]
     # Before 1.37, slices with counters concern every node whatever their scope.
     seen = [each.spec.pool for each in slices if _reaches(each, node)] or [each.spec.pool for each in slices]
     newest = max(seen, key=lambda pool: pool.generation)
-    current = [each for each in slices if each.spec.pool.generation == newest.generation]
+    current = [resource_slice for resource_slice in slices if resource_slice.spec.pool.generation == newest.generation]
     ignored = 0 if facts.rules.groups else sum(map(_uses_groups, current))
     text = (
         f"there are {len(current) - ignored} of {newest.resource_slice_count} slices of generation {newest.generation}"

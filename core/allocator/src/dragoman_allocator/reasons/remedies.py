@@ -1,4 +1,7 @@
-"""Find single changes that make claims fit on a node, and verify each."""
+"""Find single changes that would make claims fit on a node: release a claim, tolerate a taint, or drop a constraint.
+
+The candidates come from the findings and the conflict. Only those that a trial allocation confirms are reported.
+"""
 
 from __future__ import annotations
 
@@ -21,11 +24,11 @@ from dragoman_allocator.reasons.model import Conflict, Finding, Remedy, RequestR
 from dragoman_allocator.reasons.trials import Trials, Verdict
 
 TRIALS: Final = 24
-"""Changes that are tried at most."""
+"""The maximum number of claims to release, and of taints to tolerate, that are tried."""
 
 
 class Remedies:
-    """Tries changes of claims that do not fit; ``holders`` are allocated claims by ``namespace/name``."""
+    """Tries changes for claims that do not fit. ``holders`` are the allocated claims, by ``namespace/name``."""
 
     def __init__(
         self,
@@ -41,8 +44,8 @@ class Remedies:
 
     def found(self, reasons: Sequence[RequestReasons], conflict: Conflict | None) -> list[Remedy]:
         """Return the changes that help: a claim released, a taint tolerated, a constraint left out."""
-        near = [finding for request in reasons for device in request.devices for finding in device.findings[:2]]
-        remedies = [*self._constraints(conflict), *self._releases(near), *self._tolerations(near)]
+        findings = [finding for request in reasons for device in request.devices for finding in device.findings[:2]]
+        remedies = [*self._constraints(conflict), *self._releases(findings), *self._tolerations(findings)]
         return [remedy for remedy in remedies if remedy is not None]
 
     def _releases(self, near: Iterable[Finding]) -> Iterator[Remedy | None]:
@@ -52,6 +55,7 @@ class Remedies:
             allocation = holder.status.allocation if holder is not None else None
             if holder is None or allocation is None:
                 continue
+
             self._allocator.forget(holder, allocation)
             try:
                 verdict = self._trials.verdict(self._claims)
@@ -70,10 +74,13 @@ class Remedies:
             yield _if(verdict, Remedy(kind="tolerate", text=text, data={"toleration": to_json(toleration)}))
 
     def _constraints(self, conflict: Conflict | None) -> Iterator[Remedy | None]:
-        for each in conflict.constraints if conflict is not None else ():
-            changed = [_unbound(claim, each.index) if _name(claim) == each.claim else claim for claim in self._claims]
-            text = f"leave out constraint #{each.index} of claim {each.claim}"
-            data = {"claim": each.claim, "constraint": each.index}
+        for constraint in conflict.constraints if conflict is not None else ():
+            changed = [
+                _unbound(claim, constraint.index) if _name(claim) == constraint.claim else claim
+                for claim in self._claims
+            ]
+            text = f"leave out constraint #{constraint.index} of claim {constraint.claim}"
+            data = {"claim": constraint.claim, "constraint": constraint.index}
             yield _if(self._trials.verdict(changed), Remedy(kind="unbind", text=text, data=data))
 
 
@@ -86,8 +93,9 @@ def _name(claim: ResourceClaim) -> str:
 
 
 def _unbound(claim: ResourceClaim, index: int) -> ResourceClaim:
+    """Return the claim without the constraint at ``index``."""
     devices = claim.spec.devices
-    rest = [each for number, each in enumerate(devices.constraints or ()) if number != index]
+    rest = [constraint for number, constraint in enumerate(devices.constraints or ()) if number != index]
     return replace(claim, spec=ClaimSpec(devices=ClaimDevices(requests=devices.requests, constraints=rest)))
 
 

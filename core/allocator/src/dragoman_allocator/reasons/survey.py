@@ -1,4 +1,7 @@
-"""Looks at every device of a node for every request by itself, which the scheduler's search need not do."""
+"""Check every device of a node against each request on its own, to produce the ``RequestReasons`` of an explanation.
+
+The scheduler's search skips most of these checks, because it stops as soon as it knows the outcome.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +21,7 @@ from dragoman_allocator.reasons.model import DeviceReasons, RequestReasons
 
 
 class Survey:
-    """Devices of one node; ``nearest`` limits the devices that are kept for a request beside those that fit."""
+    """Surveys one node's devices. ``nearest`` limits how many devices that do not fit are kept per request."""
 
     def __init__(self, allocator: Allocator, facts: Facts, node: Node, nearest: int | None = None) -> None:
         self._allocator = allocator
@@ -27,7 +30,7 @@ class Survey:
         self._nearest = nearest
 
     def of(self, claims: Iterable[ResourceClaim]) -> list[RequestReasons]:
-        """Return the reasons of every request of the claims, of every subrequest where it has such."""
+        """Return the reasons for every request of the claims, or for each subrequest if it has any."""
         return [
             self._request(claim, request, name, part)
             for claim in claims
@@ -43,7 +46,8 @@ class Survey:
             devices.extend(self._devices(_alone(claim, request, name), part, takes_all=takes_all))
         except AllocationFailed as failure:
             error = str(failure)
-        fits = sum(not each.findings for each in devices)
+
+        fits = sum(not device.findings for device in devices)
         missing = (_blocking(devices) or int(not fits)) if takes_all else max(0, part.count - fits)
         return RequestReasons(
             claim=claim_name(claim),
@@ -53,18 +57,18 @@ class Survey:
             fits=fits,
             missing=missing,
             devices=self._near(devices, missing),
-            tally=Counter(each.findings[0].check for each in devices if each.findings),
-            causes=Counter(each.ranked[0].check for each in devices if each.findings),
+            tally=Counter(device.findings[0].check for device in devices if device.findings),
+            causes=Counter(device.ranked[0].check for device in devices if device.findings),
             error=error,
         )
 
     def _near(self, devices: Iterable[DeviceReasons], missing: int) -> list[DeviceReasons]:
-        """Sort devices, and keep those that fit and as many others as are asked for or lack."""
+        """Sort the devices by nearness. Keep all that fit, and ``nearest`` or ``missing`` others, whichever is more."""
         near = sorted(devices, key=_nearness)
         if self._nearest is None:
             return near
-        others = [each for each in near if each.findings]
-        return [*(each for each in near if not each.findings), *others[: max(self._nearest, missing)]]
+        others = [device for device in near if device.findings]
+        return [*(device for device in near if not device.findings), *others[: max(self._nearest, missing)]]
 
     def _devices(self, claim: ResourceClaim, request: Request, *, takes_all: bool) -> Iterator[DeviceReasons]:
         view, plans = self._allocator.plan([claim], self._node)
@@ -82,23 +86,25 @@ def parts(request: DeviceRequest) -> list[tuple[str, Request]]:
 
 
 def _alone(claim: ResourceClaim, request: DeviceRequest, name: str) -> ResourceClaim:
-    """Return the claim with one device for this part of one request, and with its constraints."""
-    only = {"allocation_mode": "ExactCount", "count": 1}
+    """Return the claim reduced to the request or subrequest ``name``, asking for one device."""
+    one_device = {"allocation_mode": "ExactCount", "count": 1}
     if request.first_available:
-        subs = [sub for sub in request.first_available if f"{request.name}/{sub.name}" == name]
-        request = replace(request, first_available=[replace(subs[0], **only)])
+        subrequests = [sub for sub in request.first_available if f"{request.name}/{sub.name}" == name]
+        request = replace(request, first_available=[replace(subrequests[0], **one_device)])
     else:
-        request = replace(request, exactly=replace(request.exactly or ExactRequest(), **only))
+        request = replace(request, exactly=replace(request.exactly or ExactRequest(), **one_device))
+
     # All constraints are kept, so that errors count them as the claim does: those of other requests do not apply.
     devices = ClaimDevices(requests=[request], constraints=claim.spec.devices.constraints)
     return replace(claim, spec=ClaimSpec(devices=devices))
 
 
 def _blocking(devices: Iterable[DeviceReasons]) -> int:
-    return sum(bool(each.findings) and each.findings[0].check not in UNWANTED for each in devices)
+    """Count the devices that match a request for all devices but cannot be allocated."""
+    return sum(bool(device.findings) and device.findings[0].check not in UNWANTED for device in devices)
 
 
 def _nearness(device: DeviceReasons) -> tuple[bool, int, bool, tuple[str, str, str]]:
-    """Devices of other classes last; fewest failed checks first; then what is only taken before what is unwanted."""
-    unwanted = any(each.check in UNWANTED for each in device.findings)
+    """Return a sort key: devices of the class first, then by fewest failed checks, then taken before unwanted."""
+    unwanted = any(finding.check in UNWANTED for finding in device.findings)
     return device.foreign, len(device.findings), unwanted, device.device

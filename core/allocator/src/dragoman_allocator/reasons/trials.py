@@ -1,4 +1,7 @@
-"""Trial allocations of parts of the claims, bounded by a shared step budget instead of a clock."""
+"""Try whether reduced or changed claims would fit, for finding conflicts and remedies.
+
+The library has no clock, so all trials for one node share a budget of search steps.
+"""
 
 from __future__ import annotations
 
@@ -25,9 +28,9 @@ class Verdict(Enum):
 
 
 class Trials:
-    """Trials on one node: ``limit`` steps for each, ``total`` for all of them together.
+    """Runs trial allocations on one node, with ``limit`` steps for each and ``total`` steps for all together.
 
-    A request that is read counts as a step of the total, or a claim of a thousand of them would take forever.
+    Preparing a request also counts as a step of the total, or a claim with a thousand requests would take forever.
     """
 
     def __init__(self, allocator: Allocator, node: Node, *, limit: int, total: int) -> None:
@@ -42,6 +45,7 @@ class Trials:
             return Verdict.UNKNOWN
         self._left -= sum(len(claim.spec.devices.requests or ()) for claim in claims)
         limit = min(self._limit, max(self._left, 0))
+
         try:
             outcome = self._allocator.allocate(claims, self._node, observer, steps_limit=limit)
         except TooManySteps:
@@ -61,25 +65,27 @@ def reduced(
 ) -> list[ResourceClaim]:
     """Return the claims with these requests and constraints only; a claim without requests is left out."""
     kept_requests, kept_constraints = frozenset(requests), frozenset(constraints)
-    found = []
+    reduced_claims = []
     for number, claim in enumerate(claims):
         spec = claim.spec.devices
-        kept = [each for index, each in enumerate(spec.requests or ()) if (number, index) in kept_requests]
+        kept = [request for index, request in enumerate(spec.requests or ()) if (number, index) in kept_requests]
         if not kept:
             continue
+
         names = {request.name for request in kept}
         bound = [
             narrowed
             for index, each in enumerate(spec.constraints or ())
             if (number, index) in kept_constraints and (narrowed := _narrowed(each, names)) is not None
         ]
-        found.append(replace(claim, spec=ClaimSpec(devices=ClaimDevices(requests=kept, constraints=bound))))
-    return found
+        reduced_claims.append(replace(claim, spec=ClaimSpec(devices=ClaimDevices(requests=kept, constraints=bound))))
+    return reduced_claims
 
 
 def _narrowed(constraint: DeviceConstraint, names: set[str]) -> DeviceConstraint | None:
+    """Return the constraint limited to the named requests, or None if it applies to none of them."""
     if not constraint.requests:
         return constraint
-    kept = [each for each in constraint.requests if each.partition("/")[0] in names]
+    kept = [name for name in constraint.requests if name.partition("/")[0] in names]
     # An empty list would mean all requests.
     return replace(constraint, requests=kept) if kept else None

@@ -1,4 +1,4 @@
-"""Format the attribute values that constraints compare."""
+"""List the attribute values that a constraint compares, to show in an explanation why it cannot be satisfied."""
 
 from __future__ import annotations
 
@@ -18,32 +18,34 @@ _SHOWN = 4
 
 
 class Values:
-    """Values of the devices of one node."""
+    """Looks up attribute values on the devices of one node."""
 
     def __init__(self, library: Library, view: NodeView | None) -> None:
-        """``view`` is None where the node has none: then there are no devices either."""
+        """``view`` is None if the node's pools could not be gathered. There are no devices then."""
         self._library = library
         self._devices = {device.id: device for device, _ in view.candidates} if view is not None else {}
 
     def of(self, claim: ResourceClaim, request: RequestReasons, attribute: str) -> list[str]:
-        """Return values of devices that fit the request alone, the last one as dots if there are many.
+        """Return the attribute's values on the devices that fit the request on their own, with "…" if there are many.
 
-        The kind follows a value that looks like one of another kind, for these two do not match. A request that
-        derives the attribute compares what it derives, whatever devices publish (KEP-6080).
+        Values of different types never match, so the type is added where two look alike. If the request derives the
+        attribute, the derived values are listed, whatever the devices publish (KEP-6080).
         """
-        look = self._library.look(attribute, _derived(claim, request.request))
-        found: set[tuple[str, str]] = set()
-        for each in request.devices:
-            if not each.findings:
-                with suppress(AllocationFailed):  # it fits, so that only another request of that name derives this
-                    found.update(_pairs(look(self._devices[each.device])))
-        kinds = Counter(text for text, _ in found)
-        texts = [f"{text} ({kind})" if kinds[text] > 1 else text for text, kind in sorted(found)]
+        lookup = self._library.look(attribute, _derived(claim, request.request))
+        typed_values: set[tuple[str, str]] = set()
+        for device in request.devices:
+            if not device.findings:
+                # The device fits, so an error can only come from another request of the same name.
+                with suppress(AllocationFailed):
+                    typed_values.update(_pairs(lookup(self._devices[device.device])))
+
+        kinds = Counter(text for text, _ in typed_values)
+        texts = [f"{text} ({kind})" if kinds[text] > 1 else text for text, kind in sorted(typed_values)]
         return texts if len(texts) <= _SHOWN else [*texts[:_SHOWN], "…"]
 
     def shareable(self, request: RequestReasons) -> bool:
         """Return whether several requests may take one of the devices that fit the request alone."""
-        return any(self._devices[each.device].shareable for each in request.devices if not each.findings)
+        return any(self._devices[device.device].shareable for device in request.devices if not device.findings)
 
 
 def _derived(claim: ResourceClaim, request: str) -> dict[str, str]:
@@ -57,9 +59,9 @@ def _derived(claim: ResourceClaim, request: str) -> dict[str, str]:
 
 
 def _pairs(value: Value | None) -> Iterator[tuple[str, str]]:
-    """Return text and kind of what is compared."""
+    """Yield the text and the type of a value, or of each element of a set."""
     if value == UNKNOWN:
         yield "a list", UNKNOWN  # with lists off, the one kind of value that a server stores and nothing equals
     elif isinstance(value, tuple):
-        for each in value[1] if isinstance(value[1], frozenset) else (value[1],):
-            yield str(each).lower() if isinstance(each, bool) else str(each), value[0]
+        for element in value[1] if isinstance(value[1], frozenset) else (value[1],):
+            yield str(element).lower() if isinstance(element, bool) else str(element), value[0]

@@ -1,4 +1,4 @@
-"""Sentences about reasons. None ends with a full stop, so that they can be joined."""
+"""Put the records of an explanation into English. No sentence ends with a full stop, so that they can be joined."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ _SHOWN = 3
 
 def summary(reasons: NodeReasons) -> str:
     """Summarise the outcome on the node in one sentence, with the nearest device if one is missing."""
-    near = [] if reasons.everywhere else [nearest(each) for each in reasons.requests if each.missing]
+    near = [] if reasons.everywhere else [nearest(request) for request in reasons.requests if request.missing]
     return "; nearest: ".join(filter(None, [gist(reasons), *near[:1]]))
 
 
 def gist(reasons: NodeReasons, describe: Callable[[RequestReasons], str] | None = None) -> str:
-    """Return the summary without the nearest device. ``describe`` returns the clause for a request that lacks some."""
+    """Return the summary without the nearest device. ``describe`` words the clause for a request that lacks devices."""
     if reasons.results is not None:
         return "the claims fit"
     parts = (
@@ -37,16 +37,16 @@ def gist(reasons: NodeReasons, describe: Callable[[RequestReasons], str] | None 
 
 def _parts(reasons: NodeReasons, describe: Callable[[RequestReasons], str]) -> list[str]:
     if reasons.conflict is None:
-        parts = [describe(each) for each in reasons.requests if each.missing or each.error]
+        parts = [describe(request) for request in reasons.requests if request.missing or request.error]
     elif reasons.conflict.shortfalls:
-        parts = [describe(each) for each in reasons.conflict.shortfalls]
+        parts = [describe(request) for request in reasons.conflict.shortfalls]
     else:
         parts = [reasons.conflict.text]
     return [*parts, *(fault.text for fault in reasons.pools)]
 
 
 def shortfall(request: RequestReasons, title: str = "") -> str:
-    """Say how many devices a request lacks, and what is wrong with the others. ``title`` stands for its class."""
+    """Say how many devices a request lacks, and what is wrong with the others. ``title`` replaces "class NAME"."""
     if request.error is not None:
         return request.error
     wanted = "all devices" if request.wanted is None else count(request.wanted, "device")
@@ -73,14 +73,14 @@ def _lacks_some(request: RequestReasons) -> str:
 
 
 def tallied(tally: Mapping[Check, int]) -> str:
-    """Count devices by the first check that they fail."""
+    """List the number of devices per failed check, the most frequent first, such as ``3 in use, 1 taint``."""
     ordered = sorted(tally.items(), key=lambda item: (-item[1], item[0].value))
     return ", ".join(f"{number} {check.value}" for check, number in ordered)
 
 
 def nearest(request: RequestReasons) -> str:
-    """Name the device that fails the fewest checks, with them; empty if there is none."""
-    first = next((each for each in request.devices if each.findings), None)
+    """Name the rejected device that comes nearest to fitting, with its findings. Return "" if there is none."""
+    first = next((device for device in request.devices if device.findings), None)
     if first is None:
         return ""
     return f"{first.device[2]}: {', and '.join(finding.text for finding in first.ranked[:_SHOWN])}"
@@ -88,7 +88,7 @@ def nearest(request: RequestReasons) -> str:
 
 def unsatisfied(requests: Sequence[RequestName], constraints: Sequence[ConstraintName]) -> str:
     """Describe constraints that make requests unsatisfiable."""
-    broken = listed([_constraint(each) for each in constraints])
+    broken = listed([_constraint(constraint) for constraint in constraints])
     return f"no choice of devices for {_named(requests)} satisfies {broken}"
 
 
@@ -127,16 +127,17 @@ def _devices(devices: Iterable[DeviceId]) -> str:
 
 
 def _named(requests: Sequence[RequestName]) -> str:
-    many = "requests" if len(requests) > 1 else "request"
-    return f"{many} {listed([_short(each, requests) for each in requests])}"
+    noun = "requests" if len(requests) > 1 else "request"
+    return f"{noun} {listed([_short(request, requests) for request in requests])}"
 
 
 def _short(request: RequestName, beside: Sequence[RequestName]) -> str:
-    several = len({each.claim for each in beside}) > 1
-    return f"{request.request} of claim {request.claim}" if several else request.request
+    """Name a request, with its claim only if the requests in ``beside`` belong to several."""
+    several_claims = len({other.claim for other in beside}) > 1
+    return f"{request.request} of claim {request.claim}" if several_claims else request.request
 
 
 def _constraint(constraint: ConstraintName) -> str:
-    values = "; ".join(f"{name} has {', '.join(found) or 'none'}" for name, found in constraint.values.items())
+    values = "; ".join(f"{name} has {', '.join(texts) or 'none'}" for name, texts in constraint.values.items())
     text = f"constraint #{constraint.index}, {constraint.kind} {constraint.attribute}"
     return f"{text} ({values})" if values else text
