@@ -86,8 +86,10 @@ class Allocator:
     def assume(self, claim: ResourceClaim, result: AllocationResult) -> None:
         """Count a claim's allocation as in use. Raises ``InvalidInput`` for an invalid quantity."""
         self.allocated.add(result.devices.results or ())
-        if self._rules.since_1_38 and self._rules.capacity and (error := _negative_capacity(claim, result)):
-            self._invalid[claim.metadata.namespace, claim.metadata.name] = error
+        if self._rules.since_1_38 and self._rules.capacity:
+            error = _negative_capacity(claim, result)
+            if error:
+                self._invalid[claim.metadata.namespace, claim.metadata.name] = error
 
     def forget(self, claim: ResourceClaim, result: AllocationResult) -> None:
         """Undo ``assume``. Raises ``InvalidInput`` for an invalid quantity."""

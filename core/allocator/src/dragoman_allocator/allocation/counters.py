@@ -37,7 +37,9 @@ class CounterLedger:
         self.charges: dict[DeviceRecord, Charge] = {}
         for device in devices:
             if device.consumes:
-                self.charges[device] = tuple((index[key[:2]], key[2]) for key in device.consumption())
+                self.charges[device] = tuple(
+                    (index[set_name, counter_name], amount) for set_name, counter_name, amount in device.consumption()
+                )
                 device.ledgers.append(self)
                 if device.use.allocated:
                     self._add(self.charges[device], -1)

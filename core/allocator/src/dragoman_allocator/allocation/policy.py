@@ -34,15 +34,18 @@ def consumed(requested: RawQuantity | None, capacity: Capacity, rules: Rules) ->
     policy = capacity.request_policy
     if requested is None:
         return _written(capacity.value if policy is None or policy.default is None else policy.default, rules)
-    if rules.since_1_38 and (amount := rules.parse(requested)).sign < 0:
-        raise CapacityFault(f"capacity value is negative: request {amount.text}")
+    if rules.since_1_38:
+        amount = rules.parse(requested)
+        if amount.sign < 0:
+            raise CapacityFault(f"capacity value is negative: request {amount.text}")
     if policy is None:
         return _written(requested, rules)
 
     if policy.valid_range is not None and policy.valid_range.min is not None:
         return _rounded(requested, policy.valid_range, policy.valid_range.min, rules)
     least = rules.parse(requested)
-    return _written(next((raw for raw in policy.valid_values or () if least <= rules.parse(raw)), requested), rules)
+    large_enough = (raw for raw in policy.valid_values or () if least <= rules.parse(raw))
+    return _written(next(large_enough, requested), rules)
 
 
 def _written(raw: RawQuantity, rules: Rules) -> Amount:

@@ -120,31 +120,35 @@ class PoolBuilder:
         """Return whether the slice counts towards its pool's completeness."""
         return self._rules.groups or not record.uses_groups
 
-    def _build(self, pool_id: PoolId, slices: list[SliceRecord], every: list[SliceRecord]) -> Pool:
+    def _build(self, pool_id: PoolId, slices: list[SliceRecord], all_slices: list[SliceRecord]) -> Pool:
+        """Validate and build a complete pool. ``slices`` are those of ``all_slices`` that the node sees."""
         if not self._rules.stable:
             slices = sorted(slices, key=lambda record: record.name)
         names = {record.name for record in slices}
-        far = [record for record in every if record.name not in names] if len(slices) < len(every) else []
+        remote_slices = (
+            [record for record in all_slices if record.name not in names] if len(slices) < len(all_slices) else []
+        )
         if not self._rules.partitionable:
             devices = [device for record in slices for device in record.devices]
             return _invalid(pool_id, _duplicate(devices)) or Pool(pool_id, devices)
+
         devices = [device for record in slices if not record.holds_counters for device in record.devices]
-        far_devices = [device for record in far if not record.holds_counters for device in record.devices]
+        remote_devices = [device for record in remote_slices if not record.holds_counters for device in record.devices]
         sets: dict[str, CounterSet] = {}
         reason = (
             _duplicate(devices)
-            or _collect_sets(sets, (record for record in slices + far if record.holds_counters))
+            or _collect_sets(sets, (record for record in slices + remote_slices if record.holds_counters))
             or _unknown_counter(sets, devices)
-            or _unknown_counter(sets, far_devices)
-            or (self._rules.since_1_38 and _negative_counter(sets, devices + far_devices))
+            or _unknown_counter(sets, remote_devices)
+            or (self._rules.since_1_38 and _negative_counter(sets, devices + remote_devices))
         )
         if reason:
             return Pool(pool_id, [], Condition.INVALID, reason)
 
         pool = Pool(pool_id, devices)
         if sets:
-            pool.counters = self._ledger(slices + far, sets, devices + far_devices)
-            pool.groups = GroupLedger(devices + far_devices) if self._rules.groups else None
+            pool.counters = self._ledger(slices + remote_slices, sets, devices + remote_devices)
+            pool.groups = GroupLedger(devices + remote_devices) if self._rules.groups else None
         return pool
 
     def _ledger(
@@ -222,13 +226,12 @@ def _unknown_counter(sets: dict[str, CounterSet], devices: Iterable[DeviceRecord
 
 
 def _negative_counter(sets: dict[str, CounterSet], devices: Iterable[DeviceRecord]) -> str | None:
-    parts = [("counter", name, each.counters) for name, each in sets.items()]
-    parts += [
-        ("consumed counter", part.counter_set, part.counters)
-        for device in devices
-        for part in device.spec.consumes_counters or ()
-    ]
-    for what, counter_set, counters in parts:
+    entries = [("counter", name, declared.counters) for name, declared in sets.items()]
+    for device in devices:
+        for consumption in device.spec.consumes_counters or ():
+            entries.append(("consumed counter", consumption.counter_set, consumption.counters))
+
+    for what, counter_set, counters in entries:
         for name, counter in (counters or {}).items():
             with suppress(InvalidInput):  # the ledger reports it
                 if (amount := parse(counter.value)).sign < 0:

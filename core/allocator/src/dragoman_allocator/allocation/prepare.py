@@ -15,9 +15,9 @@ from dragoman_allocator.allocation.checks import Check, Observer
 from dragoman_allocator.allocation.constraints import Constraint, DistinctScalars, DistinctSets, MatchScalar, MatchSets
 from dragoman_allocator.allocation.devices import DeviceRecord
 from dragoman_allocator.allocation.pools import Condition
-from dragoman_allocator.allocation.rules import RESULTS_LIMIT, Copy, Rules
+from dragoman_allocator.allocation.rules import RESULTS_LIMIT, Implementation, Rules
 from dragoman_allocator.allocation.selectors import Expressions, SelectorCache
-from dragoman_allocator.allocation.target import ClaimPlan, Look, RequestPlan, Target, claim_name
+from dragoman_allocator.allocation.target import AttributeLookup, ClaimPlan, RequestPlan, Target, claim_name
 from dragoman_allocator.allocation.view import NodeView
 from dragoman_allocator.amounts import wrap64
 from dragoman_allocator.cel import Environment
@@ -56,7 +56,7 @@ class Library:
             self._demands[key] = Demand(requests, self.rules, passive=passive)
         return self._demands[key]
 
-    def look(self, name: str, derived: Mapping[str, str]) -> Look:
+    def attribute_lookup(self, name: str, derived: Mapping[str, str]) -> AttributeLookup:
         """Return the lookup function for an attribute, given the request's derived attributes."""
         expression = derived.get(name)
         if expression is None:
@@ -124,16 +124,24 @@ class Preparation:
                 raise AllocationFailed(message, claim, f"subrequest {subrequest.name}")
 
     def _targets(self, index: int, position: int, claim: str, request: DeviceRequest) -> list[Target]:
+        """Return one target per subrequest, or a single one for a request without subrequests."""
         if not request.first_available:
-            names = request.name, request.name, request.name
-            return [self._target(index, position, claim, names, request.exactly or ExactRequest())]
+            exactly = request.exactly or ExactRequest()
+            return [
+                self._target(
+                    index, position, claim, exactly, name=request.name, of_request=request.name, label=request.name
+                )
+            ]
         return [
-            self._target(index, position, claim, (f"{request.name}/{sub.name}", request.name, sub.name), sub)
+            self._target(
+                index, position, claim, sub, name=f"{request.name}/{sub.name}", of_request=request.name, label=sub.name
+            )
             for sub in request.first_available
         ]
 
-    def _target(self, index: int, position: int, claim: str, names: tuple[str, str, str], request: Request) -> Target:
-        name, of_request, label = names
+    def _target(
+        self, index: int, position: int, claim: str, request: Request, *, name: str, of_request: str, label: str
+    ) -> Target:
         where = claim, f"request {label}"
         device_class = self._checked_class(where, request)
         capacity = request.capacity.requests if request.capacity is not None else None
@@ -165,9 +173,11 @@ class Preparation:
 
     def _checked_class(self, where: tuple[str, str], request: Request) -> DeviceClass:
         """Check that the request is supported, and return its device class. Raises ``AllocationFailed``."""
-        if request.derived_attributes and not (self._rules.derived and self._rules.copy is Copy.EXPERIMENTAL):
+        derives = self._rules.derived and self._rules.implementation is Implementation.EXPERIMENTAL
+        if request.derived_attributes and not derives:
             raise AllocationFailed("cannot handle request with derived attributes, the feature is disabled", *where)
-        if None in (expressions := _expressions(request.selectors)):
+        expressions = _expressions(request.selectors)
+        if None in expressions:
             index = expressions.index(None)
             raise AllocationFailed(
                 "CEL expression empty (unsupported selector type?)", where[0], f"{where[1]}, selector #{index}"
@@ -189,7 +199,7 @@ class Preparation:
         """Set how many devices the target needs, and where its candidates come from."""
         if target.takes_all:
             self._find_all(target)
-            target.needed = len(target.everything)
+            target.needed = len(target.all_devices)
         elif request.allocation_mode == "ExactCount":
             target.needed = request.count
             target.selection = self._view.selection(target, fresh=self._observer is not None)
@@ -203,12 +213,17 @@ class Preparation:
                 problem = f"resource pool {'/'.join(pool.id)} is {pool.condition.value}"
                 error = FailedOnNode if self._rules.since_1_38 else AllocationFailed
                 raise error(f"asks for all devices, but {problem}", *target.where)
+
             for device in pool.devices:
-                found = self._view.examine(target, device)
-                if isinstance(found, Check):
-                    target.report(device.id, found)
-                elif found.fit_alone() if self._rules.fixed else found.fit(device.use):
-                    target.everything.append((device, pool, found))
+                verdict = self._view.examine(target, device)
+                if isinstance(verdict, Check):
+                    target.report(device.id, verdict)
+                    continue
+
+                # Before 1.37, a device is also left out if other claims use too much of its capacity.
+                fits = verdict.fit_alone() if self._rules.fixed else verdict.fit(device.use)
+                if fits:
+                    target.all_devices.append((device, pool, verdict))
                 else:
                     target.report(device.id, Check.CAPACITY_UNFIT)
 
@@ -229,10 +244,10 @@ class Preparation:
             for plan in plans:
                 for target in plan.targets:
                     if constraint.applies(target.names):
-                        look = self._library.look(constraint.attribute, target.derived)
+                        lookup = self._library.attribute_lookup(constraint.attribute, target.derived)
                         if self._rules.locates_errors:
-                            look = partial(_located, look, target.where)
-                        target.constraints.append((constraint, look))
+                            lookup = partial(_located, lookup, target.where)
+                        target.constraints.append((constraint, lookup))
 
     def _constraint(self, spec: DeviceConstraint) -> Constraint | None:
         kind: Callable[[str, list[str]], Constraint]
@@ -245,9 +260,10 @@ class Preparation:
         return None
 
 
-def _located(look: Look, where: tuple[str, str], device: DeviceRecord) -> Value | None:
+def _located(lookup: AttributeLookup, where: tuple[str, str], device: DeviceRecord) -> Value | None:
+    """Look up an attribute, and add the claim and the request to any error."""
     try:
-        return look(device)
+        return lookup(device)
     except AllocationFailed as error:
         raise AllocationFailed(str(error), *where) from error
 

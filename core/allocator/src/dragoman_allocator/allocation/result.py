@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 
 from dragoman_allocator.allocation.config import allocation_config
 from dragoman_allocator.allocation.devices import DeviceRecord
-from dragoman_allocator.allocation.rules import Copy, Rules
+from dragoman_allocator.allocation.rules import Implementation, Rules
 from dragoman_allocator.allocation.search import Choice, Solution
 from dragoman_allocator.allocation.target import Target
 from dragoman_allocator.errors import AllocationFailed, InvalidInput
@@ -51,6 +51,7 @@ def build(claim: ResourceClaim, solution: Solution, node: Node, rules: Rules, id
 def _device_result(claim: ResourceClaim, choice: Choice, rules: Rules, ids: ShareIds) -> DeviceResult:
     target, device = choice.target, choice.device
     spec = device.spec
+    experimental = rules.implementation is Implementation.EXPERIMENTAL
     return DeviceResult(
         request=target.name if target.of_request else target.label,
         driver=device.id[0],
@@ -62,7 +63,7 @@ def _device_result(claim: ResourceClaim, choice: Choice, rules: Rules, ids: Shar
         binding_failure_conditions=(spec.binding_failure_conditions or None) if rules.binding else None,
         share_id=ids() if device.shareable and not target.passive else None,
         consumed_capacity=dict(choice.amounts.recorded) or None if device.shareable else None,
-        skip_node_operations=device.slice.spec.skip_node_operations if rules.copy is Copy.EXPERIMENTAL else None,
+        skip_node_operations=device.slice.spec.skip_node_operations if experimental else None,
     )
 
 
@@ -105,12 +106,12 @@ def _node_selector(devices: Sequence[DeviceRecord], node_name: str, rules: Rules
     return NodeSelector(node_selector_terms=[term])
 
 
-def _add_new(found: list[NodeSelectorRequirement], more: Sequence[NodeSelectorRequirement] | None) -> None:
-    known = {_identity(requirement) for requirement in found}
+def _add_new(requirements: list[NodeSelectorRequirement], more: Sequence[NodeSelectorRequirement] | None) -> None:
+    known = {_identity(requirement) for requirement in requirements}
     for requirement in more or ():
         if _identity(requirement) not in known:
             known.add(_identity(requirement))
-            found.append(requirement)
+            requirements.append(requirement)
 
 
 def _identity(requirement: NodeSelectorRequirement) -> tuple[str, str, frozenset[str]]:

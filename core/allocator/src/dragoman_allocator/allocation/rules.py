@@ -27,7 +27,7 @@ _EXPERIMENTAL = (
 _INCUBATING = ("DRAConsumableCapacity", "DRAFractionalCapacityRange")
 
 
-class Copy(IntEnum):
+class Implementation(IntEnum):
     """The three allocator implementations of Kubernetes 1.34 and later. Each extends the previous one."""
 
     STABLE = 0
@@ -42,7 +42,7 @@ class Rules:
     Features that the selected implementation lacks are off.
     """
 
-    copy: Copy
+    implementation: Implementation
     admin_access: bool
     prioritized_list: bool
     partitionable: bool
@@ -68,7 +68,7 @@ class Rules:
         on = features.on
         binding = on("DRADeviceBindingConditions") and on("DRAResourceClaimDeviceStatus")
         return cls(
-            copy=_copy(features, binding=binding),
+            implementation=_implementation(features, binding=binding),
             admin_access=on("DRAAdminAccess"),
             prioritized_list=on("DRAPrioritizedList"),
             partitionable=on("DRAPartitionableDevices"),
@@ -94,7 +94,7 @@ class Rules:
     @property
     def stable(self) -> bool:
         """Whether this is the oldest implementation, which does not sort, tries permutations and lacks bindsToNode."""
-        return self.copy is Copy.STABLE
+        return self.implementation is Implementation.STABLE
 
     @property
     def counter_slices_everywhere(self) -> bool:
@@ -102,9 +102,9 @@ class Rules:
         return self.stable or not self.fixed
 
 
-def _copy(features: Features, *, binding: bool) -> Copy:
+def _implementation(features: Features, *, binding: bool) -> Implementation:
     if features.since("1.38") or any(map(features.on, _EXPERIMENTAL)):
-        return Copy.EXPERIMENTAL
+        return Implementation.EXPERIMENTAL
     if binding or any(map(features.on, _INCUBATING)):
-        return Copy.INCUBATING
-    return Copy.STABLE
+        return Implementation.INCUBATING
+    return Implementation.STABLE

@@ -22,15 +22,15 @@ from dragoman_allocator.allocation.checks import Check
 from dragoman_allocator.allocation.devices import DeviceRecord
 from dragoman_allocator.allocation.groups import Saved
 from dragoman_allocator.allocation.pools import Pool
-from dragoman_allocator.allocation.rules import RESULTS_LIMIT, Copy, Rules
+from dragoman_allocator.allocation.rules import RESULTS_LIMIT, Implementation, Rules
 from dragoman_allocator.allocation.taints import untolerated
 from dragoman_allocator.allocation.target import ClaimPlan, RequestPlan, Target
 from dragoman_allocator.errors import AllocationFailed, TooManySteps
 from dragoman_allocator.objects import Node
 
 _NODE_OPERATIONS = "DRAOptionalNodeOperations"
-_STEPS_BETWEEN_QUESTIONS = 2000
-"""Some milliseconds: what is asked must neither cost much nor be late."""
+_STEPS_BETWEEN_POLLS = 2000
+"""How often ``give_up`` is called: every few milliseconds, so that it is neither costly nor late."""
 
 
 class _Outcome(Enum):
@@ -130,8 +130,8 @@ class Choice:
         return None if self._charged else Check.COUNTERS
 
     def _constrain(self) -> bool:
-        for constraint, look in self.target.constraints:
-            value = look(self.device)
+        for constraint, lookup in self.target.constraints:
+            value = lookup(self.device)
             if value is None or not constraint.push(value):
                 return False
             self._pushed += 1
@@ -178,11 +178,11 @@ class Search:
         self.steps = 0
         self._limit = sys.maxsize if limit is None else limit
         self._give_up = give_up
-        self._next_question = self._limit if give_up is None else 0
+        self._next_poll = self._limit if give_up is None else 0
         self._plans = plans
         self._rules = rules
         self._permute = rules.stable
-        self._refuse_skips = rules.copy is Copy.EXPERIMENTAL and not (
+        self._refuse_skips = rules.implementation is Implementation.EXPERIMENTAL and not (
             rules.node_operations and _NODE_OPERATIONS in (node.status.declared_features or ())
         )
 
@@ -206,8 +206,8 @@ class Search:
         outcome = _Outcome.CALL
         while outcome is not _Outcome.DONE:
             if outcome is _Outcome.CALL:
-                if self.steps >= self._next_question:
-                    self._go_on()
+                if self.steps >= self._next_poll:
+                    self._check_limits()
                 self.steps += 1
                 outcome = self._enter()
             elif self._stack:
@@ -216,10 +216,10 @@ class Search:
                 return False
         return True
 
-    def _go_on(self) -> None:
+    def _check_limits(self) -> None:
         if self.steps >= self._limit or (self._give_up is not None and self._give_up()):
             raise TooManySteps(self.steps)
-        self._next_question = min(self._limit, self.steps + _STEPS_BETWEEN_QUESTIONS)
+        self._next_poll = min(self._limit, self.steps + _STEPS_BETWEEN_POLLS)
 
     def _go_to(self, claim: int, request: int, target: Target | None = None, index: int = 0, start: int = 0) -> None:
         """Set where the next step begins: at the target's device number ``index``, with candidates from ``start``."""
@@ -248,7 +248,7 @@ class Search:
         return self._enter_target(self._target or plan.targets[0])
 
     def _enter_target(self, target: Target) -> _Outcome:
-        if target.takes_all and not target.everything:
+        if target.takes_all and not target.all_devices:
             return _Outcome.FAILED
         if self._index >= target.needed:
             self._go_to(self._claim, self._request + 1)
@@ -339,7 +339,7 @@ class Search:
     def _pick_all(self, choice: Choice) -> bool:
         """Take the next device of a request for all devices, which has no alternatives. Return whether it passes."""
         target = choice.target
-        device, pool, amounts = target.everything[choice.index]
+        device, pool, amounts = target.all_devices[choice.index]
         if target.blocked(device.use):
             failed: Check | None = Check.IN_USE
         elif device.skips and self._refuse_skips:

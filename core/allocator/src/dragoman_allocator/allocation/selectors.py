@@ -67,7 +67,8 @@ class Chain:
     """The selectors that a device must pass for a request, in order: those of the class, then those of the request."""
 
     def __init__(self, of_class: Sequence[Selector | None], of_request: Sequence[Selector | None]) -> None:
-        self._steps = [(True, i, s) for i, s in enumerate(of_class)] + [(False, i, s) for i, s in enumerate(of_request)]
+        self._steps = [(True, index, selector) for index, selector in enumerate(of_class)]
+        self._steps += [(False, index, selector) for index, selector in enumerate(of_request)]
 
     def first_false(self, device: DeviceRecord) -> tuple[bool, int] | None:
         """Return the first selector that rejects the device: whether it is the class's, and its index.

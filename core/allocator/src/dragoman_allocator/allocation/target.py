@@ -18,7 +18,7 @@ from dragoman_allocator.allocation.view import Selection
 from dragoman_allocator.allocation.wanted import Wanted
 from dragoman_allocator.objects import ResourceClaim
 
-Look = Callable[[DeviceRecord], Value | None]
+AttributeLookup = Callable[[DeviceRecord], Value | None]
 """A function that returns a device's value for a constraint, or None if it has none. May raise ``AllocationFailed``."""
 
 
@@ -28,9 +28,9 @@ class Target(Wanted):
 
     needed: int = 0
     """The number of devices to allocate."""
-    everything: list[tuple[DeviceRecord, Pool, Amounts]] = field(default_factory=list)
+    all_devices: list[tuple[DeviceRecord, Pool, Amounts]] = field(default_factory=list)
     """For ``allocationMode: All``, every matching device."""
-    constraints: list[tuple[Constraint, Look]] = field(default_factory=list)
+    constraints: list[tuple[Constraint, AttributeLookup]] = field(default_factory=list)
     """The constraints that apply, each with the function that looks up its attribute."""
     selection: Selection | None = None
     """For ``allocationMode: ExactCount``, the candidate devices."""

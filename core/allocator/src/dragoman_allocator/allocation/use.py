@@ -133,7 +133,8 @@ def _count_capacity(use: DeviceUse, result: DeviceResult, sign: int, *, full_nam
         return
     use.recorded += sign
     amounts = result.consumed_capacity
-    for key, name in (spellings(amounts, result.driver) if full_names else {name: name for name in amounts}).items():
+    names_by_key = spellings(amounts, result.driver) if full_names else {name: name for name in amounts}
+    for key, name in names_by_key.items():
         use.consumed[key] = use.consumed.get(key, 0) + sign * parse(amounts[name]).nanos
     if not use.recorded:
         use.consumed.clear()

@@ -92,8 +92,10 @@ def _groups(
         if not device.consumes_counters:
             continue
         type_ = _type(pool, device, attribute)
-        if counters is not None and (fault := _cost_fault(pool, device.consumes_counters, counters)):
-            raise NoView(f"{_UNACCOUNTED} device {quoted(device.name)} in pool {pool}: {fault}")
+        if counters is not None:
+            error = _cost_fault(pool, device.consumes_counters, counters)
+            if error:
+                raise NoView(f"{_UNACCOUNTED} device {quoted(device.name)} in pool {pool}: {error}")
 
         cost = _cost(device.consumes_counters)
         group = groups.setdefault((attribute, type_), _Group(cost))

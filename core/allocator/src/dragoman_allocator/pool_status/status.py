@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import Final
+from typing import Final, NamedTuple
 
 from dragoman_allocator import times
 from dragoman_allocator.errors import AllocatorError, InvalidInput
@@ -31,7 +31,13 @@ MAX_ERROR: Final = 256
 _WAITING: Final = "WaitingForPools"
 _WAIT: Final = timedelta(seconds=15)
 
-_Views = tuple[list[PartitionSummary] | None, ShareableSummary | None, str | None]
+
+class _Views(NamedTuple):
+    """A pool's optional summaries, and the error that prevented one of them."""
+
+    partitions: list[PartitionSummary] | None = None
+    shareable: ShareableSummary | None = None
+    error: str | None = None
 
 
 class PoolIncomplete(AllocatorError):
@@ -80,9 +86,10 @@ def describe(
             statuses.append(_incomplete(pool, features))
         elif features.since("1.37"):
             views = _views(pool, held, selection.default_partition_type_attribute, features)
-            statuses.append(_counted(pool, *_taken(pool, held, selectors, features), views))
+            allocated, unavailable = _taken(pool, held, selectors, features)
+            statuses.append(_counted(pool, allocated, unavailable, views))
         else:
-            statuses.append(_counted(pool, held.results, 0, (None, None, None)))
+            statuses.append(_counted(pool, held.results, 0, _Views()))
     return len(selected), statuses
 
 
@@ -179,7 +186,6 @@ def _taken(
 
 def _counted(pool: PoolSlices, allocated: int, unavailable: int, views: _Views) -> PoolStatus:
     total = sum(len(resource_slice.spec.devices or ()) for resource_slice in pool.slices)
-    partitions, shareable, error = views
     return PoolStatus(
         driver=pool.driver,
         pool_name=pool.name,
@@ -190,9 +196,9 @@ def _counted(pool: PoolSlices, allocated: int, unavailable: int, views: _Views) 
         available_devices=max(0, total - allocated - unavailable),
         unavailable_devices=unavailable,
         node_name=pool.node_name,
-        validation_error=_cut(error) if error else None,
-        partition_summary=partitions,
-        shareable_summary=shareable,
+        validation_error=_cut(views.error) if views.error else None,
+        partition_summary=views.partitions,
+        shareable_summary=views.shareable,
     )
 
 
@@ -211,7 +217,7 @@ def _views(pool: PoolSlices, used: PoolUsage, default: str | None, features: Fea
         errors.append(str(fault))
 
     # An error of either summary clears the partitions. The shareable summary survives an error of the partitions.
-    return (None, shareable, errors[0]) if errors else (partitions, shareable, None)
+    return _Views(None, shareable, errors[0]) if errors else _Views(partitions, shareable)
 
 
 def _cut(text: str) -> str:

@@ -15,7 +15,7 @@ from dragoman_allocator.allocation.capacity import Amounts
 from dragoman_allocator.allocation.devices import DeviceRecord
 from dragoman_allocator.allocation.pools import Pool, device_reaches
 from dragoman_allocator.allocation.prepare import Library, Request
-from dragoman_allocator.allocation.rules import Copy
+from dragoman_allocator.allocation.rules import Implementation
 from dragoman_allocator.allocation.selectors import SelectorFailed
 from dragoman_allocator.allocation.target import Target
 from dragoman_allocator.allocation.view import NodeView
@@ -50,7 +50,7 @@ class Checking:
         self._takes_all = takes_all
         self._order = _ORDER_OF_ALL if takes_all else _ORDER
         rules = facts.rules
-        self._refuse_skips = rules.copy is Copy.EXPERIMENTAL and not (
+        self._refuse_skips = rules.implementation is Implementation.EXPERIMENTAL and not (
             rules.node_operations and _NODE_OPERATIONS in (view.node.status.declared_features or ())
         )
 
@@ -79,11 +79,12 @@ class Checking:
         )
         return tuple(sorted(findings, key=lambda finding: self._order[finding.check]))
 
-    def _needs(self, device: DeviceRecord, found: Iterable[Finding]) -> list[Finding]:
+    def _needs(self, device: DeviceRecord, findings: Iterable[Finding]) -> list[Finding]:
+        """Return the findings of constraints. Their errors are ignored if ``findings`` has an earlier check."""
         try:
             return list(self._constraints(device))
         except AllocationFailed:
-            if any(self._order[each.check] < self._order[Check.CONSTRAINT] for each in found):
+            if any(self._order[finding.check] < self._order[Check.CONSTRAINT] for finding in findings):
                 return []  # the scheduler does not get here
             raise
 
@@ -155,7 +156,8 @@ class Checking:
         for (key, taken), (name, asked) in zip(amounts.taken, amounts.recorded.items(), strict=True):
             total = parse((device.spec.capacity or {})[name].value)
             free = total - parse(f"{device.use.consumed.get(key, 0)}n")
-            text, data = f"capacity {name}: {asked} asked for", {"capacity": name, "asked": asked, "total": total.text}
+            text = f"capacity {name}: {asked} asked for"
+            data = {"capacity": name, "asked": asked, "total": total.text}
             if taken > total.nanos:
                 yield Finding(check=Check.CAPACITY_UNFIT, text=f"{text}, the device has {total.text}", data=data)
             elif taken > free.nanos:
@@ -229,8 +231,8 @@ class Checking:
     def _constraints(self, device: DeviceRecord) -> Iterator[Finding]:
         """Report each attribute that a constraint compares and for which the device has no usable value."""
         lacking: dict[str, None] = {}
-        for constraint, look in self._target.constraints:
-            value = look(device)
+        for constraint, lookup in self._target.constraints:
+            value = lookup(device)
             if value is not None and constraint.push(value):
                 constraint.pop()
             else:

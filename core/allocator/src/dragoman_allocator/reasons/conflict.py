@@ -58,7 +58,7 @@ class Core:
                 self.requests = rest
 
         # Drop the constraints that apply to none of the remaining requests.
-        names = {(n, request.name) for n, index in self.requests for request in [_requests(self.claims[n])[index]]}
+        names = {(claim_index, _requests(self.claims[claim_index])[index].name) for claim_index, index in self.requests}
         self.constraints = [part for part in self.constraints if self._binds(part, names)]
 
     def kept(self) -> list[ResourceClaim]:

@@ -90,25 +90,29 @@ class Explainer:
         reasons = replace(reasons, results=outcome.results, steps=outcome.steps)
         return reasons if reasons.results is not None else self._misfit(reasons, claims, node, remedies=remedies)
 
-    def _why(self, found: NodeReasons, claims: Sequence[ResourceClaim], node: Node) -> NodeReasons:
+    def _why(self, reasons: NodeReasons, claims: Sequence[ResourceClaim], node: Node) -> NodeReasons:
+        """Add the findings for every request and device, and the unusable pools."""
         requests = Survey(self._allocator, self._facts, node, self._nearest).of(claims)
         view = self._view(node)
         pools = faults(self._facts, node, view.pools) if view is not None else []
-        return replace(found, requests=requests, pools=pools)
+        return replace(reasons, requests=requests, pools=pools)
 
     def _misfit(
-        self, found: NodeReasons, claims: Sequence[ResourceClaim], node: Node, *, remedies: bool
+        self, reasons: NodeReasons, claims: Sequence[ResourceClaim], node: Node, *, remedies: bool
     ) -> NodeReasons:
-        found = self._why(found, claims, node)
+        """Explain claims that certainly do not fit: add the findings, the conflict and, if asked for, remedies."""
+        reasons = self._why(reasons, claims, node)
+
         trials = Trials(self._allocator, node, limit=TRIAL_STEPS, total=ALL_TRIALS)
         core = Core(trials, claims)
         core.shrink()
+
         refusals = self._refusals(core, trials)
-        requests = [_refused(request, refusals) for request in found.requests]
+        requests = [_refused(request, refusals) for request in reasons.requests]
         values = Values(self._allocator.library, self._view(node))
-        clash = describe(core, requests, refusals, values) if core.requests else None
-        found = replace(found, requests=requests, conflict=clash)
-        return replace(found, remedies=self._remedies(trials, claims, requests, clash)) if remedies else found
+        conflict = describe(core, requests, refusals, values) if core.requests else None
+        reasons = replace(reasons, requests=requests, conflict=conflict)
+        return replace(reasons, remedies=self._remedies(trials, claims, requests, conflict)) if remedies else reasons
 
     def _remedies(
         self,

@@ -89,28 +89,33 @@ class Facts:
             for name, counter in (consumption.counters or {}).items():
                 needed[consumption.counter_set, name] = parse(counter.value)
 
-        return [
-            Shortage(
-                counter_set=key[0],
-                counter=key[1],
-                needed=amount.text,
-                left=left[key].text,
-                total=total.text,
-                for_ever=amount > total,
-            )
-            for key, total in totals.items()
-            if (amount := needed.get(key, _ZERO)) > left[key]
-        ]
+        shortages = []
+        for key, total in totals.items():
+            amount = needed.get(key, _ZERO)
+            if amount > left[key]:
+                set_name, counter_name = key
+                shortage = Shortage(
+                    counter_set=set_name,
+                    counter=counter_name,
+                    needed=amount.text,
+                    left=left[key].text,
+                    total=total.text,
+                    for_ever=amount > total,
+                )
+                shortages.append(shortage)
+        return shortages
 
     def _totals(self, device: DeviceRecord) -> dict[tuple[str, str], Quantity]:
+        """Return the declared amounts of the counters of the device's pool, by counter set and counter."""
         generation = device.slice.spec.pool.generation
-        return {
-            (counters.name, name): parse(counter.value)
-            for part in self.slices.get(device.id[:2], ())
-            if part.spec.pool.generation == generation
-            for counters in part.spec.shared_counters or ()
-            for name, counter in (counters.counters or {}).items()
-        }
+        totals = {}
+        for resource_slice in self.slices.get(device.id[:2], ()):
+            if resource_slice.spec.pool.generation != generation:
+                continue
+            for counter_set in resource_slice.spec.shared_counters or ():
+                for name, counter in (counter_set.counters or {}).items():
+                    totals[counter_set.name, name] = parse(counter.value)
+        return totals
 
 
 def _left(totals: Mapping[tuple[str, str], Quantity], ledger: CounterLedger) -> dict[tuple[str, str], Quantity]:

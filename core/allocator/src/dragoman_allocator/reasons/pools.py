@@ -50,8 +50,9 @@ def _counted(facts: Facts, node: Node, pool_id: PoolId) -> str:
     """Say how many of an incomplete pool's slices exist."""
     slices = facts.slices[pool_id]
     # Before 1.37, slices with counters concern every node whatever their scope.
-    seen = [each.spec.pool for each in slices if _reaches(each, node)] or [each.spec.pool for each in slices]
-    newest = max(seen, key=lambda pool: pool.generation)
+    slices_here = [resource_slice for resource_slice in slices if _reaches(resource_slice, node)] or slices
+    newest = max((resource_slice.spec.pool for resource_slice in slices_here), key=lambda pool: pool.generation)
+
     current = [resource_slice for resource_slice in slices if resource_slice.spec.pool.generation == newest.generation]
     ignored = 0 if facts.rules.groups else sum(map(_uses_groups, current))
     text = (
@@ -60,8 +61,8 @@ def _counted(facts: Facts, node: Node, pool_id: PoolId) -> str:
     return f"{text}; {ignored} more use compatibility groups, which are off in this cluster" if ignored else text
 
 
-def _reaches(part: ResourceSlice, node: Node) -> bool:
-    spec = part.spec
+def _reaches(resource_slice: ResourceSlice, node: Node) -> bool:
+    spec = resource_slice.spec
     if spec.per_device_node_selection:
         return any(_holds(device, node) for device in spec.devices or ())
     return _holds(spec, node)
@@ -74,9 +75,9 @@ def _holds(scope: Device | SliceSpec, node: Node) -> bool:
         return False
 
 
-def _uses_groups(part: ResourceSlice) -> bool:
+def _uses_groups(resource_slice: ResourceSlice) -> bool:
     return any(
         consumption.compatibility_groups
-        for device in part.spec.devices or ()
+        for device in resource_slice.spec.devices or ()
         for consumption in device.consumes_counters or ()
     )

@@ -48,8 +48,8 @@ class Remedies:
         remedies = [*self._constraints(conflict), *self._releases(findings), *self._tolerations(findings)]
         return [remedy for remedy in remedies if remedy is not None]
 
-    def _releases(self, near: Iterable[Finding]) -> Iterator[Remedy | None]:
-        names = [held["claim"] for finding in near for held in finding.data.get("holders", ())]
+    def _releases(self, findings: Iterable[Finding]) -> Iterator[Remedy | None]:
+        names = [held["claim"] for finding in findings for held in finding.data.get("holders", ())]
         for name in list(dict.fromkeys(names))[:TRIALS]:
             holder = self._holders.get(name)
             allocation = holder.status.allocation if holder is not None else None
@@ -63,9 +63,10 @@ class Remedies:
                 self._allocator.assume(holder, allocation)
             yield _if(verdict, Remedy(kind="release", text=f"release claim {name}", data={"claim": name}))
 
-    def _tolerations(self, near: Iterable[Finding]) -> Iterator[Remedy | None]:
-        taints = [finding.data["taint"] for finding in near if finding.check is Check.TAINT]
-        for taint in list({tuple(sorted(each.items())): each for each in taints}.values())[:TRIALS]:
+    def _tolerations(self, findings: Iterable[Finding]) -> Iterator[Remedy | None]:
+        taints = [finding.data["taint"] for finding in findings if finding.check is Check.TAINT]
+        distinct_taints = {tuple(sorted(taint.items())): taint for taint in taints}
+        for taint in list(distinct_taints.values())[:TRIALS]:
             toleration = DeviceToleration(
                 key=taint.get("key", ""), operator="Equal", value=taint.get("value", ""), effect=taint.get("effect", "")
             )

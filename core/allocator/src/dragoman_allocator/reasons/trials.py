@@ -73,11 +73,12 @@ def reduced(
             continue
 
         names = {request.name for request in kept}
-        bound = [
-            narrowed
-            for index, each in enumerate(spec.constraints or ())
-            if (number, index) in kept_constraints and (narrowed := _narrowed(each, names)) is not None
-        ]
+        bound = []
+        for index, constraint in enumerate(spec.constraints or ()):
+            if (number, index) in kept_constraints:
+                narrowed = _narrowed(constraint, names)
+                if narrowed is not None:
+                    bound.append(narrowed)
         reduced_claims.append(replace(claim, spec=ClaimSpec(devices=ClaimDevices(requests=kept, constraints=bound))))
     return reduced_claims
 

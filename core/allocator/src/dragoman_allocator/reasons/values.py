@@ -31,7 +31,7 @@ class Values:
         Values of different types never match, so the type is added where two look alike. If the request derives the
         attribute, the derived values are listed, whatever the devices publish (KEP-6080).
         """
-        lookup = self._library.look(attribute, _derived(claim, request.request))
+        lookup = self._library.attribute_lookup(attribute, _derived(claim, request.request))
         typed_values: set[tuple[str, str]] = set()
         for device in request.devices:
             if not device.findings:
@@ -49,13 +49,14 @@ class Values:
 
 
 def _derived(claim: ResourceClaim, request: str) -> dict[str, str]:
-    return {
-        attribute.name: attribute.expression
-        for each in claim.spec.devices.requests or ()
-        for name, part in parts(each)
-        if name == request
-        for attribute in part.derived_attributes or ()
-    }
+    """Return the expressions of the attributes that the named request or subrequest derives, by attribute."""
+    expressions = {}
+    for device_request in claim.spec.devices.requests or ():
+        for name, part in parts(device_request):
+            if name == request:
+                for attribute in part.derived_attributes or ():
+                    expressions[attribute.name] = attribute.expression
+    return expressions
 
 
 def _pairs(value: Value | None) -> Iterator[tuple[str, str]]:
