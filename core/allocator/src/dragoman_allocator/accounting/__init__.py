@@ -1,4 +1,9 @@
-"""Node-allocatable resources of devices (KEP-5517): what claims add to a pod, and whether it then fits a node."""
+"""Decide whether a whole pod, with its claims, can be scheduled on a node, and what it then takes of the node.
+
+``Cluster.try_pod`` runs the steps of the scheduler's DynamicResources plugin. Besides allocating the claims, it
+accounts for node-allocatable resources (KEP-5517): a device may stand for, or cost, some of the node's cpu, memory or
+huge pages. Such an amount is a *charge*, which is added to the requests and limits of the pod that uses the device.
+"""
 
 from dragoman_allocator.accounting.charges import AllocatedClaim, UnknownCharge, charged, charges
 from dragoman_allocator.accounting.defaults import complete

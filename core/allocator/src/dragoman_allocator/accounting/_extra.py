@@ -1,4 +1,7 @@
-"""``status.extraNodeAllocatableResources`` (1.38): what claims add to a pod as a whole, and to each container."""
+"""Build a pod's ``status.extraNodeAllocatableResources``, in which 1.38 reports what claims add to its resources.
+
+``charges`` has the amounts per claim. This module sums them up for the pod as a whole, and for each container.
+"""
 
 from __future__ import annotations
 
@@ -24,12 +27,14 @@ def entries(pod: Pod, statuses: Iterable[NodeAllocatableClaimStatus]) -> list[Ex
             lists.charge_all(requests[name], own)
             lists.charge_all(limits[name], own)
             lists.charge_all(limits[name], shared)
+
     pod_requests, pod_limits = _of_containers(pod, requests)
     lists.charge_all(pod_requests, per_pod)
     lists.charge_all(pod_limits, per_pod)
     if not pod_limits:
         return []
-    users = [each.name for each in footprint.all_containers(pod) if limits.get(each.name)]
+
+    users = [container.name for container in footprint.all_containers(pod) if limits.get(container.name)]
     return [_entry("", pod_requests, pod_limits), *(_entry(name, requests[name], limits[name]) for name in users)]
 
 
@@ -51,6 +56,7 @@ def _of_containers(pod: Pod, added: Mapping[str, Amounts]) -> tuple[Amounts, Amo
     lasting: Amounts = {}
     for container in (*filter(footprint.is_sidecar, pod.spec.init_containers or ()), *(pod.spec.containers or ())):
         lists.charge_all(lasting, added.get(container.name, {}))
+
     requests = _increase(pod, lambda resources: resources.requests, added)
     limits = _increase(pod, lambda resources: resources.limits, added)
     for name in requests:
@@ -62,7 +68,9 @@ def _of_containers(pod: Pod, added: Mapping[str, Amounts]) -> tuple[Amounts, Amo
 def _increase(pod: Pod, part: footprint.Part, added: Mapping[str, Amounts]) -> Amounts:
     before, after = footprint.together(pod, part), footprint.together(pod, part, added)
     return {
-        name: after.get(name, lists.ZERO) - before.get(name, lists.ZERO) for each in added.values() for name in each
+        name: after.get(name, lists.ZERO) - before.get(name, lists.ZERO)
+        for amounts in added.values()
+        for name in amounts
     }
 
 

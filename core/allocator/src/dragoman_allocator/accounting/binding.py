@@ -1,4 +1,8 @@
-"""Binding conditions of allocated claims (KEP-5007): when the scheduler treats binding as failed or timed out."""
+"""Decide whether the scheduler gives up on an allocated claim whose devices have binding conditions (KEP-5007).
+
+Such a device must report in the claim's status that it is ready before the pod is bound. The scheduler gives up if the
+device reports a failure, or after a timeout.
+"""
 
 from __future__ import annotations
 
@@ -19,16 +23,18 @@ def binding_is_lost(claim: ResourceClaim, now: datetime) -> bool:
 
 
 def _readiness(claim: ResourceClaim) -> tuple[bool, bool]:
+    """Return whether all devices are ready, and whether the first one that is not has reported a failure."""
     for result in _results(claim):
         if not result.binding_conditions:
             continue
         status = _status_of(claim, result)
         if status is None:
             return False, False
-        true = {condition.type for condition in status.conditions or () if condition.status == "True"}
-        if true.intersection(result.binding_failure_conditions or ()):
+
+        true_conditions = {condition.type for condition in status.conditions or () if condition.status == "True"}
+        if true_conditions.intersection(result.binding_failure_conditions or ()):
             return False, True
-        if not true.issuperset(result.binding_conditions):
+        if not true_conditions.issuperset(result.binding_conditions):
             return False, False
     return True, False
 
@@ -49,4 +55,6 @@ def _results(claim: ResourceClaim) -> list[DeviceResult]:
 
 def _status_of(claim: ResourceClaim, result: DeviceResult) -> AllocatedDeviceStatus | None:
     key = (result.driver, result.pool, result.device)
-    return next((each for each in claim.status.devices or () if (each.driver, each.pool, each.device) == key), None)
+    return next(
+        (status for status in claim.status.devices or () if (status.driver, status.pool, status.device) == key), None
+    )

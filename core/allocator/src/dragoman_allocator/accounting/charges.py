@@ -1,4 +1,9 @@
-"""Node resources that claims add to a pod: ``status.nodeAllocatableResourceClaimStatuses`` (KEP-5517)."""
+"""Compute how much of a node's cpu, memory and huge pages each of a pod's claims takes (KEP-5517).
+
+A device declares this in ``nodeAllocatableResources``: a *mapping* is an amount that the device stands for, and an
+*overhead* is an extra cost per pod or per container. The sums per claim have the form of a pod's
+``status.nodeAllocatableResourceClaimStatuses``.
+"""
 
 from __future__ import annotations
 
@@ -31,11 +36,12 @@ class UnknownCharge(AllocatorError):
 
 @dataclass(frozen=True, slots=True)
 class AllocatedClaim:
-    """A claim of a pod, by the pod's names for it, with the allocation it has or would get."""
+    """One of a pod's claims, with the allocation that it has or would get."""
 
     claim: ResourceClaim
     allocation: AllocationResult | None
     names: Sequence[str]
+    """The names under which the pod lists the claim in ``spec.resourceClaims``."""
 
     @property
     def results(self) -> Sequence[DeviceResult]:
@@ -44,12 +50,13 @@ class AllocatedClaim:
 
 
 def charges(pod: Pod, claims: Iterable[AllocatedClaim], devices: Devices) -> list[NodeAllocatableClaimStatus]:
-    """Return what each claim adds, by claim name; claims that add nothing are left out.
+    """Return what each claim adds to the pod, sorted by claim name. Claims that add nothing are left out.
 
-    A claim none of whose devices is found and has ``nodeAllocatableResources`` adds nothing. Raises ``UnknownCharge``.
+    A claim adds something only if one of its devices is found and has ``nodeAllocatableResources``. Raises
+    ``UnknownCharge``.
     """
-    found = [_charge(pod, each, devices) for each in claims if contributes(each.results, devices)]
-    return sorted((each for each in found if each is not None), key=lambda status: status.resource_claim_name)
+    statuses = [_charge(pod, claim, devices) for claim in claims if contributes(claim.results, devices)]
+    return sorted((status for status in statuses if status is not None), key=lambda status: status.resource_claim_name)
 
 
 def charged(pod: Pod, statuses: list[NodeAllocatableClaimStatus] | None, features: Features | None = None) -> Pod:
@@ -61,13 +68,13 @@ def charged(pod: Pod, statuses: list[NodeAllocatableClaimStatus] | None, feature
 
 
 def contributes(results: Iterable[DeviceResult], devices: Devices, *, mapped: bool = False) -> bool:
-    """Return whether a device that is found adds something, or maps a resource if ``mapped``."""
+    """Return whether one of the results' devices has node resources. With ``mapped``, only a mapping counts."""
     for result in results:
         try:
             resources = devices.find(result).node_allocatable_resources
         except DeviceGone:
             continue
-        if resources and (not mapped or any(each.mapping is not None for each in resources.values())):
+        if resources and (not mapped or any(resource.mapping is not None for resource in resources.values())):
             return True
     return False
 
@@ -79,19 +86,20 @@ def charges_by_request(
 
     A claim has one entry for each set of containers. Raises ``UnknownCharge``.
     """
-    found = []
+    statuses = []
     for claim in claims:
         metadata = claim.claim.metadata
         groups: defaultdict[tuple[str, ...], _Sums] = defaultdict(partial(_Sums, since_1_38=True))
         for result in claim.results:
             if (device := devices.find(result)) is not None:
-                about = f"claim {metadata.namespace}/{metadata.name}, device {result.device}"
-                groups[_users_of(pod, claim, result.request)].add(device, result, about)
-        found += [sums.status(metadata.name, list(users)) for users, sums in groups.items()]
-    return sorted((each for each in found if each is not None), key=lambda status: status.resource_claim_name)
+                subject = f"claim {metadata.namespace}/{metadata.name}, device {result.device}"
+                groups[_users_of(pod, claim, result.request)].add(device, result, subject)
+        statuses += [sums.status(metadata.name, list(users)) for users, sums in groups.items()]
+    return sorted((status for status in statuses if status is not None), key=lambda status: status.resource_claim_name)
 
 
 def _users_of(pod: Pod, claim: AllocatedClaim, request: str) -> tuple[str, ...]:
+    """Return the sorted names of the containers that use one request of a claim."""
     if claim.claim.metadata.name == extended.CLAIM_NAME:
         return tuple(sorted(extended.request_users(pod, claim.claim)[request]))
     users = {
@@ -105,9 +113,12 @@ def _users_of(pod: Pod, claim: AllocatedClaim, request: str) -> tuple[str, ...]:
 
 @dataclass(slots=True)
 class _Sums:
+    """The charges of several devices, summed per resource. The methods' ``about`` names the device in errors."""
+
     since_1_38: bool = False
     mapping: Amounts = field(default_factory=dict)
     overhead: dict[str, tuple[Quantity | None, Quantity | None]] = field(default_factory=dict)
+    """For each resource, the overhead per pod and per container."""
 
     def add(self, device: Device, result: DeviceResult, about: str) -> None:
         for name, resource in (device.node_allocatable_resources or {}).items():
@@ -133,6 +144,7 @@ class _Sums:
                     f"{about}: ConsumedCapacity is nil, but Capacity key '{mapping.capacity_key}' is set in "
                     f"NodeAllocatableResources for resource {name}"
                 )
+
             key = mapping.capacity_key
             if self.since_1_38:
                 key = spellings(result.consumed_capacity, result.driver).get(full_name(key, result.driver), key)
@@ -156,12 +168,12 @@ class _Sums:
 def _charge(pod: Pod, claim: AllocatedClaim, devices: Devices) -> NodeAllocatableClaimStatus | None:
     metadata, sums = claim.claim.metadata, _Sums()
     for result in claim.results:
-        about = f"claim {metadata.namespace}/{metadata.name}, device {result.device}"
+        subject = f"claim {metadata.namespace}/{metadata.name}, device {result.device}"
         try:
             device = devices.find(result)
         except DeviceGone as gone:
-            raise UnknownCharge(f"{about}, driver {result.driver}: {gone}") from gone
-        sums.add(device, result, about)
+            raise UnknownCharge(f"{subject}, driver {result.driver}: {gone}") from gone
+        sums.add(device, result, subject)
     return sums.status(metadata.name, _users(pod, claim.names))
 
 

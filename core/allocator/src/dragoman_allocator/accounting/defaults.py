@@ -1,4 +1,4 @@
-"""The API server's defaults of a pod, as far as accounting reads them."""
+"""Apply the one default of the API server for pods that accounting depends on: a missing request equals the limit."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from dragoman_allocator.objects import Container, Pod, RawQuantity
 
 
 def complete(pod: Pod) -> Pod:
-    """Return the pod with requests of its containers set where only limits are stated."""
+    """Return the pod with each container's missing requests set to its limits."""
     spec = pod.spec
     return replace(
         pod,

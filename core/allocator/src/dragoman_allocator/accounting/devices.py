@@ -1,4 +1,7 @@
-"""The devices that allocation results name, as the scheduler's accounting finds them in the current slices."""
+"""Look up the published device that an allocation result names, to read what it takes of the node's resources.
+
+``Devices`` searches the slices as the scheduler does before 1.38, and ``ChargingDevices`` as 1.38 does.
+"""
 
 from __future__ import annotations
 
@@ -10,25 +13,27 @@ from dragoman_allocator.objects import Device, DeviceResult, Node, NodeSelector,
 
 
 class DeviceGone(AllocatorError):
-    """The device of a result is in no slice of the node. Names it."""
+    """The device of an allocation result is in none of the node's slices. The message names the device."""
 
 
 class Devices:
-    """The devices in the slices that a node sees; in all slices where ``node`` is None."""
+    """An index of the devices in the slices that a node sees, or in all slices if ``node`` is None."""
 
     def __init__(self, slices: Iterable[ResourceSlice], node: Node | None = None) -> None:
         self._node = node
         self._pools: dict[tuple[str, str], list[ResourceSlice]] = {}
-        for each in slices:
-            if node is None or _sees(node, each):
-                self._pools.setdefault((each.spec.driver, each.spec.pool.name), []).append(each)
+        for resource_slice in slices:
+            if node is None or _sees(node, resource_slice):
+                self._pools.setdefault((resource_slice.spec.driver, resource_slice.spec.pool.name), []).append(
+                    resource_slice
+                )
 
     def find(self, result: DeviceResult) -> Device:
-        """Find the first device of that name. Raises ``DeviceGone``, also where it is not for this node."""
-        for each in self._pools.get((result.driver, result.pool), ()):
-            for device in each.spec.devices or ():
+        """Return the first device of the result's name. Raises ``DeviceGone`` if it is missing or for other nodes."""
+        for resource_slice in self._pools.get((result.driver, result.pool), ()):
+            for device in resource_slice.spec.devices or ():
                 if device.name == result.device:
-                    self._check(each, device)
+                    self._check(resource_slice, device)
                     return device
         raise DeviceGone(f"device {result.device} not found in pool {result.pool} for driver {result.driver}")
 
@@ -42,20 +47,22 @@ class Devices:
 
 
 class ChargingDevices:
-    """The devices with node resources in the pools of these results, as 1.38 finds them: on any node."""
+    """An index of the devices that have node resources, in the pools of ``results``. As in 1.38, any node counts."""
 
     def __init__(self, slices: Iterable[ResourceSlice], results: Iterable[DeviceResult]) -> None:
         pools = {(result.driver, result.pool) for result in results}
         self._devices: dict[tuple[str, str, str], Device] = {}
-        for each in slices:
-            if (each.spec.driver, each.spec.pool.name) not in pools:
+        for resource_slice in slices:
+            if (resource_slice.spec.driver, resource_slice.spec.pool.name) not in pools:
                 continue
-            for device in each.spec.devices or ():
+            for device in resource_slice.spec.devices or ():
                 if device.node_allocatable_resources:
-                    self._devices.setdefault((each.spec.driver, each.spec.pool.name, device.name), device)
+                    self._devices.setdefault(
+                        (resource_slice.spec.driver, resource_slice.spec.pool.name, device.name), device
+                    )
 
     def find(self, result: DeviceResult) -> Device | None:
-        """Return the first such device of that name. Admin access is charged nothing."""
+        """Return the result's device, or None if it has no node resources. Admin access is free, so it gets None."""
         return None if result.admin_access else self._devices.get((result.driver, result.pool, result.device))
 
 

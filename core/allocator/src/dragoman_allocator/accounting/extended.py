@@ -1,4 +1,9 @@
-"""Extended resources backed by devices (KEP-5004), and the claim that the scheduler generates for them."""
+"""Build the claim that the scheduler generates for a pod's extended resources (KEP-5004).
+
+A container can request a resource such as ``example.com/nic: 2`` without naming a claim. If a DeviceClass provides that
+resource and the node itself does not, the scheduler generates one claim for the pod, with a request per container and
+resource. Ordinary init containers end before the others start, so they reuse those containers' devices.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +30,7 @@ from dragoman_allocator.objects import (
 )
 
 CLAIM_NAME: Final = "<extended-resources>"
-"""The name of the claim until it is written."""
+"""The placeholder name of the generated claim, until the scheduler stores it."""
 ANNOTATION: Final = "resource.kubernetes.io/extended-resource-claim"
 IMPLICIT: Final = "deviceclass.resource.kubernetes.io/"
 """This prefix and a class's name form the extended resource that every class provides."""
@@ -42,8 +47,8 @@ class ExtendedClasses:
 
     def __init__(self, classes: Iterable[DeviceClass]) -> None:
         self._classes: dict[str, DeviceClass] = {}
-        for each in classes:
-            self._add(each)
+        for device_class in classes:
+            self._add(device_class)
 
     def _add(self, new: DeviceClass) -> None:
         resource = new.spec.extended_resource_name
@@ -54,9 +59,9 @@ class ExtendedClasses:
         self._classes[IMPLICIT + new.metadata.name] = new
 
     def provider(self, resource: str) -> str | None:
-        """Return the name of the class."""
-        found = self._classes.get(resource)
-        return None if found is None else found.metadata.name
+        """Return the name of the class that provides the resource, or None."""
+        device_class = self._classes.get(resource)
+        return None if device_class is None else device_class.metadata.name
 
     def wanted_by(self, pod: Pod) -> bool:
         """Return whether the pod requests a resource that a class provides."""
@@ -94,11 +99,12 @@ def claim_on_node(claim: ResourceClaim, pod: Pod, node: Node, classes: ExtendedC
     for name, amount in footprint.pod_requests(pod, claims=False).items():
         if not _is_extended(name) or amount.units == 0:
             continue
-        offered = allocatable.get(name)
-        if classes.provider(name) is not None and (offered is None or offered.units == 0):
+        node_amount = allocatable.get(name)
+        if classes.provider(name) is not None and (node_amount is None or node_amount.units == 0):
             resources.append(name)
-        elif offered is None:
+        elif node_amount is None:
             raise Unfit("cannot fit resource")
+
     requests = _requests(pod, sorted(resources), classes)
     return replace(claim, spec=ClaimSpec(devices=ClaimDevices(requests=requests))), bool(resources)
 
@@ -122,21 +128,26 @@ def _requests(pod: Pod, resources: Iterable[str], classes: ExtendedClasses) -> l
 def request_users(pod: Pod, claim: ResourceClaim) -> dict[str, set[str]]:
     """Return the containers that get the devices of each request of ``claim_on_node``."""
     containers = all_containers(pod)
-    brief = [index for index, each in enumerate(pod.spec.init_containers or ()) if not is_sidecar(each)]
+    ordinary_init = [
+        index for index, container in enumerate(pod.spec.init_containers or ()) if not is_sidecar(container)
+    ]
+
+    # A request's name is container-INDEX-request-POSITION, where POSITION is in the container's sorted resources.
     by_resource: dict[str, dict[int, DeviceRequest]] = {}
     for request in claim.spec.devices.requests or ():
         index, position = map(int, request.name.split("-")[1::2])
         resource = sorted(containers[index].resources.requests or {})[position]
         by_resource.setdefault(resource, {})[index] = request
+
     users: dict[str, set[str]] = {}
     for resource, requests in by_resource.items():
         users |= {request.name: {containers[index].name} for index, request in requests.items()}
-        for index in brief:
+        for index in ordinary_init:
             own = _request(index, containers[index], resource, "", 0)
             missing = 0 if own is None else _count(own)
-            # It borrows from later containers first, and only then uses the request of the init containers.
-            for other in sorted(requests, key=lambda each: (each in brief, each)):
-                if missing > 0 and (other > index or other in brief):
+            # An init container borrows from later containers first, and only then uses the init containers' request.
+            for other in sorted(requests, key=lambda owner: (owner in ordinary_init, owner)):
+                if missing > 0 and (other > index or other in ordinary_init):
                     users[requests[other].name].add(containers[index].name)
                     missing -= _count(requests[other])
     return users
@@ -162,6 +173,7 @@ def _largest_brief(
 
 
 def _request(index: int, container: Container, resource: str, class_name: str, reusable: int) -> DeviceRequest | None:
+    """Return a container's request for the devices that it needs beyond ``reusable`` ones, or None if it needs none."""
     requested = container.resources.requests or {}
     count = quantity.parse(requested[resource]).as_int64 if resource in requested else None
     if not count or (reusable and reusable >= count):
@@ -179,6 +191,7 @@ def _is_extended(name: str) -> bool:
 
 
 def _precedes(new: DeviceClass, known: DeviceClass) -> bool:
+    """Return whether ``new`` wins over ``known`` as the provider of a resource."""
     made, other = _made(new), _made(known)
     return made > other or (made == other and new.metadata.name < known.metadata.name)
 

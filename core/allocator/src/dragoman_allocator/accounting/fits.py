@@ -1,4 +1,8 @@
-"""Whether a pod with its claims fits what a node has left, and what the pod as a whole may use (KEP-5517, KEP-2837)."""
+"""Check a pod's resources, including what its claims add (KEP-5517), against two bounds.
+
+``shortages`` compares them with what the node has left. ``budget_fault`` compares them with the pod-level resources in
+the pod's own ``spec.resources`` (KEP-2837).
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ _PLAIN: Final = ("cpu", "memory", "ephemeral-storage")
 def shortages(
     node: Node, pods: Iterable[Pod], needed: Amounts, *, claims: bool, features: Features | None = None
 ) -> tuple[list[str], bool]:
-    """Name what a node lacks (``Insufficient cpu``), and return whether it would lack it even without other pods.
+    """Return what a node lacks, such as ``Insufficient cpu``, and whether it would lack some even without other pods.
 
     ``pods`` are those on the node, charged with their claims if ``claims``. Amounts are compared as the scheduler
     does: cpu in thousandths, all else in whole units, each rounded up, with integers of 64 bits that wrap around.
@@ -30,14 +34,15 @@ def shortages(
     for pod in pods:
         for name, amount in whole(footprint.pod_requests(pod, claims=claims)).items():
             taken[name] = wrap64(taken.get(name, 0) + amount)
+
     missing: list[str] = []
-    hopeless = False
+    unresolvable = False
     for name, amount in whole(needed).items():
         free = wrap64(total.get(name, 0) - taken.get(name, 0))
         if amount > free and (amount > 0 or name.startswith(lists.HUGEPAGES)):
             missing.append(f"Insufficient {name}")
-            hopeless = hopeless or amount > total.get(name, 0)
-    return missing, hopeless
+            unresolvable = unresolvable or amount > total.get(name, 0)
+    return missing, unresolvable
 
 
 def budget_fault(pod: Pod) -> str | None:
@@ -71,7 +76,8 @@ def _limits_fault(pod: Pod, stated: Amounts) -> str | None:
                 f"pod level limit for {name} is insufficient to cover the aggregated container and "
                 "node-allocatable DRA limits"
             )
-    # Init containers are checked from 1.38 on, which also brought this field.
+
+    # Init containers are checked only from 1.38 on, which is recognised by its status field.
     init = pod.spec.init_containers if pod.status.extra_node_allocatable_resources else None
     for container in (*(init or ()), *(pod.spec.containers or ())):
         own = footprint.container_claims(pod, container.name)
@@ -89,7 +95,7 @@ def _limits_fault(pod: Pod, stated: Amounts) -> str | None:
 def _whole(amounts: Amounts, *, saturate: bool) -> dict[str, int]:
     """Return the amounts that are compared, in the units of the comparison and the order of the messages."""
     if saturate:
-        amounts = {name: SaturatingQuantity.of(each) for name, each in amounts.items()}
+        amounts = {name: SaturatingQuantity.of(amount) for name, amount in amounts.items()}
     plain = {name: amounts[name] for name in _PLAIN if name in amounts}
     huge = {name: amounts[name] for name in sorted(amounts) if name.startswith(lists.HUGEPAGES)}
-    return {name: each.millis if name == "cpu" else each.units for name, each in (plain | huge).items()}
+    return {name: amount.millis if name == "cpu" else amount.units for name, amount in (plain | huge).items()}

@@ -1,4 +1,7 @@
-"""What a pod and its containers need of a node, claims included (KEP-5517; sidecars as in KEP-753)."""
+"""Add up a pod's requests and limits from its containers, its overhead and what its claims add (KEP-5517).
+
+The claims' amounts are read from the pod's status, where ``charges.charged`` puts them. Sidecars count as in KEP-753.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +16,15 @@ from dragoman_allocator.objects.pods import ExtraResources, NodeAllocatableClaim
 from dragoman_allocator.quantity import Quantity
 
 Part = Callable[[ResourceRequirements], Mapping[str, RawQuantity] | None]
+"""A function that selects either the requests or the limits of a container's resources."""
 
 
 def pod_requests(pod: Pod, *, claims: bool, pod_level: bool = True) -> Amounts:
-    """Return what the scheduler charges a pod for.
+    """Return the total requests that the scheduler counts for a pod.
 
-    ``claims``: with the amounts of ``status.nodeAllocatableResourceClaimStatuses`` or, from 1.38 on,
-    ``status.extraNodeAllocatableResources``. ``pod_level``: with ``spec.resources``, which
-    replace everything but the pod's overhead.
+    ``claims`` includes the amounts of ``status.nodeAllocatableResourceClaimStatuses`` or, from 1.38 on,
+    ``status.extraNodeAllocatableResources``. ``pod_level`` includes ``spec.resources``, which replace everything but
+    the pod's overhead.
     """
     requests = container_requests(pod, claims=claims)
     if pod_level and pod.spec.resources is not None:
@@ -31,13 +35,14 @@ def pod_requests(pod: Pod, *, claims: bool, pod_level: bool = True) -> Amounts:
 
 
 def pod_limits(pod: Pod, *, claims: bool, pod_level: bool = True, features: Features | None = None) -> Amounts:
-    """Return the limits of a pod; the overhead adds to limits that are not zero. Arguments as of ``pod_requests``."""
+    """Return a pod's total limits. The overhead adds only to non-zero limits. See ``pod_requests`` for arguments."""
     limits = container_limits(pod, claims=claims)
     if features is not None and features.since("1.38"):
         _drop_unlimited(limits, pod, claims=claims)
     if pod_level and pod.spec.resources is not None:
         stated = lists.read(pod.spec.resources.limits)
         limits |= {name: amount for name, amount in stated.items() if lists.is_pod_level(name)}
+
     overhead = lists.read(pod.spec.overhead)
     lists.add(limits, {name: amount for name, amount in overhead.items() if limits.get(name)})
     return limits
@@ -67,11 +72,11 @@ def container_limits(pod: Pod, *, claims: bool) -> Amounts:
 
 def _drop_unlimited(limits: Amounts, pod: Pod, *, claims: bool) -> None:
     """Remove the limits that do not bound the pod, because its containers have none."""
-    stated = [lists.read(each.resources.limits) for each in all_containers(pod)]
+    stated = [lists.read(container.resources.limits) for container in all_containers(pod)]
     for name in ("cpu", "memory"):
-        if not all(each.get(name) for each in stated):
+        if not all(own_limits.get(name) for own_limits in stated):
             limits.pop(name, None)
-    if claims and _extra(pod, "").limits and not any("ephemeral-storage" in each for each in stated):
+    if claims and _extra(pod, "").limits and not any("ephemeral-storage" in own_limits for own_limits in stated):
         limits.pop("ephemeral-storage", None)
 
 
@@ -102,8 +107,9 @@ def _statuses(pod: Pod) -> list[NodeAllocatableClaimStatus]:
 
 
 def _extra(pod: Pod, container: str) -> ExtraResources:
+    """Return a container's entry of ``status.extraNodeAllocatableResources``, or for "" that of the whole pod."""
     entries = pod.status.extra_node_allocatable_resources or ()
-    return next((each for each in entries if each.container_name == container), ExtraResources())
+    return next((entry for entry in entries if entry.container_name == container), ExtraResources())
 
 
 def _parsed(raw: Mapping[str, RawQuantity] | None) -> Amounts:
@@ -120,19 +126,21 @@ def _overhead(per_pod: RawQuantity | None, per_container: RawQuantity | None, co
 
 
 def together(pod: Pod, part: Part, added: Mapping[str, Amounts] | None = None) -> Amounts:
-    """Add up containers and sidecars; an ordinary init container counts only where its peak is higher.
+    """Add up the requests or limits of containers and sidecars. An init container counts only if it needs more.
 
     ``added`` has further amounts by container name.
     """
 
     def amounts(container: Container) -> Amounts:
-        found = lists.read(part(container.resources))
-        lists.charge_all(found, (added or {}).get(container.name, {}))
-        return found
+        container_amounts = lists.read(part(container.resources))
+        lists.charge_all(container_amounts, (added or {}).get(container.name, {}))
+        return container_amounts
 
     total: Amounts = {}
     for container in pod.spec.containers or ():
         lists.add(total, amounts(container))
+
+    # Init containers run one at a time, each next to the sidecars that started before it.
     sidecars: Amounts = {}
     peak: Amounts = {}
     for container in pod.spec.init_containers or ():
@@ -144,6 +152,7 @@ def together(pod: Pod, part: Part, added: Mapping[str, Amounts] | None = None) -
         else:
             lists.add(own, sidecars)
             lists.raise_to(peak, own)
+
     lists.raise_to(total, peak)
     return total
 

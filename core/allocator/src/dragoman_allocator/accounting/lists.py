@@ -1,4 +1,4 @@
-"""Arithmetic on resource lists, by the API's rules."""
+"""Read, add and compare resource lists: maps such as ``{"cpu": "500m"}`` in requests, limits and ``allocatable``."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def charge(total: Amounts, name: str, amount: Quantity) -> None:
 
 
 def charge_all(total: Amounts, more: Mapping[str, Quantity]) -> None:
-    """``charge`` each amount."""
+    """Add each amount to the total, as ``charge`` does."""
     for name, amount in more.items():
         charge(total, name, amount)
 

@@ -1,4 +1,4 @@
-"""Which claims a pod has: by name or by template, as the scheduler looks them up."""
+"""Find a pod's ResourceClaims as the scheduler does: by name, or through the pod's status if they have a template."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ class UnusableClaim(AllocatorError):
 
 
 class Claims:
-    """Claims of the cluster by namespace and name."""
+    """An index of the cluster's claims by namespace and name."""
 
     def __init__(self, claims: Iterable[ResourceClaim]) -> None:
         self._claims = {(claim.metadata.namespace, claim.metadata.name): claim for claim in claims}
@@ -23,9 +23,9 @@ class Claims:
         return iter(self._claims.values())
 
     def of_pod(self, pod: Pod) -> list[tuple[str, ResourceClaim]]:
-        """Return the pod's names for its claims, with the claims; one that no claim was needed for is left out.
+        """Return (name in the pod, claim) for each entry of ``spec.resourceClaims`` that needs a claim.
 
-        Raises ``UnusableClaim`` for the first that the pod cannot have.
+        Raises ``UnusableClaim`` for the first claim that the pod cannot use.
         """
         return [
             (each.name, claim)
@@ -38,6 +38,7 @@ class Claims:
         name = _claim_name(pod, wanted)
         if name is None:
             return None
+
         namespace = pod.metadata.namespace
         claim = self._claims.get((namespace, name))
         if claim is None:
@@ -49,21 +50,22 @@ class Claims:
         return claim
 
     def reserved_for(self, pod: Pod) -> list[ResourceClaim]:
-        """Return the claims that a running pod uses, each once: also those being deleted, which stay until it ends.
+        """Return the claims that a running pod uses, each once. Those being deleted count: they stay until it ends.
 
-        The claim for extended resources is one of them, as for the eviction controller since 1.37.
+        The claim for extended resources is included, as by the eviction controller since 1.37.
         """
-        found: dict[str, ResourceClaim] = {}
+        reserved: dict[str, ResourceClaim] = {}
         for name, generated in names_in_use(pod):
             claim = self._claims.get((pod.metadata.namespace, name))
             if claim is None or (generated and not _is_owner(pod, claim)):
                 continue
             if any(user.uid == pod.metadata.uid for user in claim.status.reserved_for or ()):
-                found[name] = claim
-        return list(found.values())
+                reserved[name] = claim
+        return list(reserved.values())
 
 
 def _claim_name(pod: Pod, wanted: PodClaim) -> str | None:
+    """Return the name of an entry's ResourceClaim, or None if it needs none. Raises ``UnusableClaim``."""
     where = f'pod "{pod.metadata.namespace}/{pod.metadata.name}"'
     if wanted.resource_claim_name is not None:
         return wanted.resource_claim_name
@@ -76,7 +78,7 @@ def _claim_name(pod: Pod, wanted: PodClaim) -> str | None:
 
 
 def names_in_use(pod: Pod) -> Iterator[tuple[str, bool]]:
-    """Return names of claims, and whether they were made for this pod; what cannot be named yet is not in use."""
+    """Yield the name of each of the pod's claims, and whether it was generated for the pod. Skip unresolved ones."""
     for wanted in pod.spec.resource_claims or ():
         try:
             name = _claim_name(pod, wanted)
@@ -84,6 +86,7 @@ def names_in_use(pod: Pod) -> Iterator[tuple[str, bool]]:
             continue
         if name is not None:
             yield name, wanted.resource_claim_name is None
+
     extended = pod.status.extended_resource_claim_status
     if extended is not None and extended.resource_claim_name:
         yield extended.resource_claim_name, True

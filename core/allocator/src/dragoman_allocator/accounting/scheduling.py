@@ -1,4 +1,9 @@
-"""The scheduler's DynamicResources plugin for one pod on one node: PreFilter, Filter, Reserve."""
+"""Try one pod on one node, as the scheduler's DynamicResources plugin does. ``Cluster.try_pod`` is the entry point.
+
+The plugin has three steps. PreFilter finds the pod's claims and checks what does not depend on the node. Filter
+allocates the claims on the node, and checks that the node has the cpu and memory that the devices take. Reserve keeps
+the allocations, and never fails here. Status codes and messages are the scheduler's.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +45,7 @@ _EXTRA_RESOURCES = "DRAExtraNodeAllocatableResources"
 
 
 class Code(StrEnum):
-    """The scheduler's status codes that this plugin gives."""
+    """The scheduler's status codes that the plugin can return."""
 
     SUCCESS = "Success"
     SKIP = "Skip"
@@ -64,21 +69,19 @@ class Status:
 
 @dataclass(slots=True)
 class Attempt:
-    """The result of trying a pod on a node. Steps that were not reached are None.
-
-    ``allocations`` holds the results of Reserve by claim UID. ``statuses`` is what the claims add to the pod (see
-    ``charged``), or None if it was not computed.
-    """
+    """The result of trying a pod on a node. Steps that were not reached are None."""
 
     pre_filter: Status
     filter: Status | None = None
     reserve: Status | None = None
     allocations: dict[str, AllocationResult] = field(default_factory=dict)
+    """The new allocations that Reserve keeps, by claim UID."""
     statuses: list[NodeAllocatableClaimStatus] | None = None
+    """What the claims add to the pod (see ``charged``), or None if that was not computed."""
 
 
 class _Stopped(Exception):
-    """A step ends with a status."""
+    """Raised to end a step with a status other than success."""
 
     def __init__(self, code: Code, *reasons: str) -> None:
         super().__init__(*reasons)
@@ -87,7 +90,7 @@ class _Stopped(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cluster:
-    """What the scheduler knows. ``allocator`` has counted the allocations of ``claims``."""
+    """The scheduler's view of a cluster. ``allocator`` must already count the allocations of ``claims``."""
 
     claims: Claims
     classes: Sequence[DeviceClass]
@@ -104,6 +107,8 @@ class Cluster:
 
 
 class _Trial:
+    """The state of one ``Cluster.try_pod`` call, which the steps pass on to each other."""
+
     def __init__(
         self, cluster: Cluster, pod: Pod, node: Node, pods: Sequence[Pod], give_up: Callable[[], bool] | None
     ) -> None:
@@ -146,13 +151,16 @@ class _Trial:
             self._claims = self._cluster.claims.of_pod(self._pod)
         except UnusableClaim as error:
             raise _Stopped(Code.UNRESOLVABLE, str(error)) from error
+
         if self._extended.wanted_by(self._pod):
             self._special = former_claim(self._pod, self._cluster.claims) or new_claim(self._pod)
         if not self._claims and self._special is None:
             raise _Stopped(Code.SKIP)
+
         self._wanted = [claim for _, claim in self._claims if claim.status.allocation is None]
         for _, claim in self._claims:
             self._check_claim(claim)
+
         if self._since_1_38 and (self._wanted or self._special is not None):
             try:
                 self._cluster.allocator._check_state()  # noqa: SLF001 - internal to the library
@@ -187,6 +195,7 @@ class _Trial:
     def _filter(self) -> None:
         if not self._take_extended() and not self._claims:
             return
+
         unavailable = [self._is_unavailable(claim) for _, claim in self._claims]
         if self._wanted:
             self._allocate()
@@ -196,12 +205,13 @@ class _Trial:
             raise _Stopped(Code.UNRESOLVABLE, "resourceclaim not available on the node")
 
     def _take_extended(self) -> bool:
-        """Add the claim for what the node provides as devices; tell whether there is one to allocate."""
+        """Add the claim for extended resources to those to allocate, if it is needed. Return whether it was added."""
         special = self._special
         if special is None:
             return False
         if special.spec.devices.requests is not None:
             raise _Stopped(Code.UNRESOLVABLE, "cannot schedule extended resource claim")
+
         try:
             claim, is_needed = claim_on_node(special, self._pod, self._node, self._extended)
         except Unfit as error:
@@ -212,7 +222,7 @@ class _Trial:
         return False
 
     def _is_unavailable(self, claim: ResourceClaim) -> bool:
-        """Whether an allocated claim cannot be used on this node; a mapped one in use elsewhere ends the step."""
+        """Return whether an allocated claim cannot be used on this node. See also ``_refuse_sharing``."""
         allocation = claim.status.allocation
         if allocation is None:
             return False
@@ -223,6 +233,7 @@ class _Trial:
             self._node.status.declared_features or ()
         ):
             return True
+
         features = self._cluster.features
         conditions = features.on("DRADeviceBindingConditions") and features.on("DRAResourceClaimDeviceStatus")
         lost = conditions and binding_is_lost(claim, self._cluster.now)
@@ -231,6 +242,7 @@ class _Trial:
         return lost
 
     def _refuse_sharing(self, claim: ResourceClaim, allocation: AllocationResult) -> None:
+        """End the step if another pod uses the claim and one of its devices maps node resources."""
         reserved = claim.status.reserved_for or ()
         is_own = any(consumer.uid == self._pod.metadata.uid for consumer in reserved)
         if not reserved or (is_own and not (self._since_1_38 and self._is_used_by_others(claim))):
@@ -251,6 +263,7 @@ class _Trial:
         )
 
     def _maps(self, results: Sequence[DeviceResult]) -> bool:
+        """Return whether one of the results' devices has a mapping to node resources."""
         if not self._since_1_38:
             return contributes(results, Devices(self._cluster.slices), mapped=True)
         return any(
@@ -271,35 +284,39 @@ class _Trial:
             raise _Stopped(Code.ERROR, str(error)) from error
         if results is None:
             raise _Stopped(Code.UNRESOLVABLE, "cannot allocate all claims")
+
         for claim, result in zip(self._wanted, results, strict=True):
             # A pod may name one claim twice: the scheduler takes the first allocation, and charges for the last.
             self._taken.setdefault(claim.metadata.uid, result)
             self._found[claim.metadata.uid] = result
 
     def _account(self) -> None:
+        """Check that the pod, with what its claims add, fits its own pod-level resources and the node."""
         try:
             statuses = self._charges()
         except UnknownCharge as error:
             raise _Stopped(Code.ERROR, str(error)) from error
         if statuses is None:
             return
+
         features = self._cluster.features
         pod = charged(self._pod, statuses, features)
         needed = footprint.pod_requests(pod, claims=True)
-        if fault := fits.budget_fault(pod):
-            raise _Stopped(Code.UNRESOLVABLE, fault)
-        missing, hopeless = fits.shortages(self._node, self._pods, needed, claims=True, features=features)
+        if message := fits.budget_fault(pod):
+            raise _Stopped(Code.UNRESOLVABLE, message)
+        missing, unresolvable = fits.shortages(self._node, self._pods, needed, claims=True, features=features)
         if missing:
-            raise _Stopped(Code.UNRESOLVABLE if hopeless else Code.UNSCHEDULABLE, *missing)
+            raise _Stopped(Code.UNRESOLVABLE if unresolvable else Code.UNSCHEDULABLE, *missing)
         self._statuses = statuses if statuses or self._wanted else None
 
     def _charges(self) -> list[NodeAllocatableClaimStatus] | None:
-        """Return None if no device has node resources."""
+        """Return what each claim adds to the pod, or None if no device has node resources."""
         claims = self._allocated()
         if not self._since_1_38:
             devices = Devices(self._cluster.slices, self._node)
             is_charged = any(contributes(claim.results, devices) for claim in claims)
             return charges(self._pod, claims, devices) if is_charged else None
+
         results = [result for claim in claims for result in claim.results]
         charging = ChargingDevices(self._cluster.slices, results)
         if not any(map(charging.find, results)):
@@ -310,6 +327,7 @@ class _Trial:
         return charges_by_request(self._pod, claims, charging)
 
     def _allocated(self) -> list[AllocatedClaim]:
+        """Return each of the pod's claims once, with its new or existing allocation."""
         names: dict[str, list[str]] = {}
         claims: dict[str, ResourceClaim] = {}
         for name, claim in self._claims:

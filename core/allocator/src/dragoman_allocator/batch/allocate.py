@@ -1,4 +1,4 @@
-"""Kind ``allocate``: what the scheduler would allocate for claims on one node, and why not otherwise."""
+"""Answer batch lines of kind ``allocate``: what the scheduler would allocate for claims on one node, or why not."""
 
 from __future__ import annotations
 
@@ -19,29 +19,30 @@ T = TypeVar("T", bound=Struct)
 
 
 def answer(line: Line) -> JsonObject:
-    """Answer with ``results`` and ``steps``, or with ``error`` and ``errorOnNode`` (on this node only), and why.
+    """Return ``results`` and ``steps``, or ``error`` and ``errorOnNode`` (whether it concerns only this node).
 
-    Raises ``InvalidInput``.
+    Without results, ``reasons`` has the explanation. Raises ``InvalidInput``.
     """
     give_up = timeout.until(timeout.SECONDS)
     world = World.of(line)
     claims = line.objects("claims", ResourceClaim)
     node = line.object("node", Node)
-    found = world.explainer().explain(claims, Node() if node is None else node, steps=None, give_up=give_up)
-    if found.undecided:
+    outcome = world.explainer().explain(claims, Node() if node is None else node, steps=None, give_up=give_up)
+
+    if outcome.undecided:
         problem = "filter operation aborted: context deadline exceeded"
-        return {"results": None, "error": problem, "errorOnNode": False, "reasons": reasons.to_json(found)}
-    if found.error is not None:
-        failure = {"error": found.error, "errorOnNode": not found.everywhere}
-        return {"results": None, **failure, "reasons": reasons.to_json(found)}
-    if found.results is None:
-        return {"results": None, "steps": found.steps, "reasons": reasons.to_json(found)}
-    return {"results": [to_json(result) for result in found.results], "steps": found.steps}
+        return {"results": None, "error": problem, "errorOnNode": False, "reasons": reasons.to_json(outcome)}
+    if outcome.error is not None:
+        failure = {"error": outcome.error, "errorOnNode": not outcome.everywhere}
+        return {"results": None, **failure, "reasons": reasons.to_json(outcome)}
+    if outcome.results is None:
+        return {"results": None, "steps": outcome.steps, "reasons": reasons.to_json(outcome)}
+    return {"results": [to_json(result) for result in outcome.results], "steps": outcome.steps}
 
 
 @dataclass(frozen=True, slots=True)
 class World:
-    """What the scheduler sees of a cluster besides claims to allocate and nodes."""
+    """The cluster that a line describes: all that an allocator needs, apart from the new claims and the node."""
 
     slices: list[ResourceSlice]
     classes: list[DeviceClass]
@@ -61,7 +62,7 @@ class World:
         )
 
     def allocator(self) -> Allocator:
-        """Return an allocator for it. Raises ``InvalidInput``."""
+        """Return an allocator for these objects. Raises ``InvalidInput``."""
         return Allocator(self.slices, self.classes, self.rules, self.allocated, self.features)
 
     def explainer(self) -> reasons.Explainer:

@@ -1,4 +1,4 @@
-"""Kind ``bench``: one row for each thing that is measured."""
+"""Answer batch lines of kind ``bench``, which time a computation. The field ``bench`` selects it from ``BENCHES``."""
 
 from __future__ import annotations
 

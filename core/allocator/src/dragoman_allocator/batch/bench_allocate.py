@@ -1,4 +1,4 @@
-"""Kind ``bench``, ``"bench": "allocate"``: how long it takes to place many claims, one after the other."""
+"""The benchmark ``allocate`` of the batch interface: how long it takes to place many claims, one after the other."""
 
 from __future__ import annotations
 
@@ -18,14 +18,15 @@ def answer(line: Line) -> JsonObject:
     nodes = line.objects("nodes", Node)
     claims = line.objects("claims", ResourceClaim)
     world = World.of(line)
+
     begin = time.perf_counter()
     allocator = world.allocator()
     steps = placed = 0
     try:
         for index, claim in enumerate(claims):
-            taken, found = _place(allocator, claim, nodes, index)
-            steps += taken
-            placed += found
+            claim_steps, was_placed = _place(allocator, claim, nodes, index)
+            steps += claim_steps
+            placed += was_placed
     except AllocationFailed as failure:
         raise InvalidInput(f"nothing can be measured: {failure}") from None
     elapsed = (time.perf_counter() - begin) * 1000
@@ -33,7 +34,7 @@ def answer(line: Line) -> JsonObject:
 
 
 def _place(allocator: Allocator, claim: ResourceClaim, nodes: Sequence[Node], first: int) -> tuple[int, bool]:
-    """Try the nodes from ``first`` on; give the steps of all searches and whether one had room."""
+    """Place the claim on the first node that fits, starting at ``first``. Return the steps, and whether one did."""
     steps = 0
     for offset in range(len(nodes)):
         try:

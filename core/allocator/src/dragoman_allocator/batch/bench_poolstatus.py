@@ -1,4 +1,4 @@
-"""Kind ``bench``, ``"bench": "poolstatus"``: how long the status of pools takes once the objects are read."""
+"""The benchmark ``poolstatus`` of the batch interface: how long the status of pools takes, without decoding."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ def answer(line: Line) -> JsonObject:
     except PoolIncomplete as incomplete:
         raise InvalidInput(f"nothing can be measured: {incomplete}") from None
     elapsed = time.perf_counter() - begin
+
     pools = status.pools or []
     return {
         "elapsedMs": elapsed * 1000,

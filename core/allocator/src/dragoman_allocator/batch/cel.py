@@ -1,4 +1,4 @@
-"""Kind ``cel``: what one expression says about one device, as a selector."""
+"""Answer batch lines of kind ``cel``: evaluate one CEL expression as a selector on one device."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dragoman_allocator.objects.meta import JsonObject, Struct
 
 
 class _Device(Struct):
-    """A device as this kind writes it: with its driver."""
+    """The line's ``device``: the fields that a selector can read, including the driver."""
 
     driver: str = ""
     attributes: dict[str, Attribute] | None = None
@@ -32,17 +32,18 @@ def answer(line: Line) -> JsonObject:
     ``InvalidInput`` for an invalid device.
     """
     expression = line.text("expression")
-    given = line.typed("device", _Device, _Device())
+    described = line.typed("device", _Device, _Device())
     device = Device(
-        attributes=given.attributes,
-        capacity=given.capacity,
-        allow_multiple_allocations=given.allow_multiple_allocations,
+        attributes=described.attributes,
+        capacity=described.capacity,
+        allow_multiple_allocations=described.allow_multiple_allocations,
     )
+
     try:
         program = _environment(line.text("release")).compile(expression)
     except CompileError as error:
         return {"compileError": str(error)}
     try:
-        return {"result": program.evaluate(given.driver, device)}
+        return {"result": program.evaluate(described.driver, device)}
     except EvaluationError as error:
         return {"runtimeError": str(error)}

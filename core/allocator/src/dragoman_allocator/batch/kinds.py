@@ -1,4 +1,4 @@
-"""Which module answers which kind of line: a kind is one import and one row here."""
+"""The table of the functions that answer each ``kind`` of batch line. A new kind needs only an entry here."""
 
 from __future__ import annotations
 

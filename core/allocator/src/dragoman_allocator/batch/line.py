@@ -1,4 +1,7 @@
-"""One line of the batch interface; members are decoded when asked for, so that large lists go straight into structs."""
+"""Access the fields of one input line of the batch interface, which is a JSON object.
+
+A field is decoded only when it is asked for, so that large lists go straight into structs.
+"""
 
 from __future__ import annotations
 
@@ -19,9 +22,9 @@ _MEMBERS: Final = msgspec.json.Decoder(dict[str, msgspec.Raw])
 
 
 class Line(Mapping[str, Any]):
-    """The members of a line: ``line[name]`` and ``line.get(name)`` decode to plain values, ``raw`` gives the JSON.
+    """The fields of a line. ``line[name]`` and ``line.get(name)`` return plain values, and ``raw`` the JSON text.
 
-    Every access raises ``InvalidInput``, naming the member, for what is no JSON or of another type than asked for.
+    Every access raises ``InvalidInput`` with the field's name if the value is invalid or has the wrong type.
     """
 
     def __init__(self, text: bytes) -> None:
@@ -73,11 +76,12 @@ def _members(text: bytes) -> dict[str, msgspec.Raw]:
     try:
         return _MEMBERS.decode(text)
     except msgspec.DecodeError:
-        pass  # half a surrogate pair, as Kubernetes takes one, spoils the whole line
+        pass  # Kubernetes accepts a lone surrogate, but msgspec rejects the whole line for it.
     return _MEMBERS.decode(well_formed(text))
 
 
 def _named(name: str, reading: Callable[[], T]) -> T:
+    """Call ``reading``, and put the field's name in front of the path of any error."""
     try:
         return reading()
     except InvalidMember as error:

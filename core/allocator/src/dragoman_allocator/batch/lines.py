@@ -1,4 +1,7 @@
-"""Read lines from a file descriptor, with a callback before blocking."""
+"""Split the batch interface's input into lines, with a limit on their length.
+
+A callback runs before each read that would block, so that the caller can flush its output while no input waits.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,7 @@ from collections.abc import Callable, Iterator
 from typing import Final
 
 LONGEST_LINE: Final = 512 * 2**20
-"""Bytes of the longest line that is kept; several times the slices and claims of the largest cluster."""
+"""The maximum length of a line in bytes: several times the slices and claims of the largest cluster."""
 
 _CHUNK: Final = 2**20
 
@@ -36,7 +39,7 @@ def _read(source: int, idle: Callable[[], object]) -> bytes:
 
 
 class _Line:
-    """A line as far as it was read; what is too long is counted, not kept."""
+    """A buffer for the line being read. Once the line is too long, its bytes are only counted."""
 
     def __init__(self, longest: int) -> None:
         self.size = 0

@@ -1,4 +1,4 @@
-"""Answers each line, in order; no line ends the loop."""
+"""The main loop of the batch interface: answer each input line in order. An error in one line never ends the loop."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def answer(text: bytes | None) -> bytes:
         return encode({"id": identity, **_answered(line)}) + b"\n"
     except InvalidInput as error:
         return _refusal(identity, f"input: {error}")
-    except Exception as error:  # noqa: BLE001  # a fault of ours in one line must not cost the answers to the others
+    except Exception as error:  # noqa: BLE001  # a bug that one line triggers must not cost the other lines' answers
         return _refusal(identity, f"fault of dragoman-allocator: {type(error).__name__}: {error}")
 
 

@@ -1,4 +1,4 @@
-"""A released path. New code uses ``dragoman_allocator.batch.timeout``."""
+"""The old name of ``dragoman_allocator.batch.timeout``, kept because it was released."""
 
 from dragoman_allocator.batch.timeout import SECONDS, until
 

@@ -1,4 +1,4 @@
-"""Kind ``podAllocatable``: the scheduler's steps for a pod on one node, and the resources that it is charged."""
+"""Answer batch lines of kind ``podAllocatable``: try a pod on a node, and report the node resources that it takes."""
 
 from __future__ import annotations
 
@@ -21,26 +21,27 @@ from dragoman_allocator.objects.meta import JsonObject
 S = TypeVar("S", bound=Struct)
 
 NOW: Final = datetime(2100, 1, 1, tzinfo=UTC)
-"""The time of every answer: a claim that waits for a device to bind and has a time stamp is late."""
+"""The current time for every answer. It is so late that any binding timeout with a known start has passed."""
 
 
 def answer(line: Line) -> JsonObject:
-    """Answer with what each step said, the allocations and the amounts. Raises ``InvalidInput``."""
+    """Return the status of each scheduling step, the allocations and the amounts. Raises ``InvalidInput``."""
     give_up = timeout.until(timeout.SECONDS)
     features = Features.of(line.get("gates"), line.text("release"))
     claims = line.objects("claims", ResourceClaim)
-    everything = cached([*claims, *line.objects("allocatedClaims", ResourceClaim)])
+    all_claims = cached([*claims, *line.objects("allocatedClaims", ResourceClaim)])
     classes = line.objects("classes", DeviceClass)
     slices = line.objects("slices", ResourceSlice)
     rules = line.objects("taintRules", DeviceTaintRule)
     cluster = accounting.Cluster(
-        claims=accounting.Claims(everything),
+        claims=accounting.Claims(all_claims),
         classes=classes,
         slices=slices,
-        allocator=Allocator(slices, classes, rules, everything, features),
+        allocator=Allocator(slices, classes, rules, all_claims, features),
         features=features,
         now=NOW,
     )
+
     pod = accounting.complete(_given(line, "pod", Pod))
     pods = [accounting.complete(each) for each in line.objects("pods", Pod)]
     attempt = cluster.try_pod(pod, _given(line, "node", Node), pods, give_up=give_up)
@@ -64,8 +65,8 @@ def _said(status: Status | None) -> JsonObject | None:
 
 
 def _taken(attempt: Attempt, claims: list[ResourceClaim]) -> JsonObject:
-    found = [attempt.allocations.get(claim.metadata.uid) for claim in claims]
-    return {"allocations": [None if each is None else to_json(each) for each in found]}
+    allocations = [attempt.allocations.get(claim.metadata.uid) for claim in claims]
+    return {"allocations": [None if allocation is None else to_json(allocation) for allocation in allocations]}
 
 
 def _amounts(attempt: Attempt, pod: Pod, features: Features) -> JsonObject:
@@ -78,6 +79,7 @@ def _amounts(attempt: Attempt, pod: Pod, features: Features) -> JsonObject:
         "podRequests": accounting.texts(accounting.pod_requests(charged, claims=counted)),
         "podLimits": accounting.texts(accounting.pod_limits(charged, claims=counted, features=features)),
         "containers": {
-            each.name: accounting.texts(accounting.container_claims(charged, each.name)) for each in containers
+            container.name: accounting.texts(accounting.container_claims(charged, container.name))
+            for container in containers
         },
     }

@@ -1,4 +1,4 @@
-"""Kind ``poolstatus``: the status that a controller writes to a ResourcePoolStatusRequest, or why it writes none."""
+"""Answer batch lines of kind ``poolstatus``: the status of a ResourcePoolStatusRequest, or why it gets none yet."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ NOW: Final = "2000-01-01T00:00:00Z"
 
 @dataclass(frozen=True, slots=True)
 class World:
-    """The members of a line. Slices and claims are lean: tens of megabytes of them are usual."""
+    """The objects in a line. Slices and claims are decoded into lean structs, because tens of megabytes are usual."""
 
     slices: list[LeanSlice]
     claims: list[LeanClaim]
@@ -41,7 +41,7 @@ class World:
         )
 
     def status(self) -> PoolStatusRequestStatus:
-        """Answer the request; one that is answered keeps its status. Raises ``PoolIncomplete`` and ``InvalidInput``."""
+        """Return the request's status, unchanged if it is final. Raises ``PoolIncomplete`` and ``InvalidInput``."""
         status = self.request.status
         if status is not None and not (self.features.since("1.38") and waiting_since(status) is not None):
             return status

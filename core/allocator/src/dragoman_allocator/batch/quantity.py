@@ -1,4 +1,4 @@
-"""Kind ``quantity``: parse a quantity, or compare, add and subtract two."""
+"""Answer batch lines of kind ``quantity``: parse a quantity, or compare, add and subtract two."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dragoman_allocator.quantity import InvalidQuantity, Quantity
 def answer(line: Line) -> JsonObject:
     """Answer ``text`` with ``canonical``, ``value``, ``milliValue``; with ``other`` also ``cmp``, ``add``, ``sub``.
 
-    A text that is no quantity is an answer (``error``), not a bad line.
+    An invalid quantity gets a regular answer with ``error``. It does not count as an invalid line.
     """
     try:
         first = _amount(line, "text")

@@ -1,4 +1,4 @@
-"""Kind ``validate``: the API server's errors for an object."""
+"""Answer batch lines of kind ``validate``: the errors with which the API server would reject an object."""
 
 from __future__ import annotations
 
@@ -12,15 +12,16 @@ from dragoman_allocator.validation.instants import Instant
 
 
 def answer(line: Line) -> JsonObject:
-    """Answer ``object`` (on update with ``old``, for a status with ``subresource``, under ``gates``).
+    """Validate ``object`` under ``gates``: as an update if there is ``old``, and as a status with ``subresource``.
 
-    Gives ``errors`` (each with ``field``, ``type``, ``detail``, ``badValue``), and where they apply ``decodeError`` and
-    ``strictErrors``. A bad value that is neither text, number nor truth value is null.
+    Return ``errors`` (each with ``field``, ``type``, ``detail``, ``badValue``), and where they apply ``decodeError``
+    and ``strictErrors``. A bad value that is not a string, an integer or a boolean is null.
     ``namespaceLabels`` are those of the object's namespace, for admin access. Raises ``InvalidInput`` for a bad line.
     """
     obj = line.raw("object")
     if obj is None:
         return {"errors": [], "decodeError": "object is missing"}
+
     labels = line.typed("namespaceLabels", dict[str, str], {})
     try:
         report = check(
@@ -32,11 +33,12 @@ def answer(line: Line) -> JsonObject:
         )
     except DecodeError as error:
         return {"errors": [], "decodeError": str(error)}
+
     answers: JsonObject = {"errors": [_row(error) for error in report.errors]}
-    told = [f'unknown field "{path}"' for path in report.unknown]
-    told += [f'duplicate field "{path}"' for path in report.repeated]
-    if told:
-        answers["strictErrors"] = sorted(told)
+    strict_errors = [f'unknown field "{path}"' for path in report.unknown]
+    strict_errors += [f'duplicate field "{path}"' for path in report.repeated]
+    if strict_errors:
+        answers["strictErrors"] = sorted(strict_errors)
     return answers
 
 
