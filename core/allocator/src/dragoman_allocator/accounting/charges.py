@@ -205,9 +205,10 @@ def _users(pod: Pod, names: Sequence[str]) -> list[str]:
 
 
 def _times(amount: Quantity, factor: RawQuantity | None) -> Quantity:
-    if factor is None or (multiplier := quantity.parse(factor)) == _ONE:
+    if factor is None:
         return amount
-    return amount * multiplier
+    multiplier = quantity.parse(factor)
+    return amount if multiplier == _ONE else amount * multiplier
 
 
 def _plus(total: Quantity | None, more: RawQuantity | None) -> Quantity | None:

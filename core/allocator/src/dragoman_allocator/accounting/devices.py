@@ -37,8 +37,9 @@ class Devices:
                     return device
         raise DeviceGone(f"device {result.device} not found in pool {result.pool} for driver {result.driver}")
 
-    def _check(self, part: ResourceSlice, device: Device) -> None:
-        if self._node is None or not part.spec.per_device_node_selection:
+    def _check(self, resource_slice: ResourceSlice, device: Device) -> None:
+        """Raise ``DeviceGone`` if the device selects its own nodes, and this node is not among them."""
+        if self._node is None or not resource_slice.spec.per_device_node_selection:
             return
         if (device.node_name == self._node.metadata.name and device.node_name is not None) or device.all_nodes:
             return
@@ -66,8 +67,8 @@ class ChargingDevices:
         return None if result.admin_access else self._devices.get((result.driver, result.pool, result.device))
 
 
-def _sees(node: Node, part: ResourceSlice) -> bool:
-    spec = part.spec
+def _sees(node: Node, resource_slice: ResourceSlice) -> bool:
+    spec = resource_slice.spec
     if spec.node_name is not None and spec.node_name == node.metadata.name:
         return True
     if spec.all_nodes:

@@ -110,18 +110,23 @@ def claim_on_node(claim: ResourceClaim, pod: Pod, node: Node, classes: ExtendedC
 
 
 def _requests(pod: Pod, resources: Iterable[str], classes: ExtendedClasses) -> list[DeviceRequest]:
-    init, main = pod.spec.init_containers or [], pod.spec.containers or []
-    containers = [*init, *main]
-    is_brief = [index < len(init) and each.restart_policy != "Always" for index, each in enumerate(containers)]
+    """Return the requests of the generated claim for these resources, sorted by name."""
+    containers = all_containers(pod)
+    init_count = len(pod.spec.init_containers or ())
+    is_ordinary_init = [index < init_count and not is_sidecar(container) for index, container in enumerate(containers)]
+
     requests: list[DeviceRequest] = []
     for resource in resources:
         class_name = classes.provider(resource) or ""
-        lasting = {
-            index: request
-            for index, container in enumerate(containers)
-            if not is_brief[index] and (request := _request(index, container, resource, class_name, 0))
-        }
-        requests += [*_largest_brief(containers, is_brief, resource, class_name, lasting), *lasting.values()]
+        long_running: dict[int, DeviceRequest] = {}
+        for index, container in enumerate(containers):
+            if is_ordinary_init[index]:
+                continue
+            if request := _request(index, container, resource, class_name, 0):
+                long_running[index] = request
+
+        requests += _largest_init_request(containers, is_ordinary_init, resource, class_name, long_running)
+        requests += long_running.values()
     return sorted(requests, key=lambda request: request.name)
 
 
@@ -153,19 +158,19 @@ def request_users(pod: Pod, claim: ResourceClaim) -> dict[str, set[str]]:
     return users
 
 
-def _largest_brief(
+def _largest_init_request(
     containers: list[Container],
-    is_brief: list[bool],
+    is_ordinary_init: list[bool],
     resource: str,
     class_name: str,
-    lasting: Mapping[int, DeviceRequest],
+    long_running: Mapping[int, DeviceRequest],
 ) -> list[DeviceRequest]:
     """Return one request for what ordinary init containers need beyond later containers' devices."""
     largest: DeviceRequest | None = None
     for index, container in enumerate(containers):
-        if not is_brief[index]:
+        if not is_ordinary_init[index]:
             continue
-        reusable = sum(_count(request) for later, request in lasting.items() if later >= index)
+        reusable = sum(_count(request) for later, request in long_running.items() if later >= index)
         request = _request(index, container, resource, class_name, reusable)
         if request is not None and (largest is None or _count(largest) < _count(request)):
             largest = request
@@ -192,10 +197,10 @@ def _is_extended(name: str) -> bool:
 
 def _precedes(new: DeviceClass, known: DeviceClass) -> bool:
     """Return whether ``new`` wins over ``known`` as the provider of a resource."""
-    made, other = _made(new), _made(known)
-    return made > other or (made == other and new.metadata.name < known.metadata.name)
+    new_time, known_time = _creation_time(new), _creation_time(known)
+    return new_time > known_time or (new_time == known_time and new.metadata.name < known.metadata.name)
 
 
-def _made(device_class: DeviceClass) -> datetime:
+def _creation_time(device_class: DeviceClass) -> datetime:
     text = device_class.metadata.creation_timestamp
     return times.parse(text) if text else _BEGINNING

@@ -53,8 +53,11 @@ def budget_fault(pod: Pod) -> str | None:
         status.node_allocatable_resource_claim_statuses or status.extra_node_allocatable_resources
     ):
         return None
-    if resources.requests is not None and (fault := _requests_fault(pod, lists.read(resources.requests))):
-        return fault
+
+    if resources.requests is not None:
+        message = _requests_fault(pod, lists.read(resources.requests))
+        if message:
+            return message
     return None if resources.limits is None else _limits_fault(pod, lists.read(resources.limits))
 
 

@@ -27,11 +27,12 @@ class Claims:
 
         Raises ``UnusableClaim`` for the first claim that the pod cannot use.
         """
-        return [
-            (each.name, claim)
-            for each in pod.spec.resource_claims or ()
-            if (claim := self.claim(pod, each)) is not None
-        ]
+        claims = []
+        for entry in pod.spec.resource_claims or ():
+            claim = self.claim(pod, entry)
+            if claim is not None:
+                claims.append((entry.name, claim))
+        return claims
 
     def claim(self, pod: Pod, wanted: PodClaim) -> ResourceClaim | None:
         """Return one claim of ``spec.resourceClaims``; None if none was needed. Raises ``UnusableClaim``."""

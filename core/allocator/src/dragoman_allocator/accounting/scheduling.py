@@ -119,27 +119,28 @@ class _Trial:
         self._give_up = give_up
         self._accounts = cluster.features.on("DRANodeAllocatableResources")
         self._since_1_38 = cluster.features.since("1.38")
-        self._class_names = {each.metadata.name for each in cluster.classes}
+        self._class_names = {device_class.metadata.name for device_class in cluster.classes}
         self._extended = ExtendedClasses(cluster.classes if cluster.features.on("DRAExtendedResource") else ())
-        self._special: ResourceClaim | None = None
+
+        self._extended_claim: ResourceClaim | None = None
         self._claims: list[tuple[str, ResourceClaim]] = []
-        self._wanted: list[ResourceClaim] = []
-        self._found: dict[str, AllocationResult] = {}
-        self._taken: dict[str, AllocationResult] = {}
+        self._to_allocate: list[ResourceClaim] = []
+        self._charged_allocations: dict[str, AllocationResult] = {}
+        self._reserved_allocations: dict[str, AllocationResult] = {}
         self._statuses: list[NodeAllocatableClaimStatus] | None = None
 
     def run(self) -> Attempt:
-        attempt = Attempt(self._said(self._pre_filter))
+        attempt = Attempt(self._run_step(self._pre_filter))
         if attempt.pre_filter.good:
-            attempt.filter = self._said(self._filter)
+            attempt.filter = self._run_step(self._filter)
             if attempt.filter.good:
                 attempt.reserve = Status()
-                attempt.allocations = self._taken
+                attempt.allocations = self._reserved_allocations
                 attempt.statuses = self._statuses
         return attempt
 
     @staticmethod
-    def _said(step: Callable[[], None]) -> Status:
+    def _run_step(step: Callable[[], None]) -> Status:
         try:
             step()
         except _Stopped as stopped:
@@ -153,15 +154,15 @@ class _Trial:
             raise _Stopped(Code.UNRESOLVABLE, str(error)) from error
 
         if self._extended.wanted_by(self._pod):
-            self._special = former_claim(self._pod, self._cluster.claims) or new_claim(self._pod)
-        if not self._claims and self._special is None:
+            self._extended_claim = former_claim(self._pod, self._cluster.claims) or new_claim(self._pod)
+        if not self._claims and self._extended_claim is None:
             raise _Stopped(Code.SKIP)
 
-        self._wanted = [claim for _, claim in self._claims if claim.status.allocation is None]
+        self._to_allocate = [claim for _, claim in self._claims if claim.status.allocation is None]
         for _, claim in self._claims:
             self._check_claim(claim)
 
-        if self._since_1_38 and (self._wanted or self._special is not None):
+        if self._since_1_38 and (self._to_allocate or self._extended_claim is not None):
             try:
                 self._cluster.allocator._check_state()  # noqa: SLF001 - internal to the library
             except AllocationFailed as error:
@@ -171,8 +172,10 @@ class _Trial:
         if claim.status.allocation is None:
             for request in claim.spec.devices.requests or ():
                 self._check_classes(claim, request)
-        elif (selector := claim.status.allocation.node_selector) and (fault := node_selectors.problem(selector)):
-            raise _Stopped(Code.ERROR, fault)
+        elif selector := claim.status.allocation.node_selector:
+            message = node_selectors.problem(selector)
+            if message:
+                raise _Stopped(Code.ERROR, message)
 
     def _check_classes(self, claim: ResourceClaim, request: DeviceRequest) -> None:
         if request.exactly is not None:
@@ -197,7 +200,7 @@ class _Trial:
             return
 
         unavailable = [self._is_unavailable(claim) for _, claim in self._claims]
-        if self._wanted:
+        if self._to_allocate:
             self._allocate()
         if self._accounts and not (self._since_1_38 and any(unavailable)):
             self._account()
@@ -206,18 +209,18 @@ class _Trial:
 
     def _take_extended(self) -> bool:
         """Add the claim for extended resources to those to allocate, if it is needed. Return whether it was added."""
-        special = self._special
-        if special is None:
+        extended_claim = self._extended_claim
+        if extended_claim is None:
             return False
-        if special.spec.devices.requests is not None:
+        if extended_claim.spec.devices.requests is not None:
             raise _Stopped(Code.UNRESOLVABLE, "cannot schedule extended resource claim")
 
         try:
-            claim, is_needed = claim_on_node(special, self._pod, self._node, self._extended)
+            claim, is_needed = claim_on_node(extended_claim, self._pod, self._node, self._extended)
         except Unfit as error:
             raise _Stopped(Code.UNRESOLVABLE, str(error)) from error
         if self._claims or is_needed:
-            self._wanted.append(claim)
+            self._to_allocate.append(claim)
             return True
         return False
 
@@ -266,15 +269,19 @@ class _Trial:
         """Return whether one of the results' devices has a mapping to node resources."""
         if not self._since_1_38:
             return contributes(results, Devices(self._cluster.slices), mapped=True)
-        return any(
-            resource.mapping is not None
-            for device in filter(None, map(ChargingDevices(self._cluster.slices, results).find, results))
-            for resource in (device.node_allocatable_resources or {}).values()
-        )
+
+        devices = ChargingDevices(self._cluster.slices, results)
+        for result in results:
+            device = devices.find(result)
+            if device is None:
+                continue
+            if any(resource.mapping is not None for resource in (device.node_allocatable_resources or {}).values()):
+                return True
+        return False
 
     def _allocate(self) -> None:
         try:
-            results = self._cluster.allocator.allocate(self._wanted, self._node, give_up=self._give_up).results
+            results = self._cluster.allocator.allocate(self._to_allocate, self._node, give_up=self._give_up).results
         except TooManySteps as error:
             why = f"node {self._node.metadata.name}: timed out trying to allocate devices"
             raise _Stopped(Code.ERROR, why) from error
@@ -285,10 +292,10 @@ class _Trial:
         if results is None:
             raise _Stopped(Code.UNRESOLVABLE, "cannot allocate all claims")
 
-        for claim, result in zip(self._wanted, results, strict=True):
+        for claim, result in zip(self._to_allocate, results, strict=True):
             # A pod may name one claim twice: the scheduler takes the first allocation, and charges for the last.
-            self._taken.setdefault(claim.metadata.uid, result)
-            self._found[claim.metadata.uid] = result
+            self._reserved_allocations.setdefault(claim.metadata.uid, result)
+            self._charged_allocations[claim.metadata.uid] = result
 
     def _account(self) -> None:
         """Check that the pod, with what its claims add, fits its own pod-level resources and the node."""
@@ -307,7 +314,7 @@ class _Trial:
         missing, unresolvable = fits.shortages(self._node, self._pods, needed, claims=True, features=features)
         if missing:
             raise _Stopped(Code.UNRESOLVABLE if unresolvable else Code.UNSCHEDULABLE, *missing)
-        self._statuses = statuses if statuses or self._wanted else None
+        self._statuses = statuses if statuses or self._to_allocate else None
 
     def _charges(self) -> list[NodeAllocatableClaimStatus] | None:
         """Return what each claim adds to the pod, or None if no device has node resources."""
@@ -333,10 +340,10 @@ class _Trial:
         for name, claim in self._claims:
             names.setdefault(claim.metadata.uid, []).append(name)
             claims[claim.metadata.uid] = claim
-        for claim in self._wanted:
+        for claim in self._to_allocate:
             claims.setdefault(claim.metadata.uid, claim)
         return [
-            AllocatedClaim(claim, self._found.get(uid, claim.status.allocation), names.get(uid, ()))
+            AllocatedClaim(claim, self._charged_allocations.get(uid, claim.status.allocation), names.get(uid, ()))
             for uid, claim in claims.items()
         ]
 

@@ -42,13 +42,13 @@ def answer(line: Line) -> JsonObject:
         now=NOW,
     )
 
-    pod = accounting.complete(_given(line, "pod", Pod))
-    pods = [accounting.complete(each) for each in line.objects("pods", Pod)]
-    attempt = cluster.try_pod(pod, _given(line, "node", Node), pods, give_up=give_up)
-    return _steps(attempt) | _taken(attempt, claims) | _amounts(attempt, pod, features)
+    pod = accounting.complete(_required(line, "pod", Pod))
+    pods = [accounting.complete(running) for running in line.objects("pods", Pod)]
+    attempt = cluster.try_pod(pod, _required(line, "node", Node), pods, give_up=give_up)
+    return _steps(attempt) | _allocations(attempt, claims) | _amounts(attempt, pod, features)
 
 
-def _given(line: Line, name: str, kind: type[S]) -> S:
+def _required(line: Line, name: str, kind: type[S]) -> S:
     value = line.object(name, kind)
     if value is None:
         raise InvalidInput(f"{name} is missing")
@@ -57,14 +57,14 @@ def _given(line: Line, name: str, kind: type[S]) -> S:
 
 def _steps(attempt: Attempt) -> JsonObject:
     steps = {"preFilter": attempt.pre_filter, "filter": attempt.filter, "reserve": attempt.reserve}
-    return {name: _said(status) for name, status in steps.items()}
+    return {name: _status_json(status) for name, status in steps.items()}
 
 
-def _said(status: Status | None) -> JsonObject | None:
+def _status_json(status: Status | None) -> JsonObject | None:
     return None if status is None else {"code": status.code.value, "reasons": list(status.reasons)}
 
 
-def _taken(attempt: Attempt, claims: list[ResourceClaim]) -> JsonObject:
+def _allocations(attempt: Attempt, claims: list[ResourceClaim]) -> JsonObject:
     allocations = [attempt.allocations.get(claim.metadata.uid) for claim in claims]
     return {"allocations": [None if allocation is None else to_json(allocation) for allocation in allocations]}
 
