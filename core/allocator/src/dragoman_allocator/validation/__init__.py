@@ -2,6 +2,15 @@
 
 ``check`` returns a full report, ``validate`` only the field errors. Paths, types, messages and bad values match
 Kubernetes 1.37.2, or 1.38.0-rc.0 if ``features`` has its rules.
+
+The steps are those of the API server:
+
+1. ``reading`` decodes the JSON, and ``normal`` converts it to v1 and fills in defaults.
+2. ``strategies`` prepares the object, for example by dropping the fields of disabled feature gates. It then runs the
+   *handwritten* rules, which Kubernetes has as Go code. They are here in ``slices``, ``claims`` and similar modules.
+3. ``declared`` runs the *declared* rules, which Kubernetes generates from tags on its API types (KEP-5073).
+4. ``merging`` joins both lists. A handwritten error that is marked as *covered* gives way to a declared error with the
+   same path, type and *origin*, which is the name of the rule.
 """
 
 from __future__ import annotations
@@ -30,11 +39,14 @@ Object = JsonObject | bytes | memoryview
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """An object's field errors, in order, and the unknown or duplicate fields that strict decoding refuses."""
+    """What the API server would report about an object."""
 
     errors: list[FieldError] = field(default_factory=list)
+    """The field errors, sorted by path."""
     unknown: list[str] = field(default_factory=list)
+    """The paths of unknown fields, which strict decoding rejects."""
     repeated: list[str] = field(default_factory=list)
+    """The paths of duplicate fields, which strict decoding rejects."""
 
 
 def check(
@@ -47,7 +59,7 @@ def check(
 ) -> Report:
     """Check an object as the API server would on create, or with ``old`` on update.
 
-    ``subresource`` is None or ``"status"``. ``admin`` tells whether the namespace has the label
+    ``subresource`` is None or ``"status"``. ``admin`` means that the namespace has the label
     ``resource.kubernetes.io/admin-access: "true"``. Raises ``DecodeError`` for an object that is not of the API's types
     and ``InvalidInput`` for a subresource that the kind does not have.
     """
@@ -57,10 +69,11 @@ def check(
     stored = None if old is None else internal(_read_old(old, gates))
     if stored is not None and _allows_unconditional_update(reading):
         new["metadata"].setdefault("resourceVersion", stored["metadata"].get("resourceVersion", "1"))
+
     setting = Setting(gates, CelCompiler(gates), admin)
-    by_hand = strategy(reading.kind, subresource).check(new, stored, setting)
+    handwritten_errors = strategy(reading.kind, subresource).check(new, stored, setting)
     walk = Walk(table(reading.version, since_1_38=gates.since("1.38")), gates, stored is not None)
-    errors = merged(by_hand, walk.struct(reading.kind, "", new, stored))
+    errors = merged(handwritten_errors, walk.struct(reading.kind, "", new, stored))
     return Report(errors, reading.unknown, reading.repeated)
 
 

@@ -1,4 +1,4 @@
-"""Rules about the addresses that drivers report: interface addresses in CIDR form."""
+"""Validate the IP addresses that drivers report in a claim's status (``networkData.ips``), which have CIDR form."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ def interface(value: str, path: str) -> Errors:
     bits = 0 if address is None else address.max_prefixlen
     if not slash or address is None or not re.fullmatch("[0-9]{1,5}", prefix) or int(prefix) > bits:
         return [invalid(path, value, _FORM)]
+
     canonical = f"{_shown(address)}/{_prefix(address, int(prefix))}"
     if value == canonical:
         return []
@@ -25,7 +26,7 @@ def interface(value: str, path: str) -> Errors:
 
 
 def _address(text: str) -> IPv4Address | IPv6Address | None:
-    """Read an address; its parts may have any number of zeros in front, as the API server reads them."""
+    """Parse an address, or return None. As in the API server, its parts may have any number of leading zeros."""
     if not text.isascii() or "%" in text:
         return None
     try:
@@ -35,6 +36,7 @@ def _address(text: str) -> IPv4Address | IPv6Address | None:
 
 
 def _shown(address: IPv4Address | IPv6Address) -> str:
+    """Return the canonical text of an address. An IPv4-mapped IPv6 address is shown as IPv4."""
     mapped = address.ipv4_mapped if isinstance(address, IPv6Address) else None
     return str(mapped or address)
 

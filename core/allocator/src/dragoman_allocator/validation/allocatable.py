@@ -1,4 +1,4 @@
-"""Rules about what devices take from or add to a node's allocatable resources (KEP-5517)."""
+"""Validate a device's ``nodeAllocatableResources``: how much of the node's cpu or memory it takes (KEP-5517)."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from dragoman_allocator.validation import formats
 from dragoman_allocator.validation.errors import Errors, covered, invalid, not_found, required
 
 DEPENDENT: Final = "dependentRequired"
+"""The origin of errors about a field that another field requires."""
 
 
 def resources(device: JsonObject, path: str, features: Features = Features()) -> Errors:

@@ -1,4 +1,4 @@
-"""Rules about binding conditions and skipped node operations, which devices and allocation results both have."""
+"""Validate binding conditions and ``skipNodeOperations``, which appear both in slices and in allocation results."""
 
 from __future__ import annotations
 
@@ -15,21 +15,22 @@ _NOT_ALONE: Final = "NodePrepareResources cannot be skipped unless NodeUnprepare
 
 
 def binding(value: JsonObject, path: str) -> Errors:
-    """Check both lists: neither without the other, nothing twice, nothing in both."""
-    before, failed = value.get(_BEFORE, []), value.get(_FAILED, [])
+    """Check the binding conditions and the failure conditions: both or neither are set, and no entry occurs twice."""
+    conditions, failure_conditions = value.get(_BEFORE, []), value.get(_FAILED, [])
     errors: Errors = []
-    for name, found in ((_BEFORE, before), (_FAILED, failed)):
-        errors += formats.listed(found, f"{path}.{name}", MOST_CONDITIONS, formats.label_key)
-        errors += formats.repeated(found, f"{path}.{name}", by_rule=False)
+    for name, entries in ((_BEFORE, conditions), (_FAILED, failure_conditions)):
+        errors += formats.listed(entries, f"{path}.{name}", MOST_CONDITIONS, formats.label_key)
+        errors += formats.repeated(entries, f"{path}.{name}", by_rule=False)
     errors += [
-        invalid(f"{path}.{_FAILED}[{index}]", one, f"{_FAILED} must not overlap with {_BEFORE}")
-        for index, one in enumerate(failed)
-        if one in before
+        invalid(f"{path}.{_FAILED}[{index}]", condition, f"{_FAILED} must not overlap with {_BEFORE}")
+        for index, condition in enumerate(failure_conditions)
+        if condition in conditions
     ]
-    if failed and not before:
-        errors.append(invalid(f"{path}.{_BEFORE}", before, f"{_BEFORE} are required to use {_FAILED}"))
-    if before and not failed:
-        errors.append(invalid(f"{path}.{_FAILED}", failed, f"{_FAILED} are required to use {_BEFORE}"))
+
+    if failure_conditions and not conditions:
+        errors.append(invalid(f"{path}.{_BEFORE}", conditions, f"{_BEFORE} are required to use {_FAILED}"))
+    if conditions and not failure_conditions:
+        errors.append(invalid(f"{path}.{_FAILED}", failure_conditions, f"{_FAILED} are required to use {_BEFORE}"))
     return errors
 
 

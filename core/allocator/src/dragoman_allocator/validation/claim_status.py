@@ -1,4 +1,7 @@
-"""Rules about the status of a claim: allocation, reservations, and what drivers report about devices."""
+"""Validate an update of a ResourceClaim's status: its allocation, its reservations and the drivers' reports.
+
+A *report* is an entry of ``status.devices``, in which a driver describes an allocated device.
+"""
 
 from __future__ import annotations
 
@@ -43,27 +46,31 @@ def drop_deallocated(new: JsonObject, old: JsonObject, features: Features) -> No
     status = new["status"]
     if not features.on("DRAResourceClaimDeviceStatus") and not old["status"].get("devices"):
         return
-    gone = {device_key(one) for one in results(old)} - {device_key(one) for one in results(new)}
-    kept = [one for one in status.pop("devices", []) if device_key(one) not in gone]
+
+    deallocated = {device_key(result) for result in results(old)} - {device_key(result) for result in results(new)}
+    kept = [report for report in status.pop("devices", []) if device_key(report) not in deallocated]
     if kept:
         status["devices"] = kept
 
 
 def device_key(value: JsonObject) -> tuple[str, ...]:
-    """Return driver, pool, device and share of a result or report; no share is as good as an empty one."""
+    """Return the driver, pool, device and share ID of a result or report. A missing share ID equals an empty one."""
     return tuple(value.get(name, "") for name in ("driver", "pool", "device", "shareID"))
 
 
 def update(claim: JsonObject, old: JsonObject, features: Features = Features(), *, admin: bool) -> Errors:
-    """Check an update of the status; the spec is the stored one."""
+    """Check an update of the status, with the stored spec. ``admin`` means that the namespace allows admin access."""
     errors = [] if admin else _admin_access(claim, old)
     errors += metadata.check_update(claim["metadata"], old["metadata"])
+
     status, stored = claim["status"], old["status"]
     errors += formats.unique(
         status.get("reservedFor", []), "status.reservedFor", MOST_RESERVATIONS, _consumer, key="uid"
     )
-    errors += _reports(status.get("devices", []), {device_key(one) for one in results(claim)})
+    errors += _reports(status.get("devices", []), {device_key(result) for result in results(claim)})
     errors += _reservations(claim, old)
+
+    # An allocation is checked when it is set, and cannot change afterwards.
     if "allocation" not in status:
         return errors
     if "allocation" not in stored:
@@ -74,7 +81,8 @@ def update(claim: JsonObject, old: JsonObject, features: Features = Features(), 
 
 
 def _admin_access(claim: JsonObject, old: JsonObject) -> Errors:
-    if any(one.get("adminAccess") for one in results(old)):
+    """Reject the first result with admin access, unless the stored allocation already has one."""
+    if any(result.get("adminAccess") for result in results(old)):
         return []
     for index, result in enumerate(results(claim)):
         if result.get("adminAccess"):
@@ -87,13 +95,14 @@ def _consumer(value: JsonObject, path: str) -> Errors:
 
 
 def _reservations(claim: JsonObject, old: JsonObject) -> Errors:
-    found = claim["status"].get("reservedFor", [])
-    if not found:
+    consumers = claim["status"].get("reservedFor", [])
+    if not consumers:
         return []
     if "allocation" not in claim["status"]:
         return [forbidden("status.reservedFor", _NO_ALLOCATION)]
-    before = old["status"].get("reservedFor", [])
-    if "deletionTimestamp" in claim["metadata"] and any(one not in before for one in found):
+
+    old_consumers = old["status"].get("reservedFor", [])
+    if "deletionTimestamp" in claim["metadata"] and any(consumer not in old_consumers for consumer in consumers):
         return [forbidden("status.reservedFor", _DELETING)]
     return []
 
@@ -151,10 +160,12 @@ def _report(value: JsonObject, path: str, allocated: set[tuple[str, ...]]) -> Er
         errors += formats.uuid(value["shareID"], f"{path}.shareID")
     if device_key(value) not in allocated:
         errors.append(invalid(path, device_key(value), "must be an allocated device in the claim"))
-    found = value.get("conditions", [])
-    if len(found) > MOST_CONDITIONS:
-        errors.append(too_many(f"{path}.conditions", len(found), MOST_CONDITIONS))
-    errors += conditions.check(found, f"{path}.conditions")
+
+    device_conditions = value.get("conditions", [])
+    if len(device_conditions) > MOST_CONDITIONS:
+        errors.append(too_many(f"{path}.conditions", len(device_conditions), MOST_CONDITIONS))
+    errors += conditions.check(device_conditions, f"{path}.conditions")
+
     if value.get("data"):
         errors += opaque.parameters(value["data"], f"{path}.data")
     return errors + _network(value.get("networkData", {}), f"{path}.networkData")
@@ -162,7 +173,7 @@ def _report(value: JsonObject, path: str, allocated: set[tuple[str, ...]]) -> Er
 
 def _network(value: dict[str, Any], path: str) -> Errors:
     errors: Errors = []
-    for name, most in (("interfaceName", INTERFACE_SIZE), ("hardwareAddress", ADDRESS_SIZE)):
-        if names.size(value.get(name, "")) > most:
-            errors += covered([too_long(f"{path}.{name}", most, "maxBytes")])
+    for name, max_bytes in (("interfaceName", INTERFACE_SIZE), ("hardwareAddress", ADDRESS_SIZE)):
+        if names.size(value.get(name, "")) > max_bytes:
+            errors += covered([too_long(f"{path}.{name}", max_bytes, "maxBytes")])
     return errors + formats.unique_texts(value.get("ips", []), f"{path}.ips", MOST_ADDRESSES, addresses.interface)

@@ -1,4 +1,7 @@
-"""Rules about claims and claim templates."""
+"""Validate the creation and update of ResourceClaims and ResourceClaimTemplates.
+
+``requests`` checks the content of their spec, and ``claim_status`` a claim's status.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ NOT_ADMIN: Final = f"admin access to devices requires the `{ADMIN_LABEL}: true` 
 
 
 def create(claim: JsonObject, features: Features, compiler: Compiler, *, admin: bool) -> Errors:
-    """Check a new claim; ``admin`` tells whether its namespace has the label that allows admin access."""
+    """Check a new claim. ``admin`` means that its namespace has the label that allows admin access."""
     errors = [] if admin else admin_access(claim["spec"])
     errors += metadata.check(claim["metadata"], namespaced=True)
     return errors + requests.claim(claim["spec"], "spec.devices", features, compiler)
@@ -32,7 +35,7 @@ def update(claim: JsonObject, old: JsonObject) -> Errors:
 
 
 def admin_access(spec: JsonObject) -> Errors:
-    """Refuse admin access; upstream leaves ``exactly`` out of the path."""
+    """Reject the first request for admin access. As in Kubernetes, the error's path leaves out ``exactly``."""
     for index, request in enumerate(spec["devices"].get("requests", [])):
         if request.get("exactly", {}).get("adminAccess"):
             return [forbidden(f"spec.devices.requests[{index}].adminAccess", NOT_ADMIN)]
@@ -46,7 +49,7 @@ def create_template(template: JsonObject, features: Features, compiler: Compiler
 
 
 def update_template(template: JsonObject, old: JsonObject, features: Features, compiler: Compiler) -> Errors:
-    """Check an update of a template, which may only change metadata; the spec is checked all the same, as upstream."""
+    """Check an update of a template, which may only change metadata. As in Kubernetes, the spec is checked again."""
     errors = _template(template, features, compiler)
     errors += metadata.check_update(template["metadata"], old["metadata"])
     if not same(template["spec"], old["spec"]):

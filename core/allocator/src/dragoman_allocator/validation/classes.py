@@ -1,4 +1,4 @@
-"""Rules about DeviceClasses, DeviceTaintRules and ResourcePoolStatusRequests."""
+"""Validate the creation and update of DeviceClasses, DeviceTaintRules and ResourcePoolStatusRequests."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def create_class(value: JsonObject, compiler: Compiler) -> Errors:
 
 
 def update_class(value: JsonObject, old: JsonObject, compiler: Compiler) -> Errors:
-    """Check an update; unchanged lists of selectors or configurations are stored ones."""
+    """Check an update of a class. Unchanged selectors are not compiled again, nor are unchanged parameters measured."""
     errors = metadata.check_class(value["metadata"])
     errors += metadata.check_update(value["metadata"], old["metadata"])
     return errors + _class(value["spec"], old["spec"], compiler)
@@ -35,13 +35,15 @@ def _class(spec: JsonObject, old: JsonObject | None, compiler: Compiler) -> Erro
 
     budget = None if stored("selectors") else Budget(compiler)
     errors = selectors(spec.get("selectors", []), "spec.selectors", budget)
-    kept = stored("config")
+
+    config_is_stored = stored("config")
     errors += formats.listed(
         spec.get("config", []),
         "spec.config",
         MOST_CONFIGS,
-        lambda one, path: opaque.configuration(one, path, stored=kept),
+        lambda config, path: opaque.configuration(config, path, stored=config_is_stored),
     )
+
     name = spec.get("extendedResourceName")
     if name is not None and not names.extended_resource(name):
         text = "must be a valid extended resource name"
@@ -50,22 +52,24 @@ def _class(spec: JsonObject, old: JsonObject | None, compiler: Compiler) -> Erro
 
 
 def create_taint_rule(value: JsonObject) -> Errors:
-    """Check a new rule."""
+    """Check a new DeviceTaintRule."""
     return metadata.check(value["metadata"], namespaced=False) + _taint_rule(value["spec"], None)
 
 
 def update_taint_rule(value: JsonObject, old: JsonObject) -> Errors:
-    """Check an update."""
+    """Check an update of a DeviceTaintRule."""
     errors = metadata.check_update(value["metadata"], old["metadata"])
     return errors + _taint_rule(value["spec"], old["spec"]["taint"])
 
 
 def update_taint_rule_status(value: JsonObject, old: JsonObject) -> Errors:
-    """Check an update of the status."""
-    found = value["status"].get("conditions", [])
-    errors = metadata.check_update(value["metadata"], old["metadata"]) + conditions.check(found, "status.conditions")
-    if len(found) > MOST_CONDITIONS:
-        errors.append(too_many("status.conditions", len(found), MOST_CONDITIONS))
+    """Check an update of a DeviceTaintRule's status."""
+    rule_conditions = value["status"].get("conditions", [])
+    errors = metadata.check_update(value["metadata"], old["metadata"]) + conditions.check(
+        rule_conditions, "status.conditions"
+    )
+    if len(rule_conditions) > MOST_CONDITIONS:
+        errors.append(too_many("status.conditions", len(rule_conditions), MOST_CONDITIONS))
     return errors
 
 
@@ -83,6 +87,7 @@ def update_pool_request_status(value: JsonObject, old: JsonObject, features: Fea
     errors = metadata.check_update(value["metadata"], old["metadata"])
     can_wait = features.since("1.38")
     was_waiting = can_wait and _is_waiting(old.get("status", {})) and not _beside_waiting(old["status"])
+
     if "status" in old and not (was_waiting and "status" in value):
         if not same(value.get("status"), old["status"]):
             errors.append(invalid("status", value.get("status"), IMMUTABLE))
@@ -94,15 +99,21 @@ def update_pool_request_status(value: JsonObject, old: JsonObject, features: Fea
 
 
 def _is_waiting(status: JsonObject) -> bool:
-    found = (one.get("status") for one in status.get("conditions", []) if one.get("type") == "WaitingForPools")
-    return next(found, None) == "True"
+    statuses = (
+        condition.get("status")
+        for condition in status.get("conditions", [])
+        if condition.get("type") == "WaitingForPools"
+    )
+    return next(statuses, None) == "True"
 
 
 def _beside_waiting(status: JsonObject) -> Errors:
+    """Return an error for each result that a status has although it is still waiting for pools."""
     when = "while WaitingForPools is True"
     errors = [forbidden("status.pools", f"must be empty {when}")] if status.get("pools") else []
     if status.get("poolCount"):
         errors.append(invalid("status.poolCount", status["poolCount"], f"must be 0 {when}"))
-    types = {one.get("type") for one in status["conditions"]}
+
+    types = {condition.get("type") for condition in status["conditions"]}
     final = [name for name in ("Complete", "Failed") if name in types]
     return errors + [invalid("status.conditions", name, f"must not be set {when}") for name in final]

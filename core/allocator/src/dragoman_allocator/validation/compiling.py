@@ -1,4 +1,7 @@
-"""Compiles expressions in the environment for new ones, and estimates their cost."""
+"""Connect validation to the ``cel`` package: compile an object's CEL expressions and estimate their cost.
+
+They are compiled as *new* expressions, which can use only what the enabled feature gates provide.
+"""
 
 from __future__ import annotations
 
@@ -14,10 +17,11 @@ _NOTHING: Final = (
     "compilation failed: ERROR: <input>:1:0: Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', '.', '-',"
     " '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}"
 )
+"""The API server's message for an empty expression."""
 
 
 class CelCompiler:
-    """A ``Compiler`` by gates."""
+    """The ``Compiler`` for a set of feature gates."""
 
     def __init__(self, features: Features) -> None:
         self._environment = _environment(features)

@@ -1,4 +1,4 @@
-"""Rules about conditions (``metav1.Condition``)."""
+"""Validate a list of status conditions (``metav1.Condition``) by the API server's handwritten rules."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _STATUSES: Final = ("False", "True", "Unknown")
 
 
 def check(conditions: list[JsonObject], path: str) -> Errors:
-    """Check a list of conditions, of which no two may have one type."""
+    """Check each condition, and that no two have the same type."""
     errors: Errors = []
     seen: set[str] = set()
     for index, condition in enumerate(conditions):
@@ -43,6 +43,7 @@ def _condition(condition: JsonObject, path: str) -> Errors:
         errors += covered([required(f"{path}.status")])
     elif status not in _STATUSES:
         errors += covered([not_supported(f"{path}.status", status, _STATUSES)])
+
     if condition.get("observedGeneration", 0) < 0:
         text = "must be greater than or equal to zero"
         errors += covered([invalid(f"{path}.observedGeneration", condition["observedGeneration"], text)], "minimum")

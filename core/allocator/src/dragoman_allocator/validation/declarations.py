@@ -1,4 +1,8 @@
-"""What the types of resource.k8s.io declare, by struct (without alpha ones, which change no answer)."""
+"""The table of the validation rules that the types of resource.k8s.io declare in their Go tags (KEP-5073).
+
+There is one ``Struct`` per Go type. ``declared`` defines what the entries mean, and runs them. Declarations of alpha
+stability are left out, because they do not change the API server's answer.
+"""
 
 from __future__ import annotations
 
@@ -27,6 +31,7 @@ _asking: Final = (
     Field("tolerations", struct="DeviceToleration"),
     Field("derivedAttributes", most=32, struct="DeviceDerivedAttribute", beta=False),
 )
+"""The fields that an exact request and a subrequest have in common."""
 
 
 def _number(name: str, least: int, *, required: bool = False) -> Field:
@@ -34,7 +39,7 @@ def _number(name: str, least: int, *, required: bool = False) -> Field:
 
 
 def _new(name: str, *, required: bool = False, **rules: Any) -> Field:
-    """Return a field of a kind that has no rules written by hand beside the declared ones."""
+    """Return a field whose declared rules replace no handwritten ones."""
     return Field(name, required=required, beta=False, **rules)
 
 
@@ -253,6 +258,7 @@ _TABLE: Final = {**_CLAIMS, **_SLICES, **_OTHERS, **_PODS}
 
 
 def _since_1_38() -> Mapping[str, Struct]:
+    """Return the table with the declarations that 1.38 adds or changes."""
     amounts = _new("requests", most=32, values=formats.not_negative)
     value = _new("value", checks=(formats.not_negative,))
     capacity = _new("capacity", struct="CapacityRequirements")
@@ -269,10 +275,14 @@ def _since_1_38() -> Mapping[str, Struct]:
         "AllocatedDeviceStatus": conditions,
         "ResourcePoolStatusRequestStatus": replace(conditions, most=10),
     }
-    found = {name: replace(row, fields=tuple(map(_one_slash, row.fields))) for name, row in _TABLE.items()}
+
+    structs = {name: replace(struct, fields=tuple(map(_one_slash, struct.fields))) for name, struct in _TABLE.items()}
     for name, new in changed.items():
-        found[name] = replace(found[name], fields=(*(one for one in found[name].fields if one.name != new.name), new))
-    return found | {
+        structs[name] = replace(
+            structs[name], fields=(*(field for field in structs[name].fields if field.name != new.name), new)
+        )
+
+    return structs | {
         "CapacityRequirements": Struct((amounts,)),
         "Counter": Struct((value,)),
         "CounterRequirement": Struct((value,), union=("value", "valueFrom"), beta=False),
@@ -293,6 +303,7 @@ def _since_1_38() -> Mapping[str, Struct]:
 
 
 def _one_slash(field: Field) -> Field:
+    """Return the field with 1.38's check of qualified names, which rejects more than one slash, if it has such."""
     return replace(field, checks=(formats.qualified_since_1_38,)) if formats.qualified in field.checks else field
 
 
@@ -302,6 +313,7 @@ def table(version: str, *, since_1_38: bool = False) -> Mapping[str, Struct]:
     rows = _since_1_38() if since_1_38 else _TABLE
     if version != "v1beta1":
         return rows
+
     exactly, *rest = rows["DeviceRequest"].fields
     devices, *others = rows["ResourceSliceSpec"].fields
     return {

@@ -1,7 +1,8 @@
-"""Rules that the API types declare (KEP-5073), as an interpreter of the table in ``declarations.py``.
+"""Run the validation rules that the API types declare (KEP-5073), by interpreting the table in ``declarations``.
 
-Upstream generates one function per struct; here a struct is a row of fields, and a field says what is checked. On
-update a field that did not change is not checked again, nor is an item of a list or map that the old one already had.
+Kubernetes generates one Go function per struct. Here a ``Struct`` lists its fields, a ``Field`` says what is checked,
+and ``Walk`` applies them to an object. On update, a field that did not change is not checked again, nor is an item of a
+list or map that the old object already had.
 """
 
 from __future__ import annotations
@@ -25,53 +26,62 @@ from dragoman_allocator.validation.errors import (
 from dragoman_allocator.validation.reading import Map, same
 
 Check = Callable[[Any, str], Errors]
+"""A rule: it takes a value and its path, and returns the errors."""
 
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """What is declared about a field.
-
-    ``beta`` declarations replace what the handwritten rules say; others stand beside them. ``unique`` names the
-    members that tell the items of a list apart (none: the item itself), ``matched`` that an item is compared with the
-    old one of the same key.
-    ``inline`` fields have no name in paths, ``suffix`` stands behind every item.
-    """
+    """The rules that are declared for one field."""
 
     name: str
     required: bool = False
     most: int | None = None
+    """The maximum number of items."""
     unique: tuple[str, ...] | None = None
+    """The keys that must tell the items of a list apart. If empty, the items themselves must differ."""
     matched: bool = False
+    """Whether on update an item is compared with the old item that has the same keys."""
     struct: str = ""
+    """The name of the ``Struct`` for the value, or for each of its items."""
     keys: Check | None = None
+    """A rule for each key of a map."""
     items: Check | None = None
+    """A rule for each item of a list of strings."""
     values: Check | None = None
+    """A rule for each value of a map."""
     checks: tuple[Check, ...] = ()
+    """Rules for the value as a whole."""
     enum: tuple[str, ...] = ()
     fixed: bool = False
+    """Whether the field is immutable."""
     set_once: bool = False
+    """Whether the field may be set and cleared, but not modified."""
     gate: str = ""
+    """The feature gate without which the field is forbidden."""
     beta: bool = True
+    """Whether its errors replace the matching handwritten ones. Otherwise both are reported."""
     inline: bool = False
+    """Whether paths leave out the field's name."""
     suffix: str = ""
+    """What paths have after each item's index."""
 
 
 @dataclass(frozen=True, slots=True)
 class Struct:
-    """Fields of a struct, and of which members exactly one must be set.
-
-    ``alone`` names a member, and then those that must not be set beside it.
-    """
+    """The rules that are declared for one struct."""
 
     fields: tuple[Field, ...]
     union: tuple[str, ...] = ()
+    """Fields of which exactly one must be set."""
     beta: bool = True
+    """Whether the union's errors replace the matching handwritten ones."""
     alone: tuple[str, ...] = ()
+    """A field, followed by the fields that must not be set together with it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Walk:
-    """One validation: create, or update of ``old``."""
+    """Applies a table of declared rules to an object, on create or, with ``update``, in comparison with the old one."""
 
     table: Mapping[str, Struct]
     features: Features
@@ -80,8 +90,9 @@ class Walk:
     def struct(self, name: str, path: str, new: JsonObject, old: JsonObject | None) -> Errors:
         """Check a struct; ``old`` is None if there is nothing to compare with."""
         row = self.table[name]
-        errors = [replace(one, declared=row.beta) for one in self._union(row, path, new, old)]
+        errors = [replace(error, declared=row.beta) for error in self._union(row, path, new, old)]
         errors += self._alone(row.alone, path, new, old)
+
         for field in row.fields:
             at = path if field.inline else f"{path}.{field.name}" if path else field.name
             before = None if old is None else old.get(field.name)
@@ -91,13 +102,14 @@ class Walk:
         return errors
 
     def _union(self, row: Struct, path: str, new: JsonObject, old: JsonObject | None) -> Errors:
-        found = _members(row, new)
-        if not row.union or (self.update and old is not None and found == _members(row, old)) or len(found) == 1:
+        present = _members(row, new)
+        if not row.union or (self.update and old is not None and present == _members(row, old)) or len(present) == 1:
             return []
+
         names = ", ".join(f"`{name}`" for name in row.union)
-        if not found:
+        if not present:
             return [invalid(path, "", f"must specify one of: {names}", "union")]
-        return [invalid(path, f"{{{', '.join(found)}}}", f"must specify exactly one of: {names}", "union")]
+        return [invalid(path, f"{{{', '.join(present)}}}", f"must specify exactly one of: {names}", "union")]
 
     def _alone(self, names: tuple[str, ...], path: str, new: JsonObject, old: JsonObject | None) -> Errors:
         return [
@@ -107,12 +119,13 @@ class Walk:
         ]
 
     def _field(self, field: Field, path: str, value: Any, old: Any) -> Errors:
-        errors = [replace(one, declared=field.beta) for one in self._own(field, path, value, old)]
+        errors = [replace(error, declared=field.beta) for error in self._own(field, path, value, old)]
         if not errors or not self._stops(field, value, old):
             errors += self._inner(field, path, value, old)
         return errors
 
     def _stops(self, field: Field, value: Any, old: Any) -> bool:
+        """Return whether the field's own error is of a kind after which its nested structs are not checked."""
         return bool(
             _is_missing(value)
             or (field.fixed and self.update)
@@ -122,7 +135,7 @@ class Walk:
         )
 
     def _own(self, field: Field, path: str, value: Any, old: Any) -> Errors:
-        """Check what does not look into the items; the first check that fails may be the only one told."""
+        """Check a field without descending into structs. Each of the first five checks ends the field's validation."""
         if field.fixed and self.update:
             return [invalid(path, None, IMMUTABLE, "immutable")]
         if field.gate and not self.features.on(field.gate):
@@ -133,26 +146,31 @@ class Walk:
             return [invalid(path, None, "field cannot be modified once set", "update")]
         if field.most is not None and len(value) > field.most:
             return [too_many(path, len(value), field.most)]
+
         errors = [] if field.unique is None else _repeated(value, path, field.unique)
         if field.enum and value not in field.enum:
             errors.append(not_supported(path, value, field.enum))
         errors += [error for check in field.checks for error in check(value, path)]
+
         if field.keys is not None:
             kept = old if self.update and old else {}
             errors += [error for key in value if key not in kept for error in field.keys(key, path)]
         if field.values is not None:
             kept = old if self.update and old else {}
-            changed = {key: one for key, one in value.items() if not same(one, kept.get(key))}
-            errors += [error for key, one in changed.items() for error in field.values(one, f"{path}[{key}]")]
+            changed = {key: item for key, item in value.items() if not same(item, kept.get(key))}
+            errors += [error for key, item in changed.items() for error in field.values(item, f"{path}[{key}]")]
         if field.items is not None:
             errors += self._texts(field.items, path, value, old or [])
         return errors
 
     def _texts(self, check: Check, path: str, values: list[str], old: list[str]) -> Errors:
         kept = old if self.update else []
-        return [error for at, one in enumerate(values) if one not in kept for error in check(one, f"{path}[{at}]")]
+        return [
+            error for index, text in enumerate(values) if text not in kept for error in check(text, f"{path}[{index}]")
+        ]
 
     def _inner(self, field: Field, path: str, value: Any, old: Any) -> Errors:
+        """Check the struct that a field holds, or each struct in its list or map."""
         if not field.struct or _is_missing(value):
             return []
         if isinstance(value, Map):
@@ -178,10 +196,11 @@ class Walk:
         return errors
 
     def _match(self, field: Field, item: JsonObject, old: list[JsonObject]) -> JsonObject | None:
+        """Return the old item with the same keys as ``item``, if the field's items are matched."""
         if not field.matched or field.unique is None:
             return None
         key = _key(item, field.unique)
-        return next((one for one in old if _key(one, field.unique or ()) == key), None)
+        return next((old_item for old_item in old if _key(old_item, field.unique or ()) == key), None)
 
 
 def _members(row: Struct, value: JsonObject) -> list[str]:

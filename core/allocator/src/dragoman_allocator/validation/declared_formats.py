@@ -1,4 +1,8 @@
-"""Formats that the API types declare; their texts and origins are those of ``k8s.io/apimachinery/pkg/api/validate``."""
+"""The checks of single values that the table in ``declarations`` refers to: name formats, lengths and ranges.
+
+Each check takes a value and its path, and returns the errors. Messages and origins are those of
+``k8s.io/apimachinery/pkg/api/validate``. ``formats`` has the counterparts for the handwritten rules.
+"""
 
 from __future__ import annotations
 
@@ -19,33 +23,33 @@ Check = Callable[[str, str], Errors]
 
 
 def short(value: str, path: str) -> Errors:
-    """``k8s-short-name``."""
+    """Check the format ``k8s-short-name``: a DNS label."""
     return complaints(path, value, names.label(value, names.BYTES), SHORT)
 
 
 def long(value: str, path: str) -> Errors:
-    """``k8s-long-name``."""
+    """Check the format ``k8s-long-name``: a DNS subdomain."""
     return complaints(path, value, names.subdomain(value, names.BYTES), LONG)
 
 
 def caseless(value: str, path: str) -> Errors:
-    """``k8s-long-name-caseless``."""
+    """Check the format ``k8s-long-name-caseless``: a DNS subdomain that may have upper case letters."""
     return complaints(path, value, names.subdomain_of_any_case(value), CASELESS)
 
 
 def label_key(value: str, path: str) -> Errors:
-    """``k8s-label-key``."""
+    """Check the format ``k8s-label-key``."""
     return complaints(path, value, names.label_key(value), LABEL_KEY)
 
 
 def uuid(value: str, path: str) -> Errors:
-    """``k8s-uuid``."""
-    good = _UUID.fullmatch(value)
-    return [] if good else [invalid(path, value, "must be a lowercase UUID in 8-4-4-4-12 format", UUID)]
+    """Check the format ``k8s-uuid``."""
+    is_uuid = _UUID.fullmatch(value)
+    return [] if is_uuid else [invalid(path, value, "must be a lowercase UUID in 8-4-4-4-12 format", UUID)]
 
 
 def pool(value: str, path: str) -> Errors:
-    """``k8s-resource-pool-name``."""
+    """Check the format ``k8s-resource-pool-name``: DNS subdomains joined by slashes."""
     errors = [too_long(path, names.POOL_LENGTH, POOL)] if names.size(value) > names.POOL_LENGTH else []
     for index, part in enumerate(value.split("/")):
         if part:
@@ -57,7 +61,7 @@ def pool(value: str, path: str) -> Errors:
 
 
 def extended_resource(value: str, path: str) -> Errors:
-    """``k8s-extended-resource-name``."""
+    """Check the format ``k8s-extended-resource-name``, such as ``example.com/nic``."""
     texts: list[str] = []
     if "/" not in value:
         texts.append("a name must be a domain-prefixed path, such as 'example.com/my-prop'")
@@ -69,16 +73,16 @@ def extended_resource(value: str, path: str) -> Errors:
 
 
 def qualified(value: str, path: str) -> Errors:
-    """``k8s-resource-fully-qualified-name``; with two or more slashes nothing is checked."""
+    """Check the format ``k8s-resource-fully-qualified-name``: ``domain/name``. Two or more slashes pass unchecked."""
     errors = [] if value.count("/") > 1 else _parts(value, path)
     if "/" not in value:
         text = "a fully qualified name must be a domain and a name separated by a slash"
         errors.append(invalid(path, value, text))
-    return [replace(one, origin=QUALIFIED) for one in errors]
+    return [replace(error, origin=QUALIFIED) for error in errors]
 
 
 def qualified_since_1_38(value: str, path: str) -> Errors:
-    """``k8s-resource-fully-qualified-name`` with at most one slash."""
+    """Check as ``qualified`` does, but reject more than one slash, as 1.38 does."""
     return [invalid(path, value, MANY_SLASHES, QUALIFIED)] if value.count("/") > 1 else qualified(value, path)
 
 
@@ -96,6 +100,7 @@ def _parts(value: str, path: str) -> Errors:
     domain, slash, name = value.partition("/")
     if not slash:
         return _identifier(value, path)
+
     errors: Errors = []
     if not domain:
         errors.append(invalid(path, "", "prefix must not be empty"))
@@ -112,7 +117,7 @@ def _identifier(value: str, path: str) -> Errors:
 
 
 def at_most(limit: int) -> Check:
-    """Limit the characters of a text."""
+    """Return a check that a string has at most ``limit`` characters."""
 
     def check(value: str, path: str) -> Errors:
         return [too_long(path, limit, "maxLength", "characters")] if len(value) > limit else []
@@ -121,7 +126,7 @@ def at_most(limit: int) -> Check:
 
 
 def bytes_at_most(limit: int) -> Check:
-    """Limit the bytes of a text."""
+    """Return a check that a string has at most ``limit`` bytes."""
 
     def check(value: str, path: str) -> Errors:
         return [too_long(path, limit, "maxBytes")] if names.size(value) > limit else []
@@ -130,7 +135,7 @@ def bytes_at_most(limit: int) -> Check:
 
 
 def one_of(values: tuple[str, ...]) -> Check:
-    """Allow only these texts."""
+    """Return a check that a string is one of ``values``."""
 
     def check(value: str, path: str) -> Errors:
         return [] if value in values else [not_supported(path, value, values)]
@@ -139,7 +144,7 @@ def one_of(values: tuple[str, ...]) -> Check:
 
 
 def at_least(limit: int) -> Callable[[int, str], Errors]:
-    """Refuse smaller numbers."""
+    """Return a check that a number is at least ``limit``."""
 
     def check(value: int, path: str) -> Errors:
         text = f"must be greater than or equal to {limit}"
@@ -149,7 +154,7 @@ def at_least(limit: int) -> Callable[[int, str], Errors]:
 
 
 def number_at_most(limit: int) -> Callable[[int, str], Errors]:
-    """Refuse larger numbers."""
+    """Return a check that a number is at most ``limit``."""
 
     def check(value: int, path: str) -> Errors:
         text = f"must be less than or equal to {limit}"

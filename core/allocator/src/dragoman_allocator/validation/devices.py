@@ -1,4 +1,7 @@
-"""Rules about the devices of a slice: attributes, capacity, counters, scope, taints."""
+"""Validate the devices of a ResourceSlice by the handwritten rules: attributes, capacity, counters, taints and scope.
+
+A device's *scope* is the nodes that it selects. It has one only if its slice sets ``perDeviceNodeSelection``.
+"""
 
 from __future__ import annotations
 
@@ -44,11 +47,13 @@ _NO_SCOPE: Final = (
 
 @dataclass(frozen=True, slots=True)
 class Devices:
-    """Checks devices; ``before`` holds the stored ones by name."""
+    """Checks the devices of one slice."""
 
     features: Features
     per_device: bool
+    """Whether the slice sets ``perDeviceNodeSelection``."""
     before: dict[str, JsonObject]
+    """The stored devices by name. Their capacity and taints are not checked again if they are unchanged."""
 
     def device(self, value: JsonObject, path: str) -> Errors:
         """Check one device."""
@@ -56,15 +61,18 @@ class Devices:
         old = self.before.get(name)
         errors = formats.label(name, f"{path}.name") + _sizes(value, path)
         errors += _keyed(value.get("attributes", {}), f"{path}.attributes", self._attribute, self.features)
+
         if old is None or not same(old.get("capacity"), value.get("capacity")):
             errors += self._capacity(value, f"{path}.capacity")
         if old is None or not same(old.get("taints"), value.get("taints")):
             taints = value.get("taints", [])
             errors += formats.listed(taints, f"{path}.taints", MOST_TAINTS, tolerations.taint, size_covered=False)
+
         consumed = value.get("consumesCounters", [])
         errors += formats.unique(
             consumed, f"{path}.consumesCounters", MOST_CONSUMPTIONS, _consumption, key="counterSet"
         )
+        # From 1.38 on, ``slices`` checks the scopes in a pass of its own.
         if not self.features.since("1.38"):
             errors += self.scope(value, path)
         errors += binding(value, path)
@@ -98,19 +106,22 @@ class Devices:
 
 
 def _sizes(value: JsonObject, path: str) -> Errors:
+    """Check the number of a device's attributes and capacities, and of its attribute values."""
     attributes = value.get("attributes", {})
     members = len(attributes) + len(value.get("capacity", {}))
     errors: Errors = []
     if members > MOST_MEMBERS:
         text = f"the total number of attributes and capacities must not exceed {MOST_MEMBERS}"
         errors.append(invalid(path, members, text))
-    values = sum(sum(len(one.get(name, ())) for name in LISTS) or 1 for one in attributes.values())
+
+    values = sum(sum(len(attribute.get(name, ())) for name in LISTS) or 1 for attribute in attributes.values())
     if values > MOST_VALUES:
         errors.append(invalid(path, values, f"the total number of attribute values must not exceed {MOST_VALUES}"))
     return errors
 
 
 def _keyed(values: dict[str, JsonObject], path: str, check: formats.Check, features: Features) -> Errors:
+    """Check a map of attributes or capacities: each key as a qualified name, and each value with ``check``."""
     errors: Errors = []
     for key, value in values.items():
         errors += formats.qualified(key, path, features) + check(value, f"{path}[{formats.shown_key(key)}]")
@@ -118,21 +129,23 @@ def _keyed(values: dict[str, JsonObject], path: str, check: formats.Check, featu
 
 
 def attribute(value: JsonObject, path: str, version: formats.Check | None = None) -> Errors:
-    """Check an attribute: one member, and its size and form."""
+    """Check that an attribute has exactly one value, and its size and form. ``version`` is the check for versions."""
     version = version or _version
     errors: Errors = []
     if "string" in value:
         errors += _text(value["string"], f"{path}.string")
     if "version" in value:
         errors += version(value["version"], f"{path}.version")
+
     for name in LISTS:
         if name in value and not value[name]:
             errors.append(invalid(f"{path}.{name}", value[name], "must not be empty if specified"))
     errors += formats.listed(value.get("strings", []), f"{path}.strings", None, _listed_text)
     errors += formats.listed(value.get("versions", []), f"{path}.versions", None, version)
-    found = [name for name in (*SCALARS, *LISTS) if name in value]
-    if len(found) != 1:
-        shown = value if found else ""
+
+    present = [name for name in (*SCALARS, *LISTS) if name in value]
+    if len(present) != 1:
+        shown = value if present else ""
         errors += covered([invalid(path, shown, "exactly one value must be specified")], "union")
     return errors
 
@@ -152,21 +165,22 @@ def _version(value: str, path: str) -> Errors:
 
 
 def _short_version(value: str, path: str) -> Errors:
+    """Check a version as 1.38 does, which limits the digits of its numbers."""
     text = "must be a string compatible with semver.org spec 2.0.0, with at most 18 digits in numbers"
     release, _, labels = value.partition("+")[0].partition("-")
-    numbers = [each for each in f"{release}.{labels}".split(".") if each.isdigit()]
-    is_valid = semver.is_version(value) and all(len(each) <= VERSION_DIGITS for each in numbers)
+    numbers = [part for part in f"{release}.{labels}".split(".") if part.isdigit()]
+    is_valid = semver.is_version(value) and all(len(number) <= VERSION_DIGITS for number in numbers)
     return ([] if is_valid else [invalid(path, value, text)]) + _text(value, path)
 
 
 def counters(value: JsonObject, path: str) -> Errors:
     """Check the counters of a set or a consumption. Their amounts are left to the declared rules."""
-    found = value.get("counters", {})
-    if not found:
+    counters_by_name = value.get("counters", {})
+    if not counters_by_name:
         return covered([required(f"{path}.counters")])
-    if len(found) > MOST_COUNTERS:
-        return [too_many(f"{path}.counters", len(found), MOST_COUNTERS, "")]
-    return covered(error for name in found for error in formats.label(name, f"{path}.counters"))
+    if len(counters_by_name) > MOST_COUNTERS:
+        return [too_many(f"{path}.counters", len(counters_by_name), MOST_COUNTERS, "")]
+    return covered(error for name in counters_by_name for error in formats.label(name, f"{path}.counters"))
 
 
 def _consumption(value: JsonObject, path: str) -> Errors:
@@ -183,6 +197,7 @@ def _scope(value: JsonObject, path: str) -> Errors:
         errors += nodes.selector(value["nodeSelector"], f"{path}.nodeSelector")
     if "allNodes" in value and not value["allNodes"]:
         errors.append(invalid(f"{path}.allNodes", False, "must be either unset or set to true"))
+
     chosen = [f"`{name}`" for name in _SCOPES if value.get(name) or (name == "nodeSelector" and name in value)]
     if not chosen:
         errors.append(required(path, _ONE_SCOPE))

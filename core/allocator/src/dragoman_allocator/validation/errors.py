@@ -1,4 +1,7 @@
-"""Errors about fields, worded as ``k8s.io/apimachinery/pkg/util/validation/field`` words them."""
+"""``FieldError``, which every validation rule returns, and a constructor for each type of error.
+
+Types and wording are those of ``k8s.io/apimachinery/pkg/util/validation/field``.
+"""
 
 from __future__ import annotations
 
@@ -38,18 +41,22 @@ WORDS: Final = {
 class FieldError:
     """What is wrong with one field.
 
-    ``field`` is the path (``spec.devices[0].attributes[a-b]``), ``type`` one of the constants of this module.
-    ``origin`` and ``covered`` decide which errors a declared rule replaces (KEP-5073), ``declared`` marks those of the
-    rules that replace; the three are no part of the answer.
+    The last three attributes only serve to merge handwritten and declared errors (KEP-5073). They are not part of the
+    API server's answer.
     """
 
     field: str
+    """The field's path, such as ``spec.devices[0].attributes[a-b]``."""
     type: str
+    """One of this module's constants, such as ``INVALID``."""
     detail: str = ""
     bad_value: Any = ""
     origin: str = member(default="", compare=False)
+    """The name of the rule, such as ``maxItems``, which a handwritten error and its declared counterpart share."""
     covered: bool = member(default=False, compare=False)
+    """Whether this is a handwritten error that a declared one may replace."""
     declared: bool = member(default=False, compare=False)
+    """Whether this is a declared error that replaces its handwritten counterpart."""
 
     def __str__(self) -> str:
         return f"{self.field}: {self.message}"
@@ -99,7 +106,9 @@ def not_found(path: str, value: Any) -> FieldError:
 
 def not_supported(path: str, value: str, supported: Iterable[str]) -> FieldError:
     """Return the error of a value that is not one of the known ones."""
-    return FieldError(path, NOT_SUPPORTED, "supported values: " + ", ".join(f'"{one}"' for one in supported), value)
+    return FieldError(
+        path, NOT_SUPPORTED, "supported values: " + ", ".join(f'"{choice}"' for choice in supported), value
+    )
 
 
 def too_long(path: str, limit: int, origin: str = "", unit: str = "bytes") -> FieldError:
@@ -114,9 +123,9 @@ def too_many(path: str, count: int, limit: int, origin: str = "maxItems") -> Fie
 
 def covered(errors: Iterable[FieldError], origin: str | None = None) -> Errors:
     """Mark errors as ones that a declared rule may replace, with the origin that both carry."""
-    return [replace(one, covered=True, origin=one.origin if origin is None else origin) for one in errors]
+    return [replace(error, covered=True, origin=error.origin if origin is None else origin) for error in errors]
 
 
 def complaints(path: str, value: Any, texts: Iterable[str], origin: str = "") -> Errors:
-    """Return one error for each complaint of a name rule."""
+    """Return an "Invalid value" error for each message that a check in ``names`` returned."""
     return [invalid(path, value, text, origin) for text in texts]

@@ -1,4 +1,4 @@
-"""Rules about CEL expressions of selectors and derived attributes: length, compilation, estimated cost."""
+"""Validate the CEL expressions of selectors and derived attributes: length, compilation and estimated cost."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from dragoman_allocator.validation.errors import INTERNAL, Errors, FieldError, f
 EXPRESSION_SIZE: Final = 10 * 1024
 EXPRESSION_COST: Final = 1_000_000
 CLAIM_COST: Final = 1_000_000
-"""For all derived attributes of a claim together."""
+"""The cost limit for all derived attributes of a claim together."""
 
 _TOO_COMPLEX: Final = "too complex, exceeds cost limit"
 _ALL_TOO_COMPLEX: Final = "too complex, total cost of derived attribute CEL expressions in the claim exceeds cost limit"
@@ -42,7 +42,7 @@ class Budget:
     def derived(self, expression: str, path: str) -> Errors:
         """Check the expression of a derived attribute."""
         cost, errors = self._cost(expression, path, derived=True)
-        self.spent = (self.spent + cost) % 2**64  # as upstream adds
+        self.spent = (self.spent + cost) % 2**64  # Kubernetes' sum wraps around at 64 bits
         return [forbidden(path, _TOO_COMPLEX)] if cost > EXPRESSION_COST else errors
 
     def total(self, path: str) -> Errors:

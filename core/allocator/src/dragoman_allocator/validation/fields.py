@@ -1,7 +1,8 @@
-"""The fields of every struct of resource.k8s.io, with the types that decide what decodes and what a missing one means.
+"""The schema against which ``reading`` decodes objects: the fields of every struct of resource.k8s.io, as text.
 
-A type reads as in ``k8s.io/api``: ``*`` may be missing, ``[]`` is a list, ``map[K]V`` a map;
-a struct without ``*`` is always there.
+A struct's name is followed by indented ``field:type`` pairs, which ``types`` parses. The type decides which JSON is
+accepted and what a missing value means. It reads as in Go's ``k8s.io/api``: ``*`` may be missing, ``[]`` is a list and
+``map[K]V`` a map. A struct without ``*`` is always present.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Formats that the handwritten rules check, with the origins by which declared rules replace them."""
+"""Building blocks of the handwritten rules: checks of name formats, and of lists and their items.
+
+A check takes a value and its path, and returns the errors. The ``format=`` constants are origins: they pair an error
+with that of the declared rule that may replace it (see ``merging``).
+"""
 
 from __future__ import annotations
 
@@ -32,7 +36,7 @@ UUID: Final = "format=k8s-uuid"
 MANY_SLASHES: Final = "must not contain more than one slash"
 
 KEY_SIZE: Final = names.DRIVER_LENGTH + 1 + names.IDENTIFIER_LENGTH
-"""Bytes of a map key that a path shows in full."""
+"""The longest map key, in bytes, that a path shows in full."""
 
 _HEX: Final = "[0-9a-fA-F]"
 _UUID: Final = f"{_HEX}{{8}}-{_HEX}{{4}}-{_HEX}{{4}}-{_HEX}{{4}}-{_HEX}{{12}}"
@@ -53,7 +57,7 @@ def driver(value: str, path: str) -> Errors:
 def driver_covered(value: str, path: str) -> Errors:
     """Check a driver name where a declared rule checks it as well."""
     origins = {"FieldValueInvalid": CASELESS, "FieldValueTooLong": "maxLength"}
-    return [one for error in driver(value, path) for one in covered([error], origins.get(error.type, ""))]
+    return [marked for error in driver(value, path) for marked in covered([error], origins.get(error.type, ""))]
 
 
 def pool(value: str, path: str) -> Errors:
@@ -86,6 +90,7 @@ def qualified(value: str, path: str, features: Features = Features()) -> Errors:
     """Check the name of an attribute or capacity; before 1.38, nothing is checked with two or more slashes."""
     if value.count("/") > 1:
         return [invalid(path, value, MANY_SLASHES)] if features.since("1.38") else []
+
     domain, slash, name = value.partition("/")
     if not slash:
         return identifier(value, path)
@@ -94,7 +99,7 @@ def qualified(value: str, path: str, features: Features = Features()) -> Errors:
 
 
 def capacity_names(amounts: JsonObject, path: str, features: Features) -> Errors:
-    """Check the names of requested or consumed capacities, as 1.38 began to."""
+    """Check the names of requested or consumed capacities. Before 1.38 they are not checked."""
     return [error for name in amounts for error in qualified(name, path, features)] if features.since("1.38") else []
 
 
@@ -109,14 +114,15 @@ def fully_qualified(value: str, path: str, features: Features = Features()) -> E
 
 def uuid(value: str, path: str) -> Errors:
     """Check a share ID."""
-    if fault := _uuid_fault(value):
-        return covered([invalid(path, value, f"error validating uid: {fault}")], UUID)
+    if message := _uuid_fault(value):
+        return covered([invalid(path, value, f"error validating uid: {message}")], UUID)
     if names.size(value) != 36 or value != value.lower():
         return covered([invalid(path, value, _NOT_NORMAL)], UUID)
     return []
 
 
 def _uuid_fault(value: str) -> str:
+    """Return why the text is not a UUID in any notation (plain, without dashes, in braces, or as a URN), or ""."""
     length = names.size(value)
     if length == 45 and value[:9].lower() != "urn:uuid:":
         return f'invalid urn prefix: "{value[:9]}"'
@@ -143,7 +149,10 @@ Check = Callable[[Any, str], Errors]
 
 
 def listed(items: list[Any], path: str, most: int | None, check: Check, *, size_covered: bool = True) -> Errors:
-    """Check every item, or only say that there are too many."""
+    """Check every item of a list. If it has more than ``most`` items, report only that.
+
+    ``size_covered`` means that a declared rule checks the size too.
+    """
     if most is not None and len(items) > most:
         error = too_many(path, len(items), most)
         return covered([error]) if size_covered else [error]
@@ -162,14 +171,14 @@ def repeated(items: Iterable[Any], path: str, *, by_rule: bool = True) -> Errors
 
 
 def unique(items: list[JsonObject], path: str, most: int | None, check: Check, key: str = "name") -> Errors:
-    """Check every item of a list whose items are told apart by ``key``."""
+    """Check a list of objects as ``listed`` does, and that no two have the same ``key``."""
     if most is not None and len(items) > most:
         return covered([too_many(path, len(items), most)])
     return listed(items, path, None, check) + repeated((item.get(key, "") for item in items), path)
 
 
 def unique_texts(items: list[str], path: str, most: int, check: Check) -> Errors:
-    """Check every text of a list without repetition."""
+    """Check a list of strings as ``listed`` does, and that none occurs twice."""
     if len(items) > most:
         return covered([too_many(path, len(items), most)])
     return listed(items, path, None, check) + repeated(items, path)

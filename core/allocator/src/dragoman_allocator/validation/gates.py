@@ -1,6 +1,7 @@
 """Drop the fields of disabled feature gates before validation, unless the stored object already uses them.
 
-There is one row per gate and kind: the required gates, what counts as use, and the fields to drop.
+The API server does this too, so a disabled field causes no error. Each ``Row`` describes one feature in one kind of
+object. ``strategies`` passes a kind's rows to ``drop``.
 """
 
 from __future__ import annotations
@@ -20,11 +21,14 @@ _SCOPE: Final = ("nodeName", "nodeSelector", "allNodes")
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A part of the API that gates guard."""
+    """The fields that belong to one feature."""
 
     gates: tuple[str, ...]
+    """The feature gates, which must all be on."""
     used: Callable[[JsonObject], bool]
+    """Returns whether an object uses the feature."""
     drop: Callable[[JsonObject], None]
+    """Removes the feature's fields from an object, in place."""
 
 
 def drop(rows: tuple[Row, ...], new: JsonObject, old: JsonObject | None, features: Features) -> None:
@@ -35,6 +39,7 @@ def drop(rows: tuple[Row, ...], new: JsonObject, old: JsonObject | None, feature
 
 
 def _without(values: Iterable[JsonObject], *names: str) -> None:
+    """Remove the named fields from each object, in place."""
     for value in values:
         for name in names:
             value.pop(name, None)
@@ -81,6 +86,7 @@ def _consumable(slice_: JsonObject) -> bool:
 
 
 def _of_devices(gates: tuple[str, ...], *names: str, by_items: bool = True) -> Row:
+    """Return the row for fields of a slice's devices. With ``by_items``, an empty list or map is not a use."""
     test = has_items if by_items else is_set
     return Row(
         gates,
@@ -98,7 +104,7 @@ def _alpha(gate: str, holders: Callable[[JsonObject], Iterable[JsonObject]], *na
     """Return the row for an alpha gate of 1.38. The library does not know the gate, so it is always off."""
     return Row(
         (gate,),
-        lambda value: any(is_set(one, *names) for one in holders(value)),
+        lambda value: any(is_set(holder, *names) for holder in holders(value)),
         lambda value: _without(holders(value), *names),
     )
 
@@ -108,13 +114,13 @@ SLICE: Final = (
     Row(("DRAPartitionableDevices",), _partitions, _drop_partitions),
     Row(
         ("DRADeviceBindingConditions", "DRAResourceClaimDeviceStatus"),
-        lambda slice_: any(has_items(one, *_BINDING) or is_set(one, "bindsToNode") for one in devices(slice_)),
+        lambda slice_: any(has_items(device, *_BINDING) or is_set(device, "bindsToNode") for device in devices(slice_)),
         lambda slice_: _without(devices(slice_), *_BINDING, "bindsToNode"),
     ),
     Row(("DRAConsumableCapacity",), _consumable, _drop_consumable),
     Row(
         ("DRADeviceCompatibilityGroups",),
-        lambda slice_: any(has_items(one, "compatibilityGroups") for one in _consumptions(slice_)),
+        lambda slice_: any(has_items(consumption, "compatibilityGroups") for consumption in _consumptions(slice_)),
         lambda slice_: _without(_consumptions(slice_), "compatibilityGroups"),
     ),
     _of_devices(("DRANodeAllocatableResources",), "nodeAllocatableResources"),
@@ -166,7 +172,7 @@ CLAIM_SPEC: Final = (
     ),
     Row(
         ("DRAAdminAccess",),
-        lambda spec: any(is_set(one, "adminAccess") for one in _exact(spec)),
+        lambda spec: any(is_set(request, "adminAccess") for request in _exact(spec)),
         lambda spec: _without(_exact(spec), "adminAccess"),
     ),
     Row(("DRAConsumableCapacity",), _capacity, _drop_capacity),
@@ -180,8 +186,8 @@ CLAIM_SPEC: Final = (
 
 
 def _reports(claim: JsonObject) -> list[JsonObject]:
-    found: list[JsonObject] = claim["status"].get("devices", [])
-    return found
+    reports: list[JsonObject] = claim["status"].get("devices", [])
+    return reports
 
 
 def _drop_shares(claim: JsonObject) -> None:
@@ -205,7 +211,7 @@ CLAIM_STATUS: Final = (
     ),
     Row(
         ("DRAAdminAccess",),
-        lambda claim: any(is_set(one, "adminAccess") for one in (*_exact(claim["spec"]), *results(claim))),
+        lambda claim: any(is_set(entry, "adminAccess") for entry in (*_exact(claim["spec"]), *results(claim))),
         lambda claim: _without(results(claim), "adminAccess"),
     ),
     Row(("DRAConsumableCapacity",), _shares, _drop_shares),

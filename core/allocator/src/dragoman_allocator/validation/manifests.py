@@ -1,6 +1,7 @@
-"""Why ``kubectl apply`` would refuse a manifest, worded for its author.
+"""Find the problems for which ``kubectl apply`` would reject a manifest, and word them for its author.
 
-Covers the kinds of resource.k8s.io, and claims and resources of pods and of workloads' pod templates.
+``problems`` is the entry point. It covers the kinds of resource.k8s.io, and the claims and resources of pods and of
+workloads' pod templates. To the API server's errors it adds hints for misspelt and misplaced fields.
 """
 
 from __future__ import annotations
@@ -29,11 +30,12 @@ DRA_KINDS: Final = KINDS["v1"] | KINDS["v1alpha3"]
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """One refusal. ``unknown`` marks a field that the release does not have, which a later one might."""
+    """One reason for which a manifest would be rejected."""
 
     path: str
     text: str
     unknown: bool = False
+    """Whether the problem is a field that this release does not have, which a later one might."""
 
     def __str__(self) -> str:
         return f"{self.path}: {self.text}" if self.path else self.text
@@ -44,10 +46,10 @@ def problems(body: JsonObject, features: Features | None = None, *, admin: bool 
 
     ``admin`` says whether the namespace allows admin access.
     """
-    if wrong := header_problem(body):
-        return [wrong]
-    if found := pod_of(body):
-        prefix, pod = found
+    if problem := header_problem(body):
+        return [problem]
+    if prefix_and_pod := pod_of(body):
+        prefix, pod = prefix_and_pod
         return [*_beside_template(body, prefix), *pod_problems(pod, prefix)]
     if str(body.get("apiVersion")).startswith(f"{GROUP}/"):
         return _dra_problems(body, features, admin=admin)
@@ -68,12 +70,15 @@ def _type_problem(version: str, kind: str) -> Problem | None:
     group = version.rpartition("/")[0]
     if group and not unknown_fields.closest(group, [GROUP], 0.9):
         return None  # other groups have their own kinds with these names
-    meant = unknown_fields.closest(kind, [*DRA_KINDS, "Pod"], 0.85)
-    versions = ["v1"] if meant == "Pod" else sorted(conversion.VERSIONS)
-    if (meant or group) and version not in versions:
+
+    intended_kind = unknown_fields.closest(kind, [*DRA_KINDS, "Pod"], 0.85)
+    versions = ["v1"] if intended_kind == "Pod" else sorted(conversion.VERSIONS)
+    if (intended_kind or group) and version not in versions:
         return Problem("apiVersion", f"{version} is not known, only {', '.join(versions)}")
-    if (meant or group) and kind != meant:
-        return Problem("kind", f"{version} has no kind {kind}" + (f"; did you mean {meant}?" if meant else ""))
+    if (intended_kind or group) and kind != intended_kind:
+        return Problem(
+            "kind", f"{version} has no kind {kind}" + (f"; did you mean {intended_kind}?" if intended_kind else "")
+        )
     return None
 
 
@@ -84,6 +89,7 @@ def pod_of(body: JsonObject) -> tuple[str, JsonObject] | None:
         return "", body
     if version not in ("apps/v1", "batch/v1") or kind not in POD_TEMPLATES:
         return None
+
     template: Any = body
     for step in POD_TEMPLATES[kind].split("."):
         template = template.get(step) if isinstance(template, dict) else None
@@ -91,6 +97,7 @@ def pod_of(body: JsonObject) -> tuple[str, JsonObject] | None:
 
 
 def _beside_template(body: JsonObject, prefix: str) -> list[Problem]:
+    """Report ``resourceClaims`` in a workload's own spec, instead of in its pod template."""
     if prefix and "resourceClaims" in body["spec"]:
         text = f"unknown field (it belongs at {prefix}spec.resourceClaims)"
         return [Problem("spec.resourceClaims", text, unknown=True)]
@@ -113,14 +120,14 @@ def completed(template: JsonObject) -> JsonObject:
 
 def pod_problems(pod: JsonObject, prefix: str = "") -> list[Problem]:
     """Check a pod or a pod template. ``prefix`` goes before each path."""
-    found = [_unknown("Pod", "v1", path) for path in unknown_fields.of_pod(pod)]
+    errors = [_unknown("Pod", "v1", path) for path in unknown_fields.of_pod(pod)]
     try:
-        found += map(_problem, pod_spec.check(decode(Pod, {"spec": pod.get("spec")}).spec))
+        errors += map(_problem, pod_spec.check(decode(Pod, {"spec": pod.get("spec")}).spec))
     except InvalidMember as error:
-        found.append(Problem(error.at, error.what))
+        errors.append(Problem(error.at, error.what))
     except InvalidInput as error:
-        found.append(Problem("spec", str(error)))
-    return [Problem(prefix + each.path, each.text, each.unknown) for each in found]
+        errors.append(Problem("spec", str(error)))
+    return [Problem(prefix + problem.path, problem.text, problem.unknown) for problem in errors]
 
 
 def _dra_problems(body: JsonObject, features: Features | None, *, admin: bool) -> list[Problem]:
@@ -142,6 +149,7 @@ def _as_submitted(body: JsonObject) -> JsonObject:
     metadata = body.get("metadata") or {}
     if not isinstance(metadata, dict):
         return body
+
     namespace = (metadata.get("namespace") or "default") if body["kind"].startswith("ResourceClaim") else ""
     metadata = {**metadata, "namespace": namespace}
     if (prefix := metadata.get("generateName")) and metadata.get("name") in (None, "", prefix):

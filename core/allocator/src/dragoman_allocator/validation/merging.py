@@ -1,4 +1,8 @@
-"""Merge errors: a declarative rule's error replaces the matching handwritten one (KEP-5073)."""
+"""Merge the errors of the handwritten and of the declared rules into the API server's answer (KEP-5073).
+
+Many rules exist in both forms. The declared error then replaces the handwritten one, if that is marked as ``covered``
+and both have the same type, path and origin.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ _RULES: Final = (
     (re.compile(rf"spec\.devices\.requests\[(\d+)\]\.({_OF_REQUEST})"), r"spec.devices.requests[\1].exactly.\2"),
     (re.compile(r"spec\.devices\[(\d+)\]\.basic\."), r"spec.devices[\1]."),
 )
-"""Paths of v1beta1, and the ones of v1 that errors of handwritten rules have."""
+"""Rewrites from the paths of v1beta1 to those of v1, which the errors of handwritten rules always have."""
 
 
 def merged(by_hand: Iterable[FieldError], declared: Errors) -> Errors:
@@ -33,6 +37,7 @@ def _is_replaced(one: FieldError, replacing: set[tuple[str, str, str]]) -> bool:
 
 
 def _normal(path: str) -> str:
+    """Return the v1 form of a path."""
     for pattern, replacement in _RULES:
         normal = pattern.sub(replacement, path)
         if normal != path:

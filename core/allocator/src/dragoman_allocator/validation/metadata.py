@@ -1,4 +1,8 @@
-"""Rules about ``metadata`` that all kinds share (``k8s.io/apimachinery/pkg/api/validation``)."""
+"""Validate an object's ``metadata``, as ``k8s.io/apimachinery/pkg/api/validation`` does.
+
+The API server checks metadata twice: once for objects of any kind (``check_any``, ``check_any_update``), and once in
+the rules of the kind itself (``check``, ``check_class``, ``check_update``).
+"""
 
 from __future__ import annotations
 
@@ -36,7 +40,7 @@ def check(meta: JsonObject, *, namespaced: bool) -> Errors:
     """Check the metadata of an object."""
     errors: Errors = []
     if prefix := meta.get("generateName", ""):
-        # the server hides a dash at the end this way, with the letter before it
+        # The server allows a trailing dash by replacing it, and the character before it, with a letter.
         masked = prefix[:-2] + "a" if len(prefix) > 1 and prefix.endswith("-") else prefix
         errors += complaints("metadata.generateName", prefix, names.subdomain(masked))
     errors += _name(meta, names.subdomain)
@@ -55,7 +59,7 @@ def check_class(meta: JsonObject) -> Errors:
 
 
 def check_any(meta: JsonObject, *, namespaced: bool) -> Errors:
-    """Check what holds for objects of all kinds of Kubernetes: the name can stand in a URL."""
+    """Check what holds for objects of every kind. The name only has to be a valid segment of a URL."""
     prefix = meta.get("generateName", "")
     errors = complaints("metadata.generateName", prefix, names.path_segment(prefix, whole=False))
     return errors + _name(meta, names.path_segment) + _common(meta, namespaced=namespaced)
@@ -71,9 +75,9 @@ def _standard(meta: JsonObject) -> Errors:
     """Check that finalizers without a domain are ones of Kubernetes."""
     text = "name is neither a standard finalizer name nor is it fully qualified"
     return [
-        invalid(f"metadata.finalizers[{index}]", one, text)
-        for index, one in enumerate(meta.get("finalizers", []))
-        if "/" not in one and one not in _STANDARD
+        invalid(f"metadata.finalizers[{index}]", finalizer, text)
+        for index, finalizer in enumerate(meta.get("finalizers", []))
+        if "/" not in finalizer and finalizer not in _STANDARD
     ]
 
 
@@ -104,12 +108,14 @@ def check_any_update(new: JsonObject, old: JsonObject) -> Errors:
     if "deletionTimestamp" in old:
         added = sorted({*new.get("finalizers", [])} - {*old.get("finalizers", [])})
         if added:
-            shown = "[]string{" + ", ".join(f'"{one}"' for one in added) + "}"
+            shown = "[]string{" + ", ".join(f'"{finalizer}"' for finalizer in added) + "}"
             text = f"no new finalizers can be added if the object is being deleted, found new finalizers {shown}"
             errors.append(forbidden("metadata.finalizers", text))
+
     if not new.get("resourceVersion"):
         errors.append(invalid("metadata.resourceVersion", "", "must be specified for an update"))
     errors += _generation(new.get("generation", 0), old.get("generation", 0))
+
     for name in ("name", "namespace", "uid"):
         if new.get(name, "") != old.get(name, ""):
             errors.append(invalid(f"metadata.{name}", new.get(name, ""), IMMUTABLE))
@@ -118,6 +124,7 @@ def check_any_update(new: JsonObject, old: JsonObject) -> Errors:
         for name in _FIXED
         if not same(new.get(name), old.get(name))
     ]
+
     errors += check_labels(new, "metadata.labels") + check_annotations(new, "metadata.annotations") + _owners(new)
     return errors + _managers(new.get("managedFields", []))
 
@@ -141,10 +148,10 @@ def check_labels(meta: JsonObject, path: str) -> Errors:
 def check_annotations(meta: JsonObject, path: str) -> Errors:
     """Check keys and the size of annotations."""
     errors: Errors = []
-    found = meta.get("annotations", {})
-    for key in found:
+    annotations = meta.get("annotations", {})
+    for key in annotations:
         errors += complaints(path, key, names.label_key(names.lowered(key)), "format=k8s-label-key")
-    if sum(names.size(key) + names.size(value) for key, value in found.items()) > ANNOTATIONS_SIZE:
+    if sum(names.size(key) + names.size(value) for key, value in annotations.items()) > ANNOTATIONS_SIZE:
         errors.append(too_long(path, ANNOTATIONS_SIZE))
     return errors
 
@@ -157,6 +164,7 @@ def _owners(meta: JsonObject) -> Errors:
         path = f"metadata.ownerReferences[{index}]"
         errors += [required(f"{path}.{name}", "must not be empty") for name in _REFERENCE if not owner.get(name)]
         errors += _owner_version(path, owner)
+
         if owner.get("controller"):
             current = f"{owner.get('kind', '')}/{owner.get('name', '')}"
             if controller:
@@ -177,13 +185,14 @@ def _owner_version(path: str, owner: JsonObject) -> Errors:
 
 def _finalizers(finalizers: list[str]) -> Errors:
     path = "metadata.finalizers"
-    errors = [error for one in finalizers for error in complaints(path, one, names.label_key(one))]
+    errors = [error for finalizer in finalizers for error in complaints(path, finalizer, names.label_key(finalizer))]
     if _ORPHAN in finalizers and _FOREGROUND in finalizers:
         errors.append(invalid(path, finalizers, f"finalizer {_ORPHAN} and {_FOREGROUND} cannot be both set"))
     return errors
 
 
 def _managers(entries: list[JsonObject]) -> Errors:
+    """Check the entries of ``managedFields``."""
     errors: Errors = []
     for index, entry in enumerate(entries):
         path = f"metadata.managedFields[{index}]"
@@ -202,10 +211,10 @@ def _managers(entries: list[JsonObject]) -> Errors:
 
 def _manager(path: str, manager: str) -> Errors:
     errors = [too_long(path, 128)] if names.size(manager) > 128 else []
-    for index, one in enumerate(manager):
-        if not one.isprintable():
-            at = names.size(manager[:index])
-            errors.append(invalid(path, manager, f"invalid character U+{ord(one):04X} (at position {at})"))
+    for index, character in enumerate(manager):
+        if not character.isprintable():
+            position = names.size(manager[:index])
+            errors.append(invalid(path, manager, f"invalid character U+{ord(character):04X} (at position {position})"))
     return errors
 
 
@@ -220,4 +229,5 @@ def template(meta: JsonObject, path: str) -> Errors:
 
 
 def _go_name(name: str) -> str:
+    """Return a field's name as the API server spells it in this error's path."""
     return {"uid": "uID"}.get(name, name)

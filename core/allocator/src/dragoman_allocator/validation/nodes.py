@@ -1,4 +1,4 @@
-"""Rules about node names and node selectors."""
+"""Validate the node names and node selectors in slices, devices and allocations, by the handwritten rules."""
 
 from __future__ import annotations
 
@@ -21,13 +21,14 @@ def selector(value: JsonObject, path: str) -> Errors:
     terms = value.get("nodeSelectorTerms", [])
     if not terms:
         return [required(f"{path}.nodeSelectorTerms", "must have at least one node selector term")]
+
     errors: Errors = []
-    for index, term in enumerate(terms):
-        inner = f"{path}.nodeSelectorTerms[{index}]"
-        for at, requirement in enumerate(term.get("matchExpressions", [])):
-            errors += _expression(requirement, f"{inner}.matchExpressions[{at}]")
-        for at, requirement in enumerate(term.get("matchFields", [])):
-            errors += _field(requirement, f"{inner}.matchFields[{at}]")
+    for term_index, term in enumerate(terms):
+        term_path = f"{path}.nodeSelectorTerms[{term_index}]"
+        for index, requirement in enumerate(term.get("matchExpressions", [])):
+            errors += _expression(requirement, f"{term_path}.matchExpressions[{index}]")
+        for index, requirement in enumerate(term.get("matchFields", [])):
+            errors += _field(requirement, f"{term_path}.matchFields[{index}]")
     return errors
 
 
@@ -61,6 +62,7 @@ def _field(requirement: JsonObject, path: str) -> Errors:
     elif len(values) != 1:
         text = "must be only one value when `operator` is 'In' or 'NotIn' for node field selector"
         errors.append(required(f"{path}.values", text))
+
     if key != "metadata.name":
         return [*errors, invalid(f"{path}.key", key, "not a valid field selector key")]
     for index, value in enumerate(values):

@@ -1,4 +1,7 @@
-"""From any version of the API to one shape, that of v1, with the API server's defaults."""
+"""Convert a decoded object of any API version to the shape of v1, and fill in the API server's defaults.
+
+The validation rules see only this shape. The module also has the accessors with which they read it.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +17,7 @@ NOW: Final = Instant(0)
 """Stands for the time of the write in ``timeAdded``, so that nothing depends on a clock."""
 
 LIMIT: Final = 100
+"""The default ``spec.limit`` of a ResourcePoolStatusRequest."""
 
 
 def internal(reading: Reading) -> JsonObject:
@@ -41,14 +45,14 @@ def results(claim: JsonObject) -> list[JsonObject]:
 
 def devices(slice_: JsonObject) -> list[JsonObject]:
     """Return the devices of a slice."""
-    found: list[JsonObject] = slice_["spec"].get("devices", [])
-    return found
+    slice_devices: list[JsonObject] = slice_["spec"].get("devices", [])
+    return slice_devices
 
 
 def requests(spec: JsonObject) -> list[JsonObject]:
     """Return the requests of a claim's spec."""
-    found: list[JsonObject] = spec["devices"].get("requests", [])
-    return found
+    claim_requests: list[JsonObject] = spec["devices"].get("requests", [])
+    return claim_requests
 
 
 def askings(spec: JsonObject) -> Iterator[JsonObject]:
@@ -60,6 +64,7 @@ def askings(spec: JsonObject) -> Iterator[JsonObject]:
 
 
 def _slice(value: JsonObject, *, flat: bool) -> None:
+    """Normalise a slice. ``flat`` means that its devices have no ``basic``, as in every version but v1beta1."""
     spec = value["spec"]
     if not flat:
         spec.update({"devices": [_unwrapped(device) for device in devices(value)]} if "devices" in spec else {})
@@ -76,10 +81,11 @@ def _unwrapped(device: JsonObject) -> JsonObject:
 
 
 def _claim(spec: JsonObject, *, flat: bool) -> None:
+    """Normalise a claim's spec. ``flat`` means that its requests have no ``exactly``, as in v1beta1."""
     for request in requests(spec):
         if flat:
             _nested(request)
-        # in v1beta1 a request without class may be one of subrequests, which has no mode of its own
+        # In v1beta1, a request without a class may be one with subrequests, which has no mode of its own.
         if "exactly" in request and not (flat and "deviceClassName" not in request["exactly"]):
             _mode(request["exactly"])
         for subrequest in request.get("firstAvailable", []):
@@ -94,9 +100,9 @@ def _mode(asking: JsonObject) -> None:
 
 def _nested(request: JsonObject) -> None:
     """Move what v1beta1 has in the request itself to ``exactly``; without a class nothing is defaulted."""
-    found = {key: request.pop(key) for key in REQUEST_MEMBERS if key in request}
-    if found:
-        request["exactly"] = found
+    exactly = {key: request.pop(key) for key in REQUEST_MEMBERS if key in request}
+    if exactly:
+        request["exactly"] = exactly
 
 
 def _tolerations(owners: list[JsonObject]) -> None:

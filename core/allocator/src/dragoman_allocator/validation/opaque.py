@@ -1,4 +1,4 @@
-"""Rules about JSON that drivers define: parameters and device data."""
+"""Validate the JSON whose content only a driver understands: opaque parameters, and device data in a claim's status."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _OMITTED: Final = "<value omitted>"
 
 
 def configuration(config: JsonObject, path: str, *, stored: bool) -> Errors:
-    """Check what holds ``opaque``; ``stored`` configurations may have grown before there was a limit."""
+    """Check a configuration entry. One that is already ``stored`` may predate the size limit, and is exempt from it."""
     if "opaque" not in config:
         return [required(f"{path}.opaque")]
     opaque = config["opaque"]
@@ -29,6 +29,7 @@ def parameters(raw: bytes, path: str, *, stored: bool = False) -> Errors:
         return [required(path)]
     if not stored and len(raw) > PARAMETERS_SIZE:
         return [too_long(path, PARAMETERS_SIZE)]
+
     try:
         value = json.loads(raw, parse_int=_number, parse_float=_number)
     except (ValueError, RecursionError) as error:

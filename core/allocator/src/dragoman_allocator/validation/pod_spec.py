@@ -1,4 +1,7 @@
-"""The API server's rules for the parts of a pod spec that decide which devices it gets (core/v1 of 1.38)."""
+"""Validate the parts of a pod spec that decide which devices it gets: claims and resources (core/v1 of 1.38).
+
+``manifests`` uses this for pods and pod templates. ``FIELDS`` lists a pod's field names, to find misspelt ones.
+"""
 
 from __future__ import annotations
 
@@ -43,10 +46,12 @@ def check(spec: PodSpec) -> Iterator[FieldError]:
             yield duplicate(f"{path}.name", claim.name)
         declared.add(claim.name)
         yield from _pod_claim(claim, path)
+
     if not spec.containers:
         yield required("spec.containers")
     if spec.resources is not None and spec.resources.claims:
         yield forbidden("spec.resources.claims", "only a container's resources can name claims")
+
     seen: set[str] = set()
     for field, containers in (("containers", spec.containers), ("initContainers", spec.init_containers)):
         for index, container in enumerate(containers or ()):
@@ -69,10 +74,10 @@ def _pod_claim(claim: PodClaim, path: str) -> Iterator[FieldError]:
         "resourceClaimName": claim.resource_claim_name,
         "resourceClaimTemplateName": claim.resource_claim_template_name,
     }
-    given = {field: name for field, name in sources.items() if name is not None}
-    if len(given) != 1:
+    set_sources = {field: name for field, name in sources.items() if name is not None}
+    if len(set_sources) != 1:
         yield invalid(path, claim.name, f"must set exactly one of {' and '.join(sources)}")
-    for field, name in given.items():
+    for field, name in set_sources.items():
         yield from complaints(f"{path}.{field}", name, names.subdomain(name))
 
 
@@ -84,6 +89,7 @@ def _container_claims(resources: ResourceRequirements, declared: Collection[str]
         if earlier and (not claim.request or earlier & {"", claim.request}):
             yield duplicate(f"{path}[{index}]", claim.name)
         earlier.add(claim.request)
+
         if claim.name not in declared:
             choices = ", ".join(sorted(declared)) or "it is empty"
             yield invalid(f"{path}[{index}]", claim.name, f"must be a name in spec.resourceClaims ({choices})")
@@ -101,6 +107,7 @@ def _amounts(resources: ResourceRequirements, path: str) -> Iterator[FieldError]
             except quantity.InvalidQuantity as error:
                 yield invalid(at, raw, str(error))
                 continue
+
             if field == "limits":
                 limits[name] = amount
             if problem := _amount_problem(name, amount, limits.get(name)):
@@ -108,6 +115,7 @@ def _amounts(resources: ResourceRequirements, path: str) -> Iterator[FieldError]
 
 
 def _amount_problem(name: str, amount: quantity.Quantity, limit: quantity.Quantity | None) -> str:
+    """Return what is wrong with an amount of a resource, or ""."""
     if "/" not in name and name not in ("cpu", "memory", "ephemeral-storage") and not name.startswith("hugepages-"):
         return "the name must be a standard resource or have a domain, such as example.com/nic"
     if amount.sign < 0:

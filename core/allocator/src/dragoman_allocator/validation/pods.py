@@ -1,6 +1,6 @@
-"""Rules about what pods say of claims that use a node's allocatable resources (KEP-5517).
+"""Validate a pod's ``status.nodeAllocatableResourceClaimStatuses``: the node resources of its claims (KEP-5517).
 
-Only these; a pod has many more, which have nothing to do with claims.
+The many other rules for a pod's status have nothing to do with claims, and are not checked.
 """
 
 from __future__ import annotations
@@ -17,7 +17,10 @@ _AMOUNTS: Final = ("perPod", "perContainer")
 
 
 def prepare_status(new: JsonObject, old: JsonObject | None, features: Features) -> None:
-    """Keep what an update leaves out (an empty list clears); drop it where the gate is off and it was not in use."""
+    """Prepare a status update: keep the stored claim statuses where it omits them (an empty list clears them).
+
+    The node resources are dropped if their feature gate is off, unless the stored pod already has some.
+    """
     stored = {} if old is None else old["status"]
     for name in ("resourceClaimStatuses", CLAIMS):
         if name in stored:
@@ -30,13 +33,15 @@ def update_status(pod: JsonObject) -> Errors:
     """Check the entries of the status."""
     references = (*pod["spec"].get("resourceClaims", []), *pod["status"].get("resourceClaimStatuses", []))
     known = {reference.get("resourceClaimName") for reference in references}
+
     errors: Errors = []
     for index, entry in enumerate(pod["status"].get(CLAIMS, [])):
         path, name = f"status.{CLAIMS}[{index}]", entry.get("resourceClaimName")
         if name is None:
-            continue  # the declared rule tells
+            continue  # the declared rule reports it
         if name not in known:
             errors.append(invalid(f"{path}.resourceClaimName", name, "no mapping found in pod reference"))
+
         for at, amount in enumerate(entry.get("mapping", [])):
             errors += _amount(amount, f"{path}.mapping[{at}]", ("quantity",))
         for at, amount in enumerate(entry.get("overhead", [])):

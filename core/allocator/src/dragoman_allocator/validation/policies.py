@@ -1,4 +1,7 @@
-"""Rules about ``requestPolicy``: what a share of a capacity may consume."""
+"""Validate a capacity's ``requestPolicy``, which limits the amounts that a share of the device may consume.
+
+A policy has a default, and either a list of valid values or a range with an optional step.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +21,7 @@ _BOTH: Final = 'exactly one policy can be specified, cannot specify "validValues
 
 
 def policy(capacity: Quantity, value: JsonObject, path: str, features: Features) -> Errors:
-    """Check the policy of a capacity of this amount."""
+    """Check the policy ``value`` of a capacity whose total is ``capacity``."""
     values, default = value.get("validValues", []), value.get("default")
     fractions = features.on("DRAFractionalCapacityRange")
     if values and "validRange" in value:
@@ -40,31 +43,34 @@ def _values(default: Quantity, capacity: Quantity, values: list[Quantity], path:
         for index, (earlier, later) in enumerate(pairwise(values), 1)
         if earlier > later
     ]
-    found = False
+
+    default_is_listed = False
     if len(values) > MOST_VALUES:
         errors.append(too_many(path, len(values), MOST_VALUES))
     else:
         text = f"option is larger than capacity value: {capacity.text}"
-        errors += [invalid(f"{path}[{at}]", one.text, text) for at, one in enumerate(values) if one > capacity]
+        errors += [
+            invalid(f"{path}[{index}]", value.text, text) for index, value in enumerate(values) if value > capacity
+        ]
         errors += formats.repeated(_keys(values, features), path, by_rule=False)
-        found = default in values
-    if not found:
+        default_is_listed = default in values
+    if not default_is_listed:
         errors.append(invalid(path, default.text, "default value is not valid according to the requestPolicy"))
     return errors
 
 
 def _keys(values: list[Quantity], features: Features) -> list[str]:
-    """Return what counts as the same value: the decimal text with fractions, otherwise the amount rounded up."""
+    """Return the keys by which duplicates are found: the decimal text with fractions, else the amount rounded up."""
     fractions = features.on("DRAFractionalCapacityRange")
     if features.since("1.38"):
-        return [SaturatingQuantity(*one.decimal, DECIMAL).text if fractions else str(one.units) for one in values]
-    return [_decimal(one) if fractions else str(one.units) for one in _compared(values)]
+        return [SaturatingQuantity(*value.decimal, DECIMAL).text if fractions else str(value.units) for value in values]
+    return [_decimal(value) if fractions else str(value.units) for value in _compared(values)]
 
 
 def _compared(values: list[Quantity]) -> list[Quantity]:
-    """Return the values as upstream holds them once it has compared them: one before a wide one is wide as well."""
+    """Return the values as Kubernetes holds them after comparing neighbours: one before a wide value becomes wide."""
     pairs = zip(values, [*values[1:], values[-1]], strict=True)
-    return [Quantity(*one.decimal, one.format, wide=one.is_wide or later.is_wide) for one, later in pairs]
+    return [Quantity(*value.decimal, value.format, wide=value.is_wide or later.is_wide) for value, later in pairs]
 
 
 def _decimal(value: Quantity) -> str:
@@ -90,6 +96,7 @@ def _range(default: Quantity, capacity: Quantity, value: JsonObject, path: str, 
 
 
 def _order(default: Quantity, capacity: Quantity, low: Quantity, high: Quantity | None, path: str) -> Errors:
+    """Check that min, default and max are in this order, and that the range is within the capacity."""
     errors: Errors = []
     if low > capacity:
         errors.append(invalid(f"{path}.min", low.text, f"min is larger than capacity value: {capacity.text}"))
@@ -97,6 +104,7 @@ def _order(default: Quantity, capacity: Quantity, low: Quantity, high: Quantity 
         errors.append(invalid(f"{path}.default", default.text, f"default is less than min: {low.text}"))
     if high is None:
         return errors
+
     if low > high:
         errors.append(invalid(f"{path}.max", low.text, f"min is larger than max: {high.text}"))
     if high > capacity:

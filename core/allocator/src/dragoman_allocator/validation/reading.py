@@ -1,8 +1,12 @@
 """Decode an object as the API server does, collecting unknown fields instead of failing on them.
 
-What comes out is plain: a dict for a struct (fields that are missing, null or the zero value of their type are left
-out, structs that cannot be missing are always there), ``Map`` for a map, a list, a text, a number, a truth value,
-``Quantity``, ``Instant`` or ``Json``. Two objects are equal for the API server where ``same`` says so.
+Unlike ``dragoman_allocator.decode``, this follows Go's decoder down to its error messages, and returns plain values:
+
+- a dict for a struct, without the fields that are missing, null or zero. Structs that cannot be missing are filled in;
+- a ``Map`` for a map, and a list, str, int or bool for those;
+- ``Quantity``, ``Instant`` for a timestamp, and ``Json`` for raw JSON.
+
+``same`` compares two such values as the API server does.
 """
 
 from __future__ import annotations
@@ -29,6 +33,7 @@ _ITEMS: Final = msgspec.json.Decoder(list[msgspec.Raw])
 _TEXT: Final = msgspec.json.Decoder(str)
 _BOUNDS: Final = {"int64": 63, "int32": 31}
 _INLINE: Final = {"opaque": "DeviceConfiguration"}
+"""Fields that Go has in an embedded struct, with the name of that struct, which appears in error messages."""
 
 
 TOO_DEEP: Final = "the object is nested too deeply"
@@ -37,7 +42,7 @@ MOST_TOLD: Final = 100
 
 
 class DecodeError(InvalidInput):
-    """The object is not of the types that the API has; the text is the API server's."""
+    """The object does not match the API's types. The message is the API server's."""
 
 
 class UnknownKind(DecodeError):
@@ -82,6 +87,7 @@ def _read(raw: msgspec.Raw, features: Features) -> Reading:
     value = reader.struct(raw, kind, _Place())
     if reader.mismatch:
         raise DecodeError(reader.mismatch)
+
     if version == CORE:
         return Reading(kind, version, value)
     unknown = list(dict.fromkeys(reader.unknown))[:MOST_TOLD]
@@ -89,15 +95,17 @@ def _read(raw: msgspec.Raw, features: Features) -> Reading:
 
 
 def _identity(raw: msgspec.Raw) -> tuple[str, str]:
+    """Return the object's kind and version. Raises ``DecodeError`` if they are missing or unknown."""
     try:
         members = _MEMBERS.decode(raw)
-        found = [_TEXT.decode(members.get(name, msgspec.Raw(b'""'))) for name in ("kind", "apiVersion")]
+        header = [_TEXT.decode(members.get(name, msgspec.Raw(b'""'))) for name in ("kind", "apiVersion")]
     except msgspec.MsgspecError as error:
         raise DecodeError(f"couldn't get version/kind; json parse error: {error}") from None
-    for name, value in zip(("Kind", "apiVersion"), found, strict=True):
+    for name, value in zip(("Kind", "apiVersion"), header, strict=True):
         if not value:
             raise DecodeError(f"Object '{name}' is missing in '{bytes(raw).decode(errors='replace')}'")
-    kind, api = found
+
+    kind, api = header
     if api == "v1" and kind in KINDS[CORE]:
         return kind, CORE
     group, _, version = api.rpartition("/")
@@ -108,11 +116,14 @@ def _identity(raw: msgspec.Raw) -> tuple[str, str]:
 
 @dataclass(frozen=True, slots=True)
 class _Place:
-    """Where the reader is: the path for unknown fields, and the one for values of a wrong type, without elements."""
+    """The reader's position in the object, in the two forms that error messages need."""
 
     path: str = ""
+    """The full path, for unknown fields."""
     struct: str = ""
+    """The name of the enclosing struct, for values of a wrong type."""
     fields: str = ""
+    """The path without list indexes and map keys, for values of a wrong type."""
 
     def field(self, struct: str, name: str) -> _Place:
         outer = ".".join(part for part in (self.fields, _INLINE.get(name), name) if part)
@@ -126,7 +137,7 @@ class _Place:
 
 
 class _Reader:
-    """Reads values; keeps the first value of a wrong type and all unknown fields."""
+    """Decodes JSON by a schema. It records all unknown fields, and in ``mismatch`` the first value of a wrong type."""
 
     def __init__(self, types: Schema, parse: Callable[[str], Quantity]) -> None:
         self._parse = parse
@@ -135,15 +146,15 @@ class _Reader:
         self._types = types
 
     def struct(self, raw: msgspec.Raw, name: str, place: _Place) -> JsonObject:
-        fields, found = self._types[name], {}
+        fields, values = self._types[name], {}
         for key, member in _members(raw):
             if key not in fields:
                 self.unknown.append(f"{place.path}.{key}" if place.path else key)
                 continue
             value = self.value(member, fields[key], place.field(name, key))
             if value is not None:
-                found[key] = value
-        return self._filled(found, fields)
+                values[key] = value
+        return self._filled(values, fields)
 
     def _filled(self, found: JsonObject, fields: Mapping[str, Type]) -> JsonObject:
         for key, kind in fields.items():
@@ -164,13 +175,16 @@ class _Reader:
         text = bytes(raw).strip()
         if text == b"null":
             return None
+
         if kind.kind == "pointer":
-            found = self.value(raw, kind.of, place)
-            return self.zero(kind.of) if found is None and kind.of.kind != "Time" else found
+            pointee = self.value(raw, kind.of, place)
+            return self.zero(kind.of) if pointee is None and kind.of.kind != "Time" else pointee
         if kind.kind == "Quantity":
             return _quantity(text, self._parse)
         if kind.kind in _WHOLE:
             return _WHOLE[kind.kind](text, place)
+
+        # Each remaining kind of type has a method of its name below.
         if kind.kind not in _OPENS[text[:1]]:
             self._wrong(text, kind, place)
             return None
@@ -184,11 +198,11 @@ class _Reader:
         return [self.zero(kind.of) if item is None else item for item in items]
 
     def _map(self, raw: msgspec.Raw, kind: Type, place: _Place) -> Map:
-        found = Map()
+        entries = Map()
         for key, member in _members(raw):
             value = self.value(member, kind.of, place.inside(f".{key}"))
-            found[key] = self.zero(kind.of) if value is None else value
-        return found
+            entries[key] = self.zero(kind.of) if value is None else value
+        return entries
 
     def _text(self, raw: msgspec.Raw, _kind: Type, _place: _Place) -> str:
         return _TEXT.decode(raw)
@@ -216,6 +230,7 @@ def _members(raw: msgspec.Raw) -> list[tuple[str, msgspec.Raw]]:
 
 
 def _what(text: bytes) -> str:
+    """Return Go's name for the type of a JSON value."""
     names = {b'"': "string", b"{": "object", b"[": "array", b"t": "bool", b"f": "bool"}
     return names.get(text[:1], "number")
 
@@ -229,7 +244,7 @@ def _quantity(text: bytes, parse: Callable[[str], Quantity]) -> Quantity:
 
 
 def _refusal(text: str) -> str:
-    """Return the API server's text for what is no quantity."""
+    """Return the API server's error message for an invalid quantity."""
     form = re.fullmatch(r"[+-]?0*\d*(?:\.\d*)?([eEinumkKMGTP]*[+-]?\d*)", text, re.ASCII)
     if form is None or not text:
         return "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
@@ -254,6 +269,7 @@ def _json(text: bytes, _place: _Place) -> Json:
 _WHOLE: Final[Mapping[str, Callable[[bytes, _Place], Any]]] = {"Time": _instant, "Raw": _json}
 """Types that read their JSON themselves, whatever it is."""
 _PLAIN: Final = frozenset({"text", "int64", "int32", "bool", "Raw", "Time"})
+"""Types whose zero value is the same as a missing field."""
 _NUMBERS: Final = frozenset({"int64", "int32"})
 _OPENS: Final = {
     b'"': frozenset({"text"}),
@@ -263,6 +279,7 @@ _OPENS: Final = {
     b"f": frozenset({"bool"}),
     **dict.fromkeys((digit.to_bytes(1, "big") for digit in b"-0123456789"), _NUMBERS),
 }
+"""The types that a JSON value can have, by its first character."""
 
 
 def same(one: Any, other: Any) -> bool:

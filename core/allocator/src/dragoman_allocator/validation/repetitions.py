@@ -14,7 +14,7 @@ from dragoman_allocator.validation.types import Schema, Type
 
 
 class _Members(tuple[tuple[str, Any], ...]):
-    """An object of JSON: all its members, in the order of the text."""
+    """A JSON object as its (key, value) pairs in document order, including duplicates."""
 
     __slots__ = ()
 
@@ -38,6 +38,7 @@ def repeated(text: bytes, kind: str, types: Schema) -> list[str]:
 def _paths(value: Any, kind: Type, types: Schema, path: str) -> Iterator[str]:
     while kind.kind == "pointer":
         kind = kind.of
+
     if kind.kind == "list" and type(value) is list:
         for index, item in enumerate(value):
             yield from _paths(item, kind.of, types, f"{path}[{index}]")

@@ -1,4 +1,4 @@
-"""Rules about what a claim asks for."""
+"""Validate ``spec.devices`` of a claim or template by the handwritten rules: requests, constraints, configuration."""
 
 from __future__ import annotations
 
@@ -44,6 +44,7 @@ def claim(spec: JsonObject, path: str, features: Features, compiler: Compiler) -
     constraints = devices.get("constraints", [])
     rules = _Requests(Budget(compiler), _constrained(constraints), features)
     known = References.of(spec)
+
     errors = formats.unique(devices.get("requests", []), f"{path}.requests", MOST_REQUESTS, rules.request)
     errors += formats.listed(
         constraints, f"{path}.constraints", MOST_CONSTRAINTS, lambda one, at: _constraint(one, at, known, features)
@@ -59,25 +60,29 @@ class References:
     """What constraints, configurations and results may name: requests, and subrequests as ``request/subrequest``."""
 
     subrequests: dict[str, frozenset[str]]
+    """The names of each request's subrequests, by the request's name."""
 
     @classmethod
     def of(cls, spec: JsonObject) -> Self:
         """Read the names from the spec of a claim; of requests with one name the last counts."""
         return cls(
             {
-                request.get("name", ""): frozenset(one.get("name", "") for one in request.get("firstAvailable", []))
+                request.get("name", ""): frozenset(
+                    subrequest.get("name", "") for subrequest in request.get("firstAvailable", [])
+                )
                 for request in spec["devices"].get("requests", [])
             }
         )
 
     def check(self, name: str, path: str) -> Errors:
-        """Check a reference."""
+        """Check that ``name`` is well formed, and names a request or subrequest of the claim."""
         parts = name.split("/")
         if len(parts) > 2:
             return [invalid(path, name, _NO_REQUEST)]
+
         errors = [error for part in parts for error in formats.label(part, path)]
-        found = self.subrequests.get(parts[0])
-        if found is None or not found.issuperset(parts[1:]):
+        subrequests = self.subrequests.get(parts[0])
+        if subrequests is None or not subrequests.issuperset(parts[1:]):
             errors.append(invalid(path, name, _NO_REQUEST))
         return errors
 
@@ -102,13 +107,13 @@ def selectors(found: list[JsonObject], path: str, budget: Budget | None) -> Erro
 
 def _constrained(constraints: Iterable[JsonObject]) -> dict[str, set[str]]:
     """Return the attributes that constraints name, by request; ``""`` stands for all requests."""
-    found: dict[str, set[str]] = {}
+    attributes: dict[str, set[str]] = {}
     for constraint in constraints:
         attribute = constraint.get("matchAttribute", constraint.get("distinctAttribute"))
         if attribute is not None:
             for name in constraint.get("requests") or [""]:
-                found.setdefault(name, set()).add(attribute)
-    return found
+                attributes.setdefault(name, set()).add(attribute)
+    return attributes
 
 
 def _constraint(value: JsonObject, path: str, known: References, features: Features) -> Errors:
@@ -123,7 +128,7 @@ def _constraint(value: JsonObject, path: str, known: References, features: Featu
 
 @dataclass(frozen=True, slots=True)
 class _Requests:
-    """Checks requests, with what all requests of a claim share."""
+    """Checks the requests of one claim, which share a CEL cost budget and the claim's constraints."""
 
     budget: Budget
     constrained: dict[str, set[str]]
@@ -132,6 +137,7 @@ class _Requests:
     def request(self, value: JsonObject, path: str) -> Errors:
         name = value.get("name", "")
         errors = formats.label(name, f"{path}.name")
+
         subrequests = value.get("firstAvailable", [])
         if "exactly" in value and subrequests:
             return [*errors, invalid(path, None, f"{_ONE_OF}, but multiple fields are set")]
@@ -153,6 +159,7 @@ class _Requests:
         return errors + self._asking(value, path, f"{parent}/{name}")
 
     def _asking(self, value: JsonObject, path: str, name: str) -> Errors:
+        """Check the fields that an exact request and a subrequest have in common."""
         errors = selectors(value.get("selectors", []), f"{path}.selectors", self.budget)
         errors += self._derived(value.get("derivedAttributes", []), f"{path}.derivedAttributes", name)
         errors += _mode(value, path)
@@ -162,8 +169,9 @@ class _Requests:
         return errors + formats.capacity_names(capacities, f"{path}.capacity.requests", self.features)
 
     def _derived(self, attributes: list[JsonObject], path: str, name: str) -> Errors:
+        """Check the derived attributes of the request ``name``. A constraint must use each of them."""
         parent = name.partition("/")[0]
-        used = set().union(*(self.constrained.get(one, set()) for one in ("", name, parent)))
+        used = set().union(*(self.constrained.get(request, set()) for request in ("", name, parent)))
 
         def attribute(value: JsonObject, at: str) -> Errors:
             errors: Errors = []
@@ -174,7 +182,7 @@ class _Requests:
             return errors
 
         errors = formats.listed(attributes, path, None, attribute)
-        return errors + formats.repeated((one.get("name", "") for one in attributes), path, by_rule=False)
+        return errors + formats.repeated((derived.get("name", "") for derived in attributes), path, by_rule=False)
 
 
 def _class(value: JsonObject, path: str) -> Errors:

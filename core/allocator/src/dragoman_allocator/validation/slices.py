@@ -1,4 +1,4 @@
-"""Rules about ResourceSlices."""
+"""Validate the creation and update of a ResourceSlice by the handwritten rules. ``devices`` checks each device."""
 
 from __future__ import annotations
 
@@ -14,10 +14,11 @@ from dragoman_allocator.validation.reading import same
 
 MOST_DEVICES: Final = 128
 MOST_ADVANCED_DEVICES: Final = 64
-"""Where any device has taints, consumes counters or has list attributes."""
+"""The limit if any device has taints, consumes counters or has list attributes."""
 MOST_COUNTER_SETS: Final = 8
 
 SCOPES: Final = ("nodeName", "nodeSelector", "allNodes", "perDeviceNodeSelection")
+"""The fields with which a slice selects its nodes. Exactly one must be set."""
 _ONE_SCOPE: Final = "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required"
 _UNSET_OR_TRUE: Final = "must be either unset or set to true"
 _NO_CONSUMERS: Final = "may only be set on a slice which declares devices that consume counters"
@@ -40,12 +41,14 @@ def _spec(spec: JsonObject, old: JsonObject | None, features: Features) -> Error
     errors = formats.driver(spec.get("driver", ""), "spec.driver") + _pool(spec["pool"])
     errors += [] if old is None else _fixed(spec, old)
     errors += _scope(spec)
+
     if "sharedCounters" in spec and "devices" in spec:
         errors.append(invalid("spec", "", "only one of `sharedCounters` or `devices` is allowed"))
     if features.since("1.38"):
         errors += _changed_lists(spec, old, features)
     else:
         errors += _devices(spec, old, features) + _counter_sets(spec)
+
     if "partitionTypeAttribute" in spec:
         errors += _partition_type(spec, spec["partitionTypeAttribute"], features)
     return errors + node_operations(spec, "spec")
@@ -62,6 +65,7 @@ def _pool(pool: JsonObject) -> Errors:
 
 
 def _fixed(spec: JsonObject, old: JsonObject) -> Errors:
+    """Check that an update leaves the immutable fields alone."""
     pairs: list[tuple[str, Any, Any]] = [
         ("spec.pool.name", spec["pool"].get("name", ""), old["pool"].get("name", "")),
         ("spec.driver", spec.get("driver", ""), old.get("driver", "")),
@@ -81,6 +85,7 @@ def _scope(spec: JsonObject) -> Errors:
             path = "spec.nodeSelector.nodeSelectorTerms"
             errors.append(invalid(path, terms, "must have exactly one node selector term"))
     errors += [invalid(f"spec.{name}", False, _UNSET_OR_TRUE) for name in SCOPES[2:] if name in spec and not spec[name]]
+
     chosen = [f"`{name}`" for name in SCOPES if spec.get(name) or (name == "nodeSelector" and name in spec)]
     if not chosen:
         errors.append(required("spec", _ONE_SCOPE))
@@ -113,16 +118,18 @@ def _counter_sets(spec: JsonObject) -> Errors:
 
 
 def _devices(spec: JsonObject, old: JsonObject | None, features: Features) -> Errors:
-    found = spec.get("devices", [])
-    most = MOST_ADVANCED_DEVICES if any(map(_is_advanced, found)) else MOST_DEVICES
-    if len(found) > most:
-        return [too_many("spec.devices", len(found), most)]
-    before: dict[str, JsonObject] = {}
+    devices = spec.get("devices", [])
+    limit = MOST_ADVANCED_DEVICES if any(map(_is_advanced, devices)) else MOST_DEVICES
+    if len(devices) > limit:
+        return [too_many("spec.devices", len(devices), limit)]
+
+    stored_devices: dict[str, JsonObject] = {}
     for device in [] if old is None else old.get("devices", []):
-        before.setdefault(device.get("name", ""), device)
-    rules = Devices(features, per_device=bool(spec.get("perDeviceNodeSelection")), before=before)
-    errors = formats.listed(found, "spec.devices", None, rules.device)
-    return errors + formats.repeated((one.get("name", "") for one in found), "spec.devices", by_rule=False)
+        stored_devices.setdefault(device.get("name", ""), device)
+
+    rules = Devices(features, per_device=bool(spec.get("perDeviceNodeSelection")), before=stored_devices)
+    errors = formats.listed(devices, "spec.devices", None, rules.device)
+    return errors + formats.repeated((device.get("name", "") for device in devices), "spec.devices", by_rule=False)
 
 
 def _is_advanced(device: JsonObject) -> bool:
@@ -141,10 +148,12 @@ def _counter_set(value: JsonObject, path: str) -> Errors:
 
 
 def _partition_type(spec: JsonObject, name: str, features: Features) -> Errors:
+    """Check that every device that consumes counters has the string attribute ``name``, its partition type."""
     if not any(device.get("consumesCounters") for device in spec.get("devices", [])):
         return [invalid("spec.partitionTypeAttribute", name, _NO_CONSUMERS)]
     if formats.fully_qualified(name, "", features):
-        return []  # the declared rule tells
+        return []  # the name is invalid, which the declared rule reports
+
     bare = name.removeprefix(f"{spec.get('driver', '')}/")
     errors: Errors = []
     for index, device in enumerate(spec["devices"]):

@@ -1,4 +1,8 @@
-"""What the API server does with an object of each kind before it stores it (``pkg/registry/resource``)."""
+"""What the API server does with an object of each kind before it stores it (``pkg/registry/resource``).
+
+A ``Strategy`` first *prepares* the object in place: it resets the fields that the request may not set, and drops those
+of disabled feature gates. It then runs the kind's handwritten rules. ``STRATEGIES`` has one per kind and subresource.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +52,7 @@ class Strategy:
                 raise InvalidInput("a status is only ever updated: give the stored object as old")
             self.prepare(new, None, setting)
             return self.create(new, setting) or self._common(new, None)
+
         _keep(new["metadata"], old["metadata"], "generation")
         self.prepare(new, old, setting)
         _carry(new["metadata"], old["metadata"])
@@ -60,14 +65,14 @@ class Strategy:
 
 def strategy(kind: str, subresource: str | None) -> Strategy:
     """Return the strategy. Raises ``InvalidInput`` for a subresource that the kind does not have."""
-    found = STRATEGIES.get((kind, subresource or ""))
-    if found is None:
+    kind_strategy = STRATEGIES.get((kind, subresource or ""))
+    if kind_strategy is None:
         raise InvalidInput(f"{kind} has no subresource {subresource!r}")
-    return found
+    return kind_strategy
 
 
 def _carry(new: JsonObject, old: JsonObject) -> None:
-    """Keep what no update changes, whatever it says."""
+    """Copy from the stored metadata what the server maintains: timestamps, and the UID and grace period if unset."""
     new.setdefault("uid", old.get("uid", ""))
     for name in ("creationTimestamp", "deletionTimestamp"):
         if name in old:
@@ -77,6 +82,8 @@ def _carry(new: JsonObject, old: JsonObject) -> None:
 
 
 def _gated(kind: str) -> Prepare:
+    """Return the usual preparation for a kind: set the generation, and drop the fields of disabled gates."""
+
     def prepare(new: JsonObject, old: JsonObject | None, setting: Setting) -> None:
         _count(new, old)
         gates.drop(gates.ROWS[kind], new, old, setting.features)
@@ -85,7 +92,7 @@ def _gated(kind: str) -> Prepare:
 
 
 def _count(new: JsonObject, old: JsonObject | None) -> None:
-    """Count changes of the spec, for the kinds that do."""
+    """Set ``metadata.generation``, which counts the changes of the spec."""
     if old is None:
         new["metadata"]["generation"] = 1
     elif not same(new["spec"], old["spec"]):
@@ -93,6 +100,7 @@ def _count(new: JsonObject, old: JsonObject | None) -> None:
 
 
 def _keep(new: JsonObject, old: JsonObject | None, *names: str) -> None:
+    """Reset the named fields to their stored values, or remove them if there are none."""
     for name in names:
         new.pop(name, None)
         if old is not None and name in old:
@@ -117,9 +125,9 @@ def _keep_parameters(spec: JsonObject, old: JsonObject | None, features: Feature
         return
     for new, stored in zip(spec["devices"].get("config", []), old["devices"].get("config", []), strict=False):
         with suppress(KeyError, msgspec.DecodeError):
-            given, kept = (one["opaque"]["parameters"] for one in (new, stored))
-            if _normalized(given) == _normalized(kept):
-                new["opaque"]["parameters"] = kept
+            new_parameters, stored_parameters = (config["opaque"]["parameters"] for config in (new, stored))
+            if _normalized(new_parameters) == _normalized(stored_parameters):
+                new["opaque"]["parameters"] = stored_parameters
 
 
 def _normalized(parameters: bytes) -> bytes:
@@ -155,7 +163,7 @@ def _prepare_pod_status(new: JsonObject, old: JsonObject | None, setting: Settin
 
 
 def _reset_metadata(new: JsonObject, old: JsonObject) -> None:
-    """A status endpoint does not change metadata, but for managed fields."""
+    """Restore the stored metadata, because a status update can change only the managed fields."""
     _keep(
         new,
         old,

@@ -1,4 +1,4 @@
-"""Rules about taints and tolerations."""
+"""Validate the taints of devices and of DeviceTaintRules, and the tolerations of requests, by the handwritten rules."""
 
 from __future__ import annotations
 
@@ -35,6 +35,7 @@ def taint(value: JsonObject, path: str, old: JsonObject | None = None) -> Errors
     errors = formats.label_key(key, f"{path}.key")
     if text:
         errors += complaints(f"{path}.value", text, names.label_value(text))
+
     if old is not None and old.get("effect", "") == effect:
         return errors
     if not effect:

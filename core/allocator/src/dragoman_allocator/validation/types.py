@@ -1,4 +1,4 @@
-"""The types of ``fields.py``, parsed, per API version."""
+"""Parse the textual schema in ``fields`` into ``Type`` records, and list the kinds that each API version has."""
 
 from __future__ import annotations
 
@@ -40,6 +40,7 @@ _TEXTS: Final = frozenset(
         "ManagedFieldsOperationType",
     }
 )
+"""The types that are strings in JSON."""
 _PACKAGES: Final = {"UID": "types.", "Quantity": "resource.", "Raw": "runtime."}
 _OF_CORE: Final = frozenset(
     {
@@ -61,12 +62,14 @@ _OF_CORE: Final = frozenset(
 
 @dataclass(frozen=True, slots=True)
 class Type:
-    """A parsed type: ``kind`` is pointer, list, map, struct, text, int64, int32, bool, Quantity, Time or Raw."""
+    """The type of a field."""
 
     kind: str
+    """One of pointer, list, map, struct, text, int64, int32, bool, Quantity, Time and Raw."""
     name: str = ""
     element: Type | None = None
     shown: str = ""
+    """The type as Go's error messages spell it, such as ``[]v1.Device``."""
 
     @property
     def of(self) -> Type:
@@ -76,6 +79,7 @@ class Type:
 
 
 Schema = Mapping[str, Mapping[str, Type]]
+"""For each struct, the type of each field."""
 
 
 @lru_cache(maxsize=16)
@@ -90,14 +94,15 @@ def schema(version: str, *, since_1_38: bool = False) -> Schema:
 
 
 def _table(text: str) -> dict[str, dict[str, str]]:
-    found: dict[str, dict[str, str]] = {}
+    """Parse a text of ``fields`` into the type's text for each struct and field."""
+    structs: dict[str, dict[str, str]] = {}
     row: dict[str, str] = {}
     for line in text.strip().splitlines():
         if line.startswith(" "):
             row.update((item.partition(":")[0], item.partition(":")[2]) for item in line.split())
         else:
-            row = found[line] = {}
-    return found
+            row = structs[line] = {}
+    return structs
 
 
 def parse(text: str, version: str) -> Type:

@@ -1,4 +1,7 @@
-"""Finds fields that the API does not have, and guesses what their author meant."""
+"""Find the fields of a manifest that the API does not have, and guess what their author meant.
+
+``manifests`` adds these guesses to its messages: the field may be misspelt, or belong at another level.
+"""
 
 from __future__ import annotations
 
@@ -28,12 +31,16 @@ def hint(kind: str, version: str, path: str) -> str:
     for parent in parents:
         struct = structs.get(struct, {}).get(parent, "")
         ancestors.append((struct, f"{ancestors[-1][1]}{parent}."))
+
+    # Common mistakes have their own advice.
     if (struct, name) == ("PodClaim", "source"):
         return "source was removed in Kubernetes 1.31; move its content up one level"
     if (kind, name) == ("Pod", "claims"):
         return "a pod lists claims in spec.resourceClaims, a container in resources.claims"
     if name in ("basic", "exactly") and (version == "v1beta1") == (name == "exactly"):
         return f"{version} has no {name}; move its content up one level"
+
+    # Look for a field of this name below the nearest ancestor that has one, and only then for a similar name.
     for ancestor, prefix in reversed(ancestors):
         if place := _find(structs, ancestor, name):
             return f"it belongs at {prefix}{place}"
@@ -43,8 +50,8 @@ def hint(kind: str, version: str, path: str) -> str:
 
 def closest(name: str, known: Iterable[str], cutoff: float = 0.7) -> str:
     """Return the known name that looks most like ``name``, ignoring case; an empty string if none is similar."""
-    by_lower = {each.lower(): each for each in known}
-    return next((by_lower[each] for each in get_close_matches(name.lower(), by_lower, 1, cutoff)), "")
+    by_lower = {candidate.lower(): candidate for candidate in known}
+    return next((by_lower[match] for match in get_close_matches(name.lower(), by_lower, 1, cutoff)), "")
 
 
 @cache
@@ -54,13 +61,14 @@ def _structs(version: str) -> Structs:
 
 
 def _held(kind: Type) -> str:
+    """Return the name of the struct that a field of this type holds, or ""."""
     while kind.kind in ("pointer", "list"):
         kind = kind.of
     return kind.name if kind.kind == "struct" else ""
 
 
 def _walk(value: Any, structs: Structs, struct: str, path: str) -> Iterator[str]:
-    items = {f"{path}[{n}]": item for n, item in enumerate(value)} if isinstance(value, list) else {path: value}
+    items = {f"{path}[{index}]": item for index, item in enumerate(value)} if isinstance(value, list) else {path: value}
     for at, item in items.items():
         for name, inner in item.items() if isinstance(item, dict) else ():
             here = f"{at}.{name}" if at else name
