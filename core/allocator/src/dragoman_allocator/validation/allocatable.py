@@ -51,8 +51,10 @@ def _mapping(value: JsonObject, capacities: JsonObject, path: str, features: Fea
 def _capacity_key(key: str, capacities: JsonObject, path: str, features: Features) -> Errors:
     if not key:
         return [invalid(path, "", "capacityKey must not be an empty string")]
-    if features.since("1.38") and (errors := formats.qualified(key, path, features)):
-        return errors
+    if features.since("1.38"):
+        errors = formats.qualified(key, path, features)
+        if errors:
+            return errors
     return [] if key in capacities else [not_found(path, key)]
 
 

@@ -113,10 +113,10 @@ def _allocation(value: JsonObject, path: str, known: References, features: Featu
         devices.get("results", []),
         f"{path}.devices.results",
         MOST_RESULTS,
-        lambda one, at: _result(one, at, known, features),
+        lambda result, at: _result(result, at, known, features),
     )
     errors += formats.listed(
-        devices.get("config", []), f"{path}.devices.config", MOST_CONFIGS, lambda one, at: _config(one, at, known)
+        devices.get("config", []), f"{path}.devices.config", MOST_CONFIGS, lambda entry, at: _config(entry, at, known)
     )
     if "nodeSelector" in value:
         errors += nodes.selector(value["nodeSelector"], f"{path}.nodeSelector")
@@ -147,9 +147,9 @@ def _config(value: JsonObject, path: str, known: References) -> Errors:
     return errors + config(value, path, known, stored=False)
 
 
-def _reports(found: list[JsonObject], allocated: set[tuple[str, ...]]) -> Errors:
-    errors = formats.listed(found, "status.devices", None, lambda one, at: _report(one, at, allocated))
-    return errors + formats.repeated((device_key(one) for one in found), "status.devices")
+def _reports(reports: list[JsonObject], allocated: set[tuple[str, ...]]) -> Errors:
+    errors = formats.listed(reports, "status.devices", None, lambda report, at: _report(report, at, allocated))
+    return errors + formats.repeated((device_key(report) for report in reports), "status.devices")
 
 
 def _report(value: JsonObject, path: str, allocated: set[tuple[str, ...]]) -> Errors:

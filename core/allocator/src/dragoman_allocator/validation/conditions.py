@@ -37,8 +37,11 @@ def check(conditions: list[JsonObject], path: str) -> Errors:
 
 def _condition(condition: JsonObject, path: str) -> Errors:
     kind, status = condition.get("type", ""), condition.get("status", "")
-    errors = covered([required(f"{path}.type", "is required")]) if not kind else []
-    errors += complaints(f"{path}.type", kind, names.label_key(kind), "format=k8s-label-key") if kind else []
+    if kind:
+        errors = complaints(f"{path}.type", kind, names.label_key(kind), "format=k8s-label-key")
+    else:
+        errors = covered([required(f"{path}.type", "is required")])
+
     if not status:
         errors += covered([required(f"{path}.status")])
     elif status not in _STATUSES:

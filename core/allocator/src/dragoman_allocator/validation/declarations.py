@@ -25,7 +25,7 @@ _binding: Final = (Field("bindingConditions", most=4), Field("bindingFailureCond
 _counters: Final = Field("counters", required=True, keys=formats.short)
 _skipped: Final = Field("skipNodeOperations", unique=(), items=formats.one_of(_OPERATIONS), beta=False)
 _opaque: Final = Field("opaque", struct="OpaqueDeviceConfiguration")
-_asking: Final = (
+_request_fields: Final = (
     Field("selectors", most=32),
     Field("allocationMode", enum=("All", "ExactCount")),
     Field("tolerations", struct="DeviceToleration"),
@@ -63,8 +63,8 @@ _CLAIMS: Final[Mapping[str, Struct]] = {
             Field("firstAvailable", most=8, unique=("name",), matched=True, struct="DeviceSubRequest"),
         )
     ),
-    "ExactDeviceRequest": Struct(_asking),
-    "DeviceSubRequest": Struct((Field("deviceClassName", required=True, checks=(formats.long,)), *_asking)),
+    "ExactDeviceRequest": Struct(_request_fields),
+    "DeviceSubRequest": Struct((Field("deviceClassName", required=True, checks=(formats.long,)), *_request_fields)),
     "DeviceToleration": Struct(
         (
             Field("key", checks=(formats.label_key,)),

@@ -95,14 +95,14 @@ class Devices:
     def _capacity(self, value: JsonObject, path: str) -> Errors:
         shareable = value.get("allowMultipleAllocations")
 
-        def one(capacity: JsonObject, at: str) -> Errors:
+        def check_capacity(capacity: JsonObject, at: str) -> Errors:
             if "requestPolicy" not in capacity:
                 return []
             if not shareable:
                 return [forbidden(f"{at}.requestPolicy", "allowMultipleAllocations must be true")]
             return policies.policy(capacity["value"], capacity["requestPolicy"], f"{at}.requestPolicy", self.features)
 
-        return _keyed(value.get("capacity", {}), path, one, self.features)
+        return _keyed(value.get("capacity", {}), path, check_capacity, self.features)
 
 
 def _sizes(value: JsonObject, path: str) -> Errors:

@@ -12,7 +12,7 @@ from typing import Final
 
 from dragoman_allocator.features import Features
 from dragoman_allocator.objects.meta import JsonObject
-from dragoman_allocator.validation.normal import askings, devices, has_items, is_set, requests, results
+from dragoman_allocator.validation.normal import devices, exact_and_subrequests, has_items, is_set, requests, results
 
 _LISTS: Final = ("ints", "bools", "strings", "versions")
 _BINDING: Final = ("bindingConditions", "bindingFailureConditions")
@@ -149,14 +149,14 @@ def _exact(spec: JsonObject) -> list[JsonObject]:
 
 def _drop_capacity(spec: JsonObject) -> None:
     _without(spec["devices"].get("constraints", []), "distinctAttribute")
-    _without(askings(spec), "capacity")
+    _without(exact_and_subrequests(spec), "capacity")
 
 
 def _capacity(spec: JsonObject) -> bool:
     constraints = spec["devices"].get("constraints", [])
-    return any(is_set(one, "distinctAttribute") for one in constraints) or any(
-        is_set(one, "capacity") for one in askings(spec)
-    )
+    if any(is_set(constraint, "distinctAttribute") for constraint in constraints):
+        return True
+    return any(is_set(request, "capacity") for request in exact_and_subrequests(spec))
 
 
 CLAIM_SPEC: Final = (
@@ -167,8 +167,8 @@ CLAIM_SPEC: Final = (
     ),
     Row(
         ("DRADeviceTaints",),
-        lambda spec: any(has_items(one, "tolerations") for one in askings(spec)),
-        lambda spec: _without(askings(spec), "tolerations"),
+        lambda spec: any(has_items(request, "tolerations") for request in exact_and_subrequests(spec)),
+        lambda spec: _without(exact_and_subrequests(spec), "tolerations"),
     ),
     Row(
         ("DRAAdminAccess",),
@@ -178,8 +178,8 @@ CLAIM_SPEC: Final = (
     Row(("DRAConsumableCapacity",), _capacity, _drop_capacity),
     Row(
         ("DRADerivedAttributes",),
-        lambda spec: any(has_items(one, "derivedAttributes") for one in askings(spec)),
-        lambda spec: _without(askings(spec), "derivedAttributes"),
+        lambda spec: any(has_items(request, "derivedAttributes") for request in exact_and_subrequests(spec)),
+        lambda spec: _without(exact_and_subrequests(spec), "derivedAttributes"),
     ),
 )
 """Rows about the spec of a claim, which a template has as well."""

@@ -113,8 +113,9 @@ def completed(template: JsonObject) -> JsonObject:
     spec = {key: value for key, value in template["spec"].items() if unknown_fields.closest(key, fields, 0.9)}
     spec["containers"] = spec.get("containers") or [{}]
     for key in ("containers", "initContainers"):
-        if isinstance(containers := spec.get(key), list) and all(isinstance(each, dict) for each in containers):
-            spec[key] = [{"name": f"{key.lower()}-{index}", **each} for index, each in enumerate(containers)]
+        containers = spec.get(key)
+        if isinstance(containers, list) and all(isinstance(container, dict) for container in containers):
+            spec[key] = [{"name": f"{key.lower()}-{index}", **container} for index, container in enumerate(containers)]
     return {"metadata": template.get("metadata"), "spec": spec}
 
 
@@ -152,7 +153,8 @@ def _as_submitted(body: JsonObject) -> JsonObject:
 
     namespace = (metadata.get("namespace") or "default") if body["kind"].startswith("ResourceClaim") else ""
     metadata = {**metadata, "namespace": namespace}
-    if (prefix := metadata.get("generateName")) and metadata.get("name") in (None, "", prefix):
+    prefix = metadata.get("generateName")
+    if prefix and metadata.get("name") in (None, "", prefix):
         metadata["name"] = f"{prefix}x"
     return {**body, "metadata": metadata}
 

@@ -21,19 +21,23 @@ _RULES: Final = (
 
 
 def merged(by_hand: Iterable[FieldError], declared: Errors) -> Errors:
-    """Return the errors that the API server answers, sorted; each message of a rule written by hand comes once."""
-    replacing = {
-        (one.type, path, one.origin) for one in declared if one.declared for path in (one.field, _normal(one.field))
-    }
-    once = {str(one): one for one in reversed(list(by_hand))}.values()
-    kept = [one for one in once if not (one.covered and _is_replaced(one, replacing))]
-    return sorted([*kept, *declared], key=lambda one: (one.field, one.type, one.detail, str(one.bad_value)))
+    """Return the errors that the API server reports, sorted. Each handwritten message appears only once."""
+    replacing: set[tuple[str, str, str]] = set()
+    for error in declared:
+        if error.declared:
+            replacing.add((error.type, error.field, error.origin))
+            replacing.add((error.type, _normal(error.field), error.origin))
+
+    # Reversed, so that the first of several errors with the same message is kept.
+    distinct = {str(error): error for error in reversed(list(by_hand))}.values()
+    kept = [error for error in distinct if not (error.covered and _is_replaced(error, replacing))]
+    return sorted([*kept, *declared], key=lambda error: (error.field, error.type, error.detail, str(error.bad_value)))
 
 
-def _is_replaced(one: FieldError, replacing: set[tuple[str, str, str]]) -> bool:
-    if one.type == INVALID and not one.origin:
+def _is_replaced(error: FieldError, replacing: set[tuple[str, str, str]]) -> bool:
+    if error.type == INVALID and not error.origin:
         return False
-    return (one.type, one.field, one.origin) in replacing
+    return (error.type, error.field, error.origin) in replacing
 
 
 def _normal(path: str) -> str:

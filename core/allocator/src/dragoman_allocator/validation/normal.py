@@ -55,8 +55,8 @@ def requests(spec: JsonObject) -> list[JsonObject]:
     return claim_requests
 
 
-def askings(spec: JsonObject) -> Iterator[JsonObject]:
-    """Return what asks for devices: ``exactly`` and the members of ``firstAvailable`` of every request."""
+def exact_and_subrequests(spec: JsonObject) -> Iterator[JsonObject]:
+    """Yield the parts of a claim's requests that ask for devices: ``exactly``, and each entry of ``firstAvailable``."""
     for request in requests(spec):
         if "exactly" in request:
             yield request["exactly"]
@@ -66,8 +66,8 @@ def askings(spec: JsonObject) -> Iterator[JsonObject]:
 def _slice(value: JsonObject, *, flat: bool) -> None:
     """Normalise a slice. ``flat`` means that its devices have no ``basic``, as in every version but v1beta1."""
     spec = value["spec"]
-    if not flat:
-        spec.update({"devices": [_unwrapped(device) for device in devices(value)]} if "devices" in spec else {})
+    if not flat and "devices" in spec:
+        spec["devices"] = [_unwrapped(device) for device in devices(value)]
     for device in devices(value):
         for taint in device.get("taints", []):
             taint.setdefault("timeAdded", NOW)
@@ -90,12 +90,12 @@ def _claim(spec: JsonObject, *, flat: bool) -> None:
             _mode(request["exactly"])
         for subrequest in request.get("firstAvailable", []):
             _mode(subrequest)
-    _tolerations(list(askings(spec)))
+    _tolerations(list(exact_and_subrequests(spec)))
 
 
-def _mode(asking: JsonObject) -> None:
-    if asking.setdefault("allocationMode", "ExactCount") == "ExactCount":
-        asking.setdefault("count", 1)
+def _mode(request: JsonObject) -> None:
+    if request.setdefault("allocationMode", "ExactCount") == "ExactCount":
+        request.setdefault("count", 1)
 
 
 def _nested(request: JsonObject) -> None:

@@ -87,12 +87,15 @@ def _range(default: Quantity, capacity: Quantity, value: JsonObject, path: str, 
     if low is None:
         return [required(f"{path}.min", "required when validRange is defined")]
     errors = _order(default, capacity, low, high, path)
-    amounts = {"default": default, "min": low, "max": high, "step": step}
-    given = {name: one for name, one in amounts.items() if one is not None}
-    millis = fractions and any(not _is_whole(one) for one in given.values())
-    if millis and (unsafe := _unsafe_millis(given, path)):
-        return errors + unsafe
-    return errors if step is None else errors + _step(given, capacity, path, millis=millis)
+
+    fields = {"default": default, "min": low, "max": high, "step": step}
+    amounts = {name: amount for name, amount in fields.items() if amount is not None}
+    millis = fractions and any(not _is_whole(amount) for amount in amounts.values())
+    if millis:
+        unsafe = _unsafe_millis(amounts, path)
+        if unsafe:
+            return errors + unsafe
+    return errors if step is None else errors + _step(amounts, capacity, path, millis=millis)
 
 
 def _order(default: Quantity, capacity: Quantity, low: Quantity, high: Quantity | None, path: str) -> Errors:
@@ -119,39 +122,47 @@ def _is_whole(value: Quantity) -> bool:
     return exponent >= 0 or mantissa % 10**-exponent == 0
 
 
-def _unsafe_millis(given: dict[str, Quantity], path: str) -> Errors:
+def _unsafe_millis(amounts: dict[str, Quantity], path: str) -> Errors:
+    """Return an error for each amount that thousandths in 64 bits cannot hold exactly."""
     text = "value cannot be represented as a milli value"
     return [
-        invalid(f"{path}.{name}", one.text, text)
-        for name, one in given.items()
-        if Quantity.of_millis(one.millis) != one
+        invalid(f"{path}.{name}", amount.text, text)
+        for name, amount in amounts.items()
+        if Quantity.of_millis(amount.millis) != amount
     ]
 
 
-def _step(given: dict[str, Quantity], capacity: Quantity, path: str, *, millis: bool) -> Errors:
-    low, step = given["min"], given["step"]
+def _step(amounts: dict[str, Quantity], capacity: Quantity, path: str, *, millis: bool) -> Errors:
+    """Check that one step fits the capacity, and that default and max are whole steps above min."""
+    low, step = amounts["min"], amounts["step"]
     if step.sign <= 0:
         return [invalid(f"{path}.step", step.text, "must be greater than zero")]
+
     errors: Errors = []
-    if (first := low + step) > capacity:
-        text = f"one step {first.text} is larger than capacity value: {capacity.text}"
+    first_step = low + step
+    if first_step > capacity:
+        text = f"one step {first_step.text} is larger than capacity value: {capacity.text}"
         errors.append(invalid(f"{path}.step", step.text, text))
-    if not millis and (unsafe := _unsafe_units(given, path)):
-        return errors + unsafe
+    if not millis:
+        unsafe = _unsafe_units(amounts, path)
+        if unsafe:
+            return errors + unsafe
+
     for name in ("default", "max"):
-        if name in given and not _is_multiple(given[name], low, step, millis=millis):
+        if name in amounts and not _is_multiple(amounts[name], low, step, millis=millis):
             text = f"value is not a multiple of a given step ({step.text}) from ({low.text})"
-            errors.append(invalid(f"{path}.step", given[name].text, text))
+            errors.append(invalid(f"{path}.step", amounts[name].text, text))
     return errors
 
 
-def _unsafe_units(given: dict[str, Quantity], path: str) -> Errors:
+def _unsafe_units(amounts: dict[str, Quantity], path: str) -> Errors:
+    """Return an error for each amount that is negative or beyond 64 bits."""
     errors: Errors = []
-    for name, one in given.items():
-        if one.sign < 0:
-            errors.append(invalid(f"{path}.{name}", one.text, NOT_NEGATIVE))
-        elif one > Quantity.of_int(LARGEST):
-            errors.append(invalid(f"{path}.{name}", one.text, f"must not be larger than {LARGEST}"))
+    for name, amount in amounts.items():
+        if amount.sign < 0:
+            errors.append(invalid(f"{path}.{name}", amount.text, NOT_NEGATIVE))
+        elif amount > Quantity.of_int(LARGEST):
+            errors.append(invalid(f"{path}.{name}", amount.text, f"must not be larger than {LARGEST}"))
     return errors
 
 

@@ -37,7 +37,7 @@ _INLINE: Final = {"opaque": "DeviceConfiguration"}
 
 
 TOO_DEEP: Final = "the object is nested too deeply"
-MOST_TOLD: Final = 100
+MAX_REPORTED: Final = 100
 """Maximum number of unknown fields reported, in document order. The same limit applies to duplicates."""
 
 
@@ -90,8 +90,8 @@ def _read(raw: msgspec.Raw, features: Features) -> Reading:
 
     if version == CORE:
         return Reading(kind, version, value)
-    unknown = list(dict.fromkeys(reader.unknown))[:MOST_TOLD]
-    return Reading(kind, version, value, unknown, repeated(bytes(raw), kind, types)[:MOST_TOLD])
+    unknown = list(dict.fromkeys(reader.unknown))[:MAX_REPORTED]
+    return Reading(kind, version, value, unknown, repeated(bytes(raw), kind, types)[:MAX_REPORTED])
 
 
 def _identity(raw: msgspec.Raw) -> tuple[str, str]:
@@ -156,11 +156,12 @@ class _Reader:
                 values[key] = value
         return self._filled(values, fields)
 
-    def _filled(self, found: JsonObject, fields: Mapping[str, Type]) -> JsonObject:
+    def _filled(self, values: JsonObject, fields: Mapping[str, Type]) -> JsonObject:
+        """Add the structs and quantities that cannot be missing, and remove the zero values of plain types."""
         for key, kind in fields.items():
-            if key not in found and kind.kind in ("struct", "Quantity"):
-                found[key] = self.zero(kind)
-        return {key: value for key, value in found.items() if fields[key].kind not in _PLAIN or value}
+            if key not in values and kind.kind in ("struct", "Quantity"):
+                values[key] = self.zero(kind)
+        return {key: value for key, value in values.items() if fields[key].kind not in _PLAIN or value}
 
     def zero(self, kind: Type) -> Any:
         """Return the zero value of a type."""
@@ -213,8 +214,10 @@ class _Reader:
     def _int64(self, raw: msgspec.Raw, kind: Type, place: _Place) -> int | None:
         text = bytes(raw).strip()
         limit = 1 << _BOUNDS[kind.kind]
-        if re.fullmatch(rb"-?\d{1,19}", text) and -limit <= (number := int(text)) < limit:
-            return number
+        if re.fullmatch(rb"-?\d{1,19}", text):
+            number = int(text)
+            if -limit <= number < limit:
+                return number
         self._wrong(text, kind, place, exact=True)
         return None
 

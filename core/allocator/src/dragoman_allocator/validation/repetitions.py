@@ -21,18 +21,18 @@ class _Members(tuple[tuple[str, Any], ...]):
 
 def repeated(text: bytes, kind: str, types: Schema) -> list[str]:
     """Return the paths of duplicate keys in an object of this kind."""
-    found = False
+    has_duplicates = False
 
     def members(pairs: list[tuple[str, Any]]) -> _Members:
-        nonlocal found
-        found = found or len(pairs) != len(dict(pairs))
+        nonlocal has_duplicates
+        has_duplicates = has_duplicates or len(pairs) != len(dict(pairs))
         return _Members(pairs)
 
     try:
-        whole = json.loads(text, object_pairs_hook=members)
+        document = json.loads(text, object_pairs_hook=members)
     except (ValueError, RecursionError):
         return []  # it does not decode as the API either
-    return list(dict.fromkeys(_paths(whole, Type("struct", kind), types, ""))) if found else []
+    return list(dict.fromkeys(_paths(document, Type("struct", kind), types, ""))) if has_duplicates else []
 
 
 def _paths(value: Any, kind: Type, types: Schema, path: str) -> Iterator[str]:

@@ -47,10 +47,16 @@ def claim(spec: JsonObject, path: str, features: Features, compiler: Compiler) -
 
     errors = formats.unique(devices.get("requests", []), f"{path}.requests", MOST_REQUESTS, rules.request)
     errors += formats.listed(
-        constraints, f"{path}.constraints", MOST_CONSTRAINTS, lambda one, at: _constraint(one, at, known, features)
+        constraints,
+        f"{path}.constraints",
+        MOST_CONSTRAINTS,
+        lambda constraint, at: _constraint(constraint, at, known, features),
     )
     errors += formats.listed(
-        devices.get("config", []), f"{path}.config", MOST_CONFIGS, lambda one, at: config(one, at, known, stored=False)
+        devices.get("config", []),
+        f"{path}.config",
+        MOST_CONFIGS,
+        lambda entry, at: config(entry, at, known, stored=False),
     )
     return errors + rules.budget.total(path)
 
@@ -93,7 +99,7 @@ def config(value: JsonObject, path: str, known: References, *, stored: bool) -> 
     return errors + opaque.configuration(value, path, stored=stored)
 
 
-def selectors(found: list[JsonObject], path: str, budget: Budget | None) -> Errors:
+def selectors(entries: list[JsonObject], path: str, budget: Budget | None) -> Errors:
     """Check selectors. Without a budget, their expressions count as stored and are not compiled."""
 
     def selector(value: JsonObject, at: str) -> Errors:
@@ -102,7 +108,7 @@ def selectors(found: list[JsonObject], path: str, budget: Budget | None) -> Erro
         expression = value["cel"].get("expression", "")
         return [] if budget is None else budget.selector(expression, f"{at}.cel.expression")
 
-    return formats.listed(found, path, MOST_SELECTORS, selector)
+    return formats.listed(entries, path, MOST_SELECTORS, selector)
 
 
 def _constrained(constraints: Iterable[JsonObject]) -> dict[str, set[str]]:
@@ -146,19 +152,19 @@ class _Requests:
                 subrequests,
                 f"{path}.firstAvailable",
                 MOST_SUBREQUESTS,
-                lambda one, at: self._subrequest(one, at, name),
+                lambda subrequest, at: self._subrequest(subrequest, at, name),
             )
         if "exactly" in value:
             exactly, inner = value["exactly"], f"{path}.exactly"
-            return errors + _class(exactly, inner) + self._asking(exactly, inner, name)
+            return errors + _class(exactly, inner) + self._common_fields(exactly, inner, name)
         return [*errors, required(path, _ONE_OF)]
 
     def _subrequest(self, value: JsonObject, path: str, parent: str) -> Errors:
         name = value.get("name", "")
         errors = formats.label(name, f"{path}.name") + covered(_class(value, path))
-        return errors + self._asking(value, path, f"{parent}/{name}")
+        return errors + self._common_fields(value, path, f"{parent}/{name}")
 
-    def _asking(self, value: JsonObject, path: str, name: str) -> Errors:
+    def _common_fields(self, value: JsonObject, path: str, name: str) -> Errors:
         """Check the fields that an exact request and a subrequest have in common."""
         errors = selectors(value.get("selectors", []), f"{path}.selectors", self.budget)
         errors += self._derived(value.get("derivedAttributes", []), f"{path}.derivedAttributes", name)
