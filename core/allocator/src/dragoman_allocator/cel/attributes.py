@@ -1,6 +1,8 @@
-"""Chains such as ``device.attributes["d"].?name``: a root and the steps from it.
+"""Evaluate chains of field selections and indexes, such as ``device.attributes["d"].?name``.
 
-A step on an optional value, and every step after ``.?`` or ``[?``, gives "none" where a plain step would fail.
+cel-go calls such a chain an *attribute*, which has nothing to do with a device's attributes. It is a root value and the
+steps from it. A step on an optional value, and every step from ``.?`` or ``[?`` on, yields ``optional.none()`` where a
+plain step would fail.
 """
 
 from __future__ import annotations
@@ -26,19 +28,20 @@ from dragoman_allocator.cel.values import (
 )
 
 Evaluate: TypeAlias = Callable[[Frame], Value]
+"""A compiled part of an expression: a closure that returns its value, and adds its cost to the frame."""
 _KEYS = (str, int, Uint, bool, float)
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One step: a constant key, or one that is evaluated."""
+    """One selection or index of a chain. Its key is the constant ``key``, or the result of ``evaluate``."""
 
     key: Value = None
     evaluate: Evaluate | None = None
     optional: bool = False
 
     def key_in(self, frame: Frame) -> Value:
-        """Return the key. Raises ``EvaluationError`` if it is nothing that a map or list can be asked for."""
+        """Return the key. Raises ``EvaluationError`` if it has a type that cannot index a map or list."""
         if self.evaluate is None:
             return self.key
         key = self.evaluate(frame)
@@ -49,25 +52,27 @@ class Step:
 
 
 def valid_key(key: Value) -> bool:
-    """Return whether maps and lists can be asked for the key."""
+    """Return whether the key has a type that can index a map or list."""
     return type(key) in _KEYS
 
 
 @dataclass(frozen=True, slots=True)
 class Attribute:
-    """A chain. ``base_cost`` is what its root costs; ``test`` makes it ``has(...)`` of the last step."""
+    """A chain: a root value and the steps that are taken from it."""
 
     root: Evaluate
     base_cost: int
+    """What reading the root costs."""
     steps: tuple[Step, ...] = ()
     test: bool = False
+    """Whether the chain is inside ``has(...)``, so that its last step only tests for presence."""
 
     def then(self, step: Step) -> Attribute:
         """Return the chain with one more step."""
         return replace(self, steps=(*self.steps, step))
 
     def evaluation(self, *, counted: bool = True) -> Evaluate:
-        """Make what evaluates the chain. A branch of ``?:`` does not count its root."""
+        """Return the closure for the chain. Without ``counted`` the root is free, as in a branch of ``?:``."""
         cost = self.base_cost if counted else 0
         if self.test:
             return _presence(self.root, self.steps, cost - 1) if counted else _bare_presence(self.root, self.steps)
@@ -87,6 +92,7 @@ def _bare(root: Evaluate, cost: int) -> Evaluate:
 
 
 def _constant_steps(root: Evaluate, keys: tuple[Value, ...], cost: int) -> Evaluate:
+    """Return the closure for the usual case, in which all keys are constants and no step is optional."""
     cost += len(keys)
     steps = tuple(Step(key) for key in keys)
 
@@ -94,6 +100,8 @@ def _constant_steps(root: Evaluate, keys: tuple[Value, ...], cost: int) -> Evalu
         value = root(frame)
         if type(value) is Optional:
             return walk(frame, value, steps, cost - len(keys))
+
+        # Pay for all steps at once, and refund those after a step that fails.
         frame.cost += cost
         taken = 0
         try:
@@ -141,13 +149,14 @@ def _bare_presence(root: Evaluate, steps: tuple[Step, ...]) -> Evaluate:
 
 
 def walk(frame: Frame, value: Value, steps: tuple[Step, ...], cost: int) -> Value:
-    """Take all steps from a value; one that fails is paid for, one that finds nothing is not."""
+    """Take all steps from a value. A step that fails is paid for; an optional one that finds nothing is not."""
     frame.cost += cost
     optional = type(value) is Optional
     if optional:
         if value.value is MISSING:
             return value
         value = value.value
+
     for step in steps:
         optional = optional or step.optional
         key = step.key_in(frame)
@@ -164,27 +173,27 @@ def walk(frame: Frame, value: Value, steps: tuple[Step, ...], cost: int) -> Valu
 
 def step_to(value: Value, key: Value) -> Value:
     """Return the entry or element. Raises ``EvaluationError`` if there is none."""
-    found = find(value, key)
-    if found is MISSING:
+    entry = find(value, key)
+    if entry is MISSING:
         if type(value) in LISTS:
             raise EvaluationError(f"index out of bounds: {printed(key)}")
         raise NoSuchKey(f"no such key: {printed(key)}")
-    return found
+    return entry
 
 
 def find(value: Value, key: Value) -> Value:
-    """Return the entry or element, ``MISSING`` if there is none or the value has none at all."""
+    """Return the entry or element, or ``MISSING`` if there is none or the value is neither a map nor a list."""
     cls = type(value)
     if cls in MAPS:
         return value.look_up(key)
     if cls in LISTS:
-        at = list_index(key)
-        return value[at] if 0 <= at < len(value) else MISSING
+        index = list_index(key)
+        return value[index] if 0 <= index < len(value) else MISSING
     return MISSING
 
 
 def list_index(key: Value) -> int:
-    """Read an index of a list. Raises ``EvaluationError`` if it is no whole number."""
+    """Convert a key to a list index. Raises ``EvaluationError`` if it is not a whole number."""
     if type(key) is int:
         return key
     if type(key) not in NUMBERS:

@@ -1,4 +1,8 @@
-"""Closures for operators and calls."""
+"""Build the closures that evaluate CEL's operators and function calls. ``plan`` chooses among them.
+
+Each function here takes the closures of the operands and returns a new one. That closure adds the operation's cost to
+the frame, and treats errors as cel-go does: some operators ignore the error of an operand that does not matter.
+"""
 
 from __future__ import annotations
 
@@ -14,9 +18,9 @@ from dragoman_allocator.cel.regexes import InvalidPattern, compiled
 from dragoman_allocator.cel.values import KINDS, MISSING, Optional, Value
 
 FAILED = object()
-"""What a price sees of an argument or result that is an error."""
+"""Stands in for an argument or a result that is an error, when a call's cost is computed."""
 _ALL_EVALUATED = 2
-"""Up to as many arguments are all evaluated upstream, and the call is paid for, although one fails."""
+"""With up to this many arguments, upstream evaluates all of them and charges for the call, even if one fails."""
 _PATTERNS = ("matches", "find", "findAll")
 
 
@@ -31,6 +35,7 @@ def disjunction(terms: tuple[Evaluate, ...]) -> Evaluate:
 
 
 def _absorbing(terms: tuple[Evaluate, ...], *, decisive: bool) -> Evaluate:
+    """Evaluate terms until one is ``decisive``. The first error is raised only if none is."""
     other = not decisive
 
     def run(frame: Frame) -> bool:
@@ -132,10 +137,10 @@ def or_value(first: Evaluate, second: Evaluate) -> Evaluate:
     """Evaluate ``optional.orValue(value)``; the value only where it is needed."""
 
     def run(frame: Frame) -> Value:
-        found = first(frame)
-        if type(found) is not Optional:
+        optional = first(frame)
+        if type(optional) is not Optional:
             raise no_such_overload()
-        return second(frame) if found.value is MISSING else found.value
+        return second(frame) if optional.value is MISSING else optional.value
 
     return run
 
@@ -144,16 +149,16 @@ def or_optional(first: Evaluate, second: Evaluate) -> Evaluate:
     """Evaluate ``optional.or(optional)``; the second only where it is needed."""
 
     def run(frame: Frame) -> Value:
-        found = first(frame)
-        if type(found) is not Optional:
+        optional = first(frame)
+        if type(optional) is not Optional:
             raise no_such_overload()
-        return second(frame) if found.value is MISSING else found
+        return second(frame) if optional.value is MISSING else optional
 
     return run
 
 
 def call(run: Run, args: tuple[Evaluate, ...], price: Price | None) -> Evaluate:
-    """Evaluate a call: all arguments, then the function; None as price means 1."""
+    """Evaluate a call: all arguments, then the function. Without a ``price``, the call costs 1."""
     if price is not None:
         return _priced(run, args, price)
     if len(args) == 1:
@@ -196,6 +201,7 @@ def _priced(run: Run, args: tuple[Evaluate, ...], price: Price) -> Evaluate:
                 result = run(*values)
             except EvaluationError as error:
                 failure = error
+
         frame.cost += price(values, result)
         frame.check()
         if failure is not None:
@@ -206,7 +212,7 @@ def _priced(run: Run, args: tuple[Evaluate, ...], price: Price) -> Evaluate:
 
 
 def _evaluated(frame: Frame, args: tuple[Evaluate, ...]) -> tuple[tuple[Value, ...], EvaluationError | None]:
-    """Evaluate arguments, and give the first error; two are always evaluated, of more none after an error."""
+    """Return the arguments' values and the first error. With more than two arguments, an error is raised at once."""
     values: list[Value] = []
     failure: EvaluationError | None = None
     for arg in args:
@@ -221,7 +227,7 @@ def _evaluated(frame: Frame, args: tuple[Evaluate, ...]) -> tuple[tuple[Value, .
 
 
 def implementation(function: Function, overload: str | None, constants: Sequence[Value]) -> Run:
-    """Return what runs a call: one overload if the checker found one, else whichever takes the values.
+    """Return the function that runs a call: the overload that the checker chose, or else one that fits at run time.
 
     ``constants`` are arguments known already (``MISSING`` if not); a constant regular expression is compiled here.
     Raises ``ProgramError``.
@@ -231,14 +237,21 @@ def implementation(function: Function, overload: str | None, constants: Sequence
             compiled(constants[1])
         except InvalidPattern as error:
             raise ProgramError(f"program instantiation failed: {error}") from None
+
     if function.run is not None:
         return function.run
-    candidates = [o for o in function.overloads if o.run is not None and (overload is None or o.id == overload)]
+    candidates = [
+        candidate
+        for candidate in function.overloads
+        if candidate.run is not None and (overload is None or candidate.id == overload)
+    ]
     return _dispatch(function.name, tuple(candidates))
 
 
 def _dispatch(name: str, candidates: tuple[Overload, ...]) -> Run:
-    simple = all(not param.params for o in candidates if o.guarded for param in o.params)
+    """Return a function that calls the first candidate that accepts its arguments."""
+    # The choice can be cached by the arguments' classes, unless it depends on the elements of a list or map.
+    cacheable = all(not param.params for candidate in candidates if candidate.guarded for param in candidate.params)
     chosen: dict[Any, Run] = {}
 
     def choose(args: tuple[Value, ...]) -> Run:
@@ -249,12 +262,12 @@ def _dispatch(name: str, candidates: tuple[Overload, ...]) -> Run:
         raise EvaluationError(f"no such overload: {name}({shown})")
 
     def run(*args: Value) -> Value:
-        if not simple:
+        if not cacheable:
             return choose(args)(*args)
         key = tuple([type(arg) for arg in args])
-        found = chosen.get(key)
-        if found is None:
-            found = chosen[key] = choose(args)
-        return found(*args)
+        overload_run = chosen.get(key)
+        if overload_run is None:
+            overload_run = chosen[key] = choose(args)
+        return overload_run(*args)
 
     return run

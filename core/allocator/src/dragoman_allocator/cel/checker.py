@@ -1,4 +1,8 @@
-"""Types of all parts of an expression, and the overloads that its calls may run."""
+"""The type checker: infer the type of every node of a parsed expression, and the overloads that each call may run.
+
+It follows cel-go's checker, including its error messages, and writes its results into the tree. ``unify`` decides which
+types fit each other.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +34,7 @@ class Declarations:
 
 
 class Checker:
-    """Checks one expression; the tree keeps types and overloads."""
+    """Type-checks one expression, and stores the types and overloads in its tree."""
 
     def __init__(self, text: str, declarations: Declarations) -> None:
         self._text = text
@@ -50,7 +54,7 @@ class Checker:
         }
 
     def check(self, node: Node) -> Type:
-        """Check the whole expression and give its type. Raises ``CompileError`` for the first fault."""
+        """Check the whole expression and return its type. Raises ``CompileError`` for the first error."""
         self._check(node)
         for seen in self._seen:
             assert seen.type is not None
@@ -78,10 +82,12 @@ class Checker:
         return next((scope[name] for scope in reversed(self._scopes) if name in scope), None)
 
     def _global(self, node: Ident, name: str) -> Type | None:
+        """Resolve a name to a declared variable or type, note that in the node, and return its type or None."""
         name = name.removeprefix(".")
         if name in self._declared.variables:
             node.root = True
             return self._declared.variables[name]
+
         named = self._declared.type_names.get(name)
         if named is None:
             return None
@@ -89,20 +95,22 @@ class Checker:
         return type_of_type(named)
 
     def _ident(self, node: Ident) -> Type:
-        found = None if node.name.startswith(".") else self._local(node.name)
-        found = found or self._global(node, node.name)
-        if found is None:
+        ident_type = None if node.name.startswith(".") else self._local(node.name)
+        ident_type = ident_type or self._global(node, node.name)
+        if ident_type is None:
             raise self._undeclared(node, node.name)
-        return found
+        return ident_type
 
     def _select(self, node: Select) -> Type:
+        # The whole of a.b may be one declared name, such as net.IP.
         name = None if node.test else qualified_name(node)
         if name is not None and self._local(name.split(".")[0]) is None:
             ident = Ident(name, at=node.at)
-            found = self._global(ident, name)
-            if found is not None:
+            ident_type = self._global(ident, name)
+            if ident_type is not None:
                 node.ident = ident
-                return found
+                return ident_type
+
         result = self._field(node, node.operand, node.field, optional=False)
         return BOOL if node.test else result
 
@@ -118,10 +126,10 @@ class Checker:
         if target.kind is Kind.MAP:
             return target.params[1]
         if target.kind is Kind.STRUCT:
-            found = self._declared.fields.get(target.name, {}).get(name)
-            if found is None:
+            field_type = self._declared.fields.get(target.name, {}).get(name)
+            if field_type is None:
                 raise self._error(node, f"undefined field '{name}'")
-            return found
+            return field_type
         if target.kind is Kind.PARAM:
             self._types.assignable(DYN, target)
         elif not target.dynamic:
@@ -134,12 +142,14 @@ class Checker:
             self._check(node.args[1])
             node.overloads = ["select_optional_field"]
             return self._field(node, node.args[0], node.args[1].value, optional=True)
+
         for arg in node.args:
             self._check(arg)
         if node.target is not None and self._namespaced(node, node.target):
             node.target = None
         if node.target is not None:
             self._check(node.target)
+
         name = node.function.removeprefix(".") if node.target is None else node.function
         function = self._declared.functions.get(name)
         if function is None:
@@ -148,6 +158,7 @@ class Checker:
         return self._resolve(node, function)
 
     def _namespaced(self, node: Call, target: Node) -> bool:
+        """If ``target.function`` is a function's full name, such as ``sets.contains``, rename the call to it."""
         prefix = qualified_name(target)
         if prefix is None or f"{prefix}.{node.function}".removeprefix(".") not in self._declared.functions:
             return False
@@ -155,16 +166,18 @@ class Checker:
         return True
 
     def _resolve(self, node: Call, function: Function) -> Type:
+        """Note the overloads that fit the call. Return their result type, or ``dyn`` if they disagree."""
         args = node.args if node.target is None else [node.target, *node.args]
-        found = [self._check(arg) for arg in args]
+        arg_types = [self._check(arg) for arg in args]
         if function.name in _LOGICAL:
-            return self._resolve_logical(node, args, found)
+            return self._resolve_logical(node, args, arg_types)
+
         result: Type | None = None
         node.overloads = []
         for overload in function.overloads:
             if overload.member != (node.target is not None):
                 continue
-            matched = self._match(overload, found)
+            matched = self._match(overload, arg_types)
             if matched is None:
                 continue
             node.overloads.append(overload.id)
@@ -172,13 +185,15 @@ class Checker:
                 result = matched
             elif not result.dynamic and matched != result:
                 result = DYN
+
         if result is None:
             raise self._error(
-                node, f"found no matching overload for '{function.name}' applied to '{self._applied(node, found)}'"
+                node, f"found no matching overload for '{function.name}' applied to '{self._applied(node, arg_types)}'"
             )
         return result
 
     def _match(self, overload: Overload, args: list[Type]) -> Type | None:
+        """Return the overload's result type for arguments of these types, or None if they do not fit."""
         result, *params = self._types.instantiate((overload.result, *overload.params))
         return self._types.substitute(result) if self._types.all_assignable(args, params) else None
 
@@ -189,16 +204,18 @@ class Checker:
         return BOOL
 
     def _applied(self, node: Call, args: list[Type]) -> str:
-        shown = [str(self._types.substitute(t, free_to_dyn=True)) for t in args]
+        shown = [str(self._types.substitute(arg_type, free_to_dyn=True)) for arg_type in args]
         if node.target is None:
             return f"({', '.join(shown)})"
         return f"{shown[0]}.({', '.join(shown[1:])})"
 
     def _list(self, node: ListNode) -> Type:
         joined: Type | None = None
-        for at, element in enumerate(node.elements):
-            found = self._check(element)
-            joined = self._join(joined, self._unwrapped(element, found) if at in node.optional else found)
+        for index, element in enumerate(node.elements):
+            element_type = self._check(element)
+            joined = self._join(
+                joined, self._unwrapped(element, element_type) if index in node.optional else element_type
+            )
         return list_of(joined or self._types.variable())
 
     def _unwrapped(self, node: Node, t: Type) -> Type:
@@ -213,11 +230,12 @@ class Checker:
         values: Type | None = None
         for entry in node.entries:
             keys = self._join(keys, self._check(entry.key))
-            found = self._check(entry.value)
-            values = self._join(values, self._unwrapped(entry.value, found) if entry.optional else found)
+            value_type = self._check(entry.value)
+            values = self._join(values, self._unwrapped(entry.value, value_type) if entry.optional else value_type)
         return map_of(keys or self._types.variable(), values or self._types.variable())
 
     def _join(self, previous: Type | None, current: Type) -> Type:
+        """Return the common type of a literal's elements so far and the next one; ``dyn`` if there is none."""
         if previous is None:
             return current
         return most_general(previous, current) if self._types.assignable(previous, current) else DYN
@@ -234,6 +252,8 @@ class Checker:
         self._check(node.range)
         accumulator = self._check(node.init)
         names = self._loop_variables(node)
+
+        # The result sees the accumulator, but not the loop's variables.
         self._scopes.append({node.accumulator: accumulator})
         self._scopes.append(names)
         self._assert(node.condition, BOOL)
@@ -244,9 +264,9 @@ class Checker:
         return self._types.substitute(result)
 
     def _assert(self, node: Node, expected: Type) -> None:
-        found = self._check(node)
-        if not self._types.assignable(expected, found):
-            raise self._mismatch(node, expected, found)
+        actual = self._check(node)
+        if not self._types.assignable(expected, actual):
+            raise self._mismatch(node, expected, actual)
 
     def _loop_variables(self, node: Fold) -> dict[str, Type]:
         over = self._types.substitute(self._check(node.range))
@@ -264,6 +284,7 @@ class Checker:
                 node.range,
                 f"expression of type '{over}' cannot be range of a comprehension (must be list, map, or dynamic)",
             )
+
         names = {node.variable: first}
         if node.variable2 is not None:
             names[node.variable2] = second

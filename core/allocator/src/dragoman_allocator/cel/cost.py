@@ -1,8 +1,8 @@
-"""What an expression may cost at most: the estimate, before any device is known, by which the API refuses selectors.
+"""Estimate the most that an expression can cost on any device. The API server rejects expressions by this estimate.
 
-The rules are those of cel-go's ``checker/cost.go``, with the sizes that devices can have
-(``DeviceAttributeMaxValueLength`` and the like). All numbers are pairs of least and most; they stop at 2**64 - 1, which
-also stands for "unknown".
+This is the static estimate; ``costs`` counts the actual cost during an evaluation. The rules are those of cel-go's
+``checker/cost.go``, with the largest sizes that devices can have (``DeviceAttributeMaxValueLength`` and the like).
+Every cost and size is a ``Span`` from least to most, which stops at 2**64 - 1. That also stands for "unknown".
 """
 
 from __future__ import annotations
@@ -24,6 +24,7 @@ _SELECTED: Final = (Kind.MAP, Kind.STRUCT, Kind.PARAM)
 _SCALARS: Final = (Kind.BOOL, Kind.DOUBLE, Kind.DURATION, Kind.INT, Kind.TIMESTAMP, Kind.UINT)
 
 Path = tuple[str, ...]
+"""Where a value comes from, such as ``("device", "attributes", "@values")``. Names with ``@`` stand for any entry."""
 
 _ENTRIES: Final = 32
 _DOMAIN: Final = 63
@@ -79,7 +80,10 @@ class _Local:
 
 
 class Estimator:
-    """Estimates one checked expression."""
+    """Estimates the cost of one type-checked expression.
+
+    While it walks the tree, it records each node's path and size by the node's ``id``, because calls cost by size.
+    """
 
     def __init__(self) -> None:
         self._paths: dict[int, Path] = {}
@@ -129,6 +133,7 @@ class Estimator:
         return cost + NEW_MAP
 
     def _joined(self, nodes: list[Node]) -> Span:
+        """Return a span that covers the sizes of all nodes."""
         if not nodes:
             return FREE
         first, *rest = (self._size_or_unknown(node) for node in nodes)
@@ -147,6 +152,7 @@ class Estimator:
             self._pop(node.accumulator)
             self._copy(node, node.result)
             return cost
+
         self._push_variables(node)
         step = self.cost(node.condition) + self.cost(node.step)
         self._pop(node.variable)
@@ -154,11 +160,13 @@ class Estimator:
             self._pop(node.variable2)
         cost += self.cost(node.result)
         self._pop(node.accumulator)
+
         count = self._size_or_unknown(node.range)
         self._note_result(node, count)
         return cost + count * step
 
     def _note_result(self, node: Fold, count: Span) -> None:
+        """Record the size of a loop's result. A list or map has one entry for each of the ``count`` iterations."""
         if isinstance(node.init, Literal):
             self._set_size(node, self._size(node.init))
         elif isinstance(node.init, ListNode | MapNode):
@@ -185,25 +193,29 @@ class Estimator:
             cost = self.cost(node.args[0])
             self._copy(node, node.args[0])
             return cost + ONE
+
         costs = [self.cost(arg) for arg in node.args]
         args = [self._operand(arg) for arg in node.args]
         overloads = node.overloads or [node.function]  # the checker notes none for && and ||
         target_cost, target = FREE, None
         if node.target is not None:
             target_cost, target = self.cost(node.target), self._operand(node.target)
+
+        # Any of the overloads may run, so the spans cover them all.
         price: Span | None = None
         size: Span | None = None
         for overload in overloads:
-            found = self._priced(node, overload, target, args, costs)
-            price = found.cost if price is None else price.union(found.cost)
-            if found.size is not None:
-                size = found.size if size is None else size.union(found.size)
+            estimate = self._priced(node, overload, target, args, costs)
+            price = estimate.cost if price is None else price.union(estimate.cost)
+            if estimate.size is not None:
+                size = estimate.size if size is None else size.union(estimate.size)
             size = self._indexed(node, overload, size)
         self._set_size(node, size)
         assert price is not None
         return target_cost + price
 
     def _indexed(self, node: Call, overload: str, size: Span | None) -> Span | None:
+        """Return the size of a call's result. For an index operation, take size and path from the container."""
         part = {"index_list": "@items", "index_map": "@values"}.get(overload)
         if part is not None:
             entries = self._entries_of(node.args[0])
@@ -214,6 +226,7 @@ class Estimator:
     def _priced(
         self, node: Call, overload: str, target: Operand | None, args: list[Operand], costs: list[Span]
     ) -> Estimate:
+        """Estimate one overload of a call, including the cost of the arguments."""
         spent = sum(costs, FREE)
         if node.function in ("_&&_", "_||_"):
             return Estimate(Span(costs[0].least, spent.most))
@@ -224,10 +237,11 @@ class Estimator:
         if overload in ("add_string", "add_bytes", "add_list"):
             first, second = self._entries_of(node.args[0]), self._entries_of(node.args[1])
             self._set_entries(node, None if first is None else first.union(second))
+
         for table, key in PRICES.ordered(overload, node.function):
-            found = table[key](overload, target, args) if key in table else None
-            if found is not None:
-                return Estimate(found.cost + spent, found.size)
+            estimate = table[key](overload, target, args) if key in table else None
+            if estimate is not None:
+                return Estimate(estimate.cost + spent, estimate.size)
         return Estimate(spent + ONE)
 
     def _operand(self, node: Node) -> Operand:
@@ -242,15 +256,17 @@ class Estimator:
         return self._size(node) or UNKNOWN
 
     def _size(self, node: Node) -> Span | None:
+        """Return the size of a node's value, or None if nothing is known about it."""
         if id(node) in self._sizes:
             return self._sizes[id(node)]
         written = _written_size(node)
         if written is not None:
             return written
-        found = _size_of_path(self._path(node))
-        if found is not None:
-            self._sizes[id(node)] = found
-            return found
+        size_in_device = _size_of_path(self._path(node))
+        if size_in_device is not None:
+            self._sizes[id(node)] = size_in_device
+            return size_in_device
+
         assert node.type is not None
         if _is_scalar(node.type):
             return ONE
@@ -291,12 +307,14 @@ class Estimator:
 
 
 def _is_binding(node: Fold) -> bool:
+    """Return whether the loop only binds a name, as ``cel.bind`` does, and never iterates."""
     empty = isinstance(node.range, ListNode) and not node.range.elements
     never = isinstance(node.condition, Literal) and node.condition.value is False
     return empty and never and node.accumulator != "__result__"
 
 
 def _written_size(node: Node) -> Span | None:
+    """Return the size of a literal, or None for any other node."""
     if isinstance(node, ListNode):
         return Span(len(node.elements), len(node.elements))
     if isinstance(node, MapNode):

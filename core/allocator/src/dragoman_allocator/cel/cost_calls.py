@@ -1,4 +1,4 @@
-"""What calls may cost at most, and how large their results may be, by overload and by function.
+"""The tables from which ``cost`` estimates a function call: what it may cost, and how large its result may be.
 
 The rules are those of cel-go's ``checker/cost.go`` and ``ext/lists.go``, and of Kubernetes'
 ``k8s.io/apiserver/pkg/cel/library/cost.go``.
@@ -15,9 +15,9 @@ from dragoman_allocator.cel.spans import FREE, LARGEST, ONE, UNKNOWN, Span
 from dragoman_allocator.cel.types import BYTES, CIDR, FORMAT, IP, QUANTITY, SEMVER, STRING, URL, Type
 
 SCAN: Final = 0.1
-"""For every character that is looked at."""
+"""The cost of reading one character."""
 REGEX: Final = 0.25
-"""For every character of a regular expression, and every character that it is applied to."""
+"""The cost of one character of a regular expression, which is multiplied by the cost of reading the text."""
 FORMAT_SIZE: Final = 64
 FORMAT_REGEX_SIZE: Final = 128
 _NEW_LIST: Final = Span(11, 11)
@@ -26,16 +26,19 @@ _ADDRESS: Final = Span(4, 16)
 
 @dataclass(frozen=True, slots=True)
 class Operand:
-    """An argument: its type, size if known, value if it is written, and the size of items that are a device's."""
+    """What is known about an argument of a call before any device is."""
 
     type: Type
     size: Span | None
+    """Its size, or None if unknown."""
     literal: Any
+    """Its value if it is a literal, otherwise None."""
     items: Span | None
+    """The size of its items, if it is a list that comes from the device."""
 
     @property
     def sized(self) -> Span:
-        """The size, or everything that it may be."""
+        """The size, or the widest span if it is unknown."""
         return UNKNOWN if self.size is None else self.size
 
 
@@ -47,18 +50,19 @@ class Estimate(NamedTuple):
 
 
 Price: TypeAlias = Callable[[str, Operand | None, list[Operand]], Estimate | None]
+"""Estimates a call from its overload's ID, its receiver and its arguments. None passes the call to the next table."""
 
 
 @dataclass(frozen=True, slots=True)
 class Prices:
-    """Prices in the order in which they are looked for; the last ones are those of the language itself."""
+    """The tables of prices, in the order in which they are searched. ``standard`` has those of the language itself."""
 
     overloads: Mapping[str, Price]
     functions: Mapping[str, Price]
     standard: Mapping[str, Price]
 
     def ordered(self, overload: str, function: str) -> tuple[tuple[Mapping[str, Price], str], ...]:
-        """Return tables, and what is looked up in each."""
+        """Return each table with the key to look up in it."""
         return (self.overloads, overload), (self.functions, function), (self.standard, overload)
 
 
@@ -87,10 +91,10 @@ def _list_function(*, includes: bool = False) -> Price:
         if target is None:
             return None
         if target.type.params:
-            each = ONE
+            per_element = ONE
             if target.type.params[0] in (STRING, BYTES):
-                each += (UNKNOWN if target.items is None else target.items).times(SCAN)
-            return Estimate(target.sized * each)
+                per_element += (UNKNOWN if target.items is None else target.items).times(SCAN)
+            return Estimate(target.sized * per_element)
         return Estimate(target.sized if includes else target.sized.times(SCAN))
 
     return price
@@ -107,7 +111,7 @@ def _replace(_: str, target: Operand | None, args: list[Operand]) -> Estimate | 
 
 
 def _replaced(size: int, old: int, none: bool) -> tuple[int, int]:
-    """Return how often a text of this size is found in another, and how much of that stays."""
+    """Return how often a text of length ``old`` is replaced in one of length ``size``, and how much of that stays."""
     if old == 0:
         return min(size + 1, LARGEST), size
     return (0, size) if none else (min(ceil(float(size) / float(old)), LARGEST), 0)
@@ -175,10 +179,12 @@ def _equal(_: str, __: Operand | None, args: list[Operand]) -> Estimate | None:
 
 
 def _number(operand: Operand, default: int) -> int:
+    """Return the value of an integer literal, but at least 0, or ``default`` for any other operand."""
     return max(operand.literal, 0) if type(operand.literal) is int else default
 
 
 def _made(size: Span, factor: float = 1) -> Estimate:
+    """Return the estimate for building a new list of this size."""
     return Estimate(size.times(factor) + _NEW_LIST, size)
 
 

@@ -1,7 +1,8 @@
-"""What an evaluation costs, in the units of Kubernetes; it ends when the limit is reached (KEP-2876).
+"""Count the actual cost of an evaluation in Kubernetes' units, and abort it at the limit (KEP-2876).
 
-A name and every step of ``a.b[c]`` cost 1, a list that is made 10, a map 30, a call what the tables here say. Strings
-cost a tenth of their length. The rules are those of cel-go for its own functions and of apiserver for Kubernetes'.
+A name and every step of ``a.b[c]`` cost 1, building a list 10 and a map 30, and a call what the tables here say.
+Strings cost a tenth of their length. The rules are those of cel-go for its own functions, and of the API server for
+Kubernetes' functions. The estimate that is made before any evaluation is in ``cost``.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ Price: TypeAlias = Callable[[tuple[Value, ...], Value], int]
 
 
 class Frame:
-    """One evaluation: the device, the variables of loops, and the cost so far."""
+    """The state of one evaluation: the device, the variables of loops (``slots``), and the cost so far."""
 
     __slots__ = ("cost", "device", "limit", "slots")
 
@@ -35,13 +36,13 @@ class Frame:
         self.limit = limit
 
     def check(self, coming: int = 0) -> None:
-        """End the evaluation where the limit is passed, or would be by the cost to come. Raises ``BudgetExceeded``."""
+        """Raise ``BudgetExceeded`` if the cost so far, plus ``coming``, is above the limit."""
         if self.cost + coming > self.limit:
             raise BudgetExceeded
 
 
 def register_size(cls: type, size: Callable[[Value], int]) -> None:
-    """Give values of a library's class a size other than 1."""
+    """Register the function that returns the size of a library's values, which is otherwise 1."""
     _SIZES[cls] = size
 
 
@@ -79,6 +80,7 @@ def traversal(value: Value) -> int:
 
 
 def _first(factor: float) -> Price:
+    """Return the price of a call that costs ``factor`` times the size of its first argument."""
     return lambda args, _: _part(size(args[0]), factor)
 
 
@@ -106,6 +108,8 @@ def _flatten(args: tuple[Value, ...], _: Value) -> int:
 
 
 def _compared(position: int) -> Price:
+    """Return the price of a call that compares all pairs of elements of the list at ``position``."""
+
     def price(args: tuple[Value, ...], _: Value) -> int:
         elements = args[position]
         if type(elements) not in LISTS:  # upstream's tracker of costs panics

@@ -1,4 +1,7 @@
-"""What an expression sees of a device, and what the result of an expression becomes."""
+"""Convert between API objects and CEL values: a device into the variable ``device``, and a result back.
+
+The result of a selector becomes a bool, and that of a derived attribute an ``Attribute``.
+"""
 
 from __future__ import annotations
 
@@ -21,8 +24,8 @@ from dragoman_allocator.semver import Version
 def device_value(driver: str, device: Device, features: Features | None = None) -> Map:
     """Return the value of the variable ``device``. Names without a domain belong to the driver's.
 
-    Before 1.38, raises ``EvaluationError`` for an attribute whose value is unknown or no version: no expression has a
-    value for such a device. From 1.38 on, only the expressions that read that attribute fail.
+    Before 1.38, an attribute of an unknown type or with an invalid version raises ``EvaluationError``, so that every
+    expression fails on such a device. From 1.38 on, only the expressions that read that attribute fail.
     """
     attributes, capacity = device.attributes or {}, device.capacity or {}
     attribute, parse = _attribute, quantity.parse
@@ -30,6 +33,7 @@ def device_value(driver: str, device: Device, features: Features | None = None) 
         attributes = {name: attributes[name] for name in spellings(attributes, driver).values()}
         capacity = {name: capacity[name] for name in spellings(capacity, driver).values()}
         attribute, parse = _readable_attribute, _saturating.parse
+
     return Map(
         driver=driver,
         attributes=_by_domain(driver, attributes, attribute),
@@ -39,6 +43,7 @@ def device_value(driver: str, device: Device, features: Features | None = None) 
 
 
 def _by_domain(driver: str, named: Mapping[str, Any], convert: Callable[[str, Any], Value]) -> Domains:
+    """Convert attributes or capacities, and group them by domain. ``convert`` returns ``MISSING`` if it cannot."""
     domains = Domains()
     for name, value in named.items():
         domain, identifier = name.split("/", 1) if "/" in name else (driver, name)
@@ -67,6 +72,7 @@ def _attribute(name: str, attribute: Attribute) -> Value:
 
 
 def _readable_attribute(name: str, attribute: Attribute) -> Value:
+    """Convert an attribute as 1.38 does, or return ``MISSING`` if it is invalid or has no value."""
     with suppress(EvaluationError):
         for member in (*_SCALARS, *_LISTS):
             if (value := getattr(attribute, member)) not in (None, []):
@@ -92,13 +98,13 @@ def _version(name: str, text: str) -> Version:
 
 
 def to_bool(value: Value) -> bool:
-    """Return the verdict of a selector. Raises ``EvaluationError`` if its value is no bool."""
-    found = _unwrapped(value)
-    if type(found) is not bool:
+    """Return a selector's result as a bool. Raises ``EvaluationError`` if it has another type."""
+    result = _unwrapped(value)
+    if type(result) is not bool:
         raise EvaluationError(
             f"CEL result of type {type_of(value).name} could not be converted to bool: it must be a bool"
         )
-    return found
+    return result
 
 
 def _unwrapped(value: Value) -> Value:

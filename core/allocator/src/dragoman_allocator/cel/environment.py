@@ -1,4 +1,7 @@
-"""The environment of device selectors and derived attributes: what may be written, and how it is run."""
+"""``Environment`` and ``Program``, the entry points for compiling and running CEL expressions over devices.
+
+An environment declares the variable ``device`` and the functions that a release and its feature gates provide.
+"""
 
 from __future__ import annotations
 
@@ -24,9 +27,9 @@ from dragoman_allocator.features import Features
 from dragoman_allocator.objects import Attribute, Device
 
 LONGEST: Final = 10_240
-"""Bytes of the longest expression that the API server takes (``CELSelectorExpressionMaxLength``)."""
+"""The length in bytes of the longest expression that the API server accepts (``CELSelectorExpressionMaxLength``)."""
 STORED_LONGEST: Final = 100_000
-"""Characters of the longest one that the compiler itself takes."""
+"""The length in characters of the longest expression that the compiler itself accepts."""
 
 _CACHED: Final = 4096
 _DERIVED: Final = (BOOL, INT, STRING, ANY, DYN, SEMVER)
@@ -48,7 +51,7 @@ class Program:
         self._slots = slots
 
     def evaluate(self, driver: str, device: Device) -> bool:
-        """Return whether the selector takes the device. Raises ``EvaluationError``, which ends a scheduling attempt."""
+        """Return whether the device matches. Raises ``EvaluationError``, which aborts a scheduling attempt."""
         return to_bool(self.value(device_value(driver, device, self._features)))
 
     def derive(self, driver: str, device: Device) -> Attribute:
@@ -56,7 +59,7 @@ class Program:
         return to_attribute(self.value(device_value(driver, device, self._features)))
 
     def value(self, device: Value, limit: int = LIMIT) -> Value:
-        """Return the value for a device as ``devices.device_value`` makes it. Raises ``EvaluationError``."""
+        """Return the raw CEL value for a device that ``device_value`` has converted. Raises ``EvaluationError``."""
         return self.measured(device, limit)[0]
 
     def measured(self, device: Value, limit: int = LIMIT) -> tuple[Value, int]:
@@ -75,9 +78,9 @@ class Program:
 
 
 class Environment:
-    """What expressions may use.
+    """Compiles expressions against the variables and functions of a Kubernetes release, and caches the programs.
 
-    ``stored`` ignores feature gates, as the scheduler does for what the API has accepted before.
+    ``stored`` ignores feature gates, as the scheduler does for expressions that the API server has already accepted.
     """
 
     def __init__(self, features: Features | None = None, *, stored: bool = True) -> None:
@@ -93,6 +96,7 @@ class Environment:
             since_1_38=since_1_38,
             stored=stored,
         )
+
         self._selector = lru_cache(_CACHED)(self._compiled_selector)
         self._derived = lru_cache(_CACHED)(self._compiled_derived)
         self.estimate = lru_cache(_CACHED)(self._estimate)
@@ -102,10 +106,10 @@ class Environment:
 
         Results are cached, errors too.
         """
-        found = (self._derived if derived else self._selector)(expression)
-        if isinstance(found, CompileError):
-            raise found.with_traceback(None)
-        return found
+        result = (self._derived if derived else self._selector)(expression)
+        if isinstance(result, CompileError):
+            raise result.with_traceback(None)
+        return result
 
     def _estimate(self, expression: str) -> int:
         """Return what the expression may cost at most; 2**64 - 1 also for "unknown". Raises ``CompileError``."""
@@ -125,6 +129,7 @@ class Environment:
             program = self._compile(expression)
         except CompileError as error:
             return error
+
         element = program.type.params[0] if self.lists and program.type.kind is Kind.LIST else program.type
         if element in _DERIVED:
             return program

@@ -1,4 +1,4 @@
-"""What goes wrong with an expression: it does not compile, or its evaluation ends in an error."""
+"""The exceptions of the CEL package: an expression does not compile, or its evaluation ends in an error."""
 
 from __future__ import annotations
 
@@ -6,18 +6,18 @@ from dragoman_allocator.errors import AllocatorError, InvalidInput
 
 
 class CompileError(InvalidInput):
-    """The expression is refused before any device is looked at; the text names the place in the expression."""
+    """The expression is rejected before any device is evaluated. The message names the position in the expression."""
 
 
 class RefusedError(CompileError):
-    """Kubernetes takes the expression, this library does not.
+    """Kubernetes accepts the expression, but this library does not support it.
 
     The table in README.md of this package says what and why.
     """
 
 
 class ProgramError(CompileError):
-    """The expression compiles, but a fault in its constants leaves no program; Kubernetes calls that an internal error.
+    """The expression compiles, but evaluating its constants fails. Kubernetes calls that an internal error.
 
     The text begins with "program instantiation failed".
     """
@@ -32,11 +32,11 @@ class NoSuchKey(EvaluationError):
 
 
 class Aborted(EvaluationError):
-    """The evaluation was ended: it cost too much, its values were too large, or upstream could not go on either."""
+    """The evaluation was aborted: it cost too much, its values were too large, or upstream would fail too."""
 
 
 class Abort(Exception):
-    """Ends an evaluation from within: ``&&``, ``||`` and the macros do not absorb it. Callers see it as ``Aborted``."""
+    """The internal form of ``Aborted``. It is no ``EvaluationError``, so ``&&``, ``||`` and macros cannot ignore it."""
 
 
 class BudgetExceeded(Abort):
@@ -47,5 +47,5 @@ class BudgetExceeded(Abort):
 
 
 def no_such_overload(function: str = "") -> EvaluationError:
-    """Return the error of an operator or function that the types of its arguments do not have."""
+    """Return the error for an operator or function that is not defined for the types of its arguments."""
     return EvaluationError(f"no such overload: {function}" if function else "no such overload")

@@ -1,4 +1,7 @@
-"""Closures for loops: what the macros become."""
+"""Build the closures that run the loops into which macros such as ``all`` and ``map`` expand (``syntax.Fold``).
+
+A loop keeps its variables and its accumulator, the result so far, in numbered slots of the frame.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from dragoman_allocator.cel.values import LISTS, MAPS, MISSING, Growing, Growing
 
 
 class _Failure:
-    """An error that a loop carries on in its accumulator, since a later element may make up for it."""
+    """An error that is kept in a loop's accumulator instead of raised, because a later element may override it."""
 
     __slots__ = ("error",)
 
@@ -20,12 +23,12 @@ class _Failure:
 
 
 def variable(slot: int) -> Evaluate:
-    """Read the variable of a loop."""
+    """Return the closure that reads a loop's variable."""
     return lambda frame: frame.slots[slot]
 
 
 def accumulator(slot: int, init: Evaluate) -> Evaluate:
-    """Read an accumulator; its first value is evaluated when it is first read, never if it is not."""
+    """Return the closure that reads an accumulator. Its initial value is evaluated only on the first read."""
 
     def run(frame: Frame) -> Value:
         value = frame.slots[slot]
@@ -39,6 +42,7 @@ def accumulator(slot: int, init: Evaluate) -> Evaluate:
 
 
 def _start(frame: Frame, init: Evaluate) -> Value:
+    """Return an accumulator's initial value. An empty list or map becomes one that can grow in place."""
     try:
         value = init(frame)
     except EvaluationError as error:
@@ -51,6 +55,7 @@ def _start(frame: Frame, init: Evaluate) -> Value:
 
 
 def _finished(value: Value) -> Value:
+    """Turn an accumulator that grew in place into an ordinary list or map."""
     if type(value) is Growing:
         return list(value)
     return Map(value) if type(value) is GrowingMap else value
@@ -64,7 +69,7 @@ def _goes_on(frame: Frame, condition: Evaluate) -> bool:
 
 
 def _advance(frame: Frame, slot: int, condition: Evaluate, step: Evaluate) -> bool:
-    """Do one round; give whether it was done."""
+    """Run one iteration, or return False if the loop's condition ends it."""
     if not _goes_on(frame, condition):
         return False
     try:

@@ -1,7 +1,7 @@
-"""Functions and their overloads: what the checker resolves and what a call runs.
+"""The records that declare CEL functions and their overloads, which the checker resolves and calls run.
 
-Libraries are tables of overloads. An overload whose ``run`` is None belongs to an operator that the planner evaluates
-itself.
+Each module in ``libraries`` is a table of overloads, written with ``function`` and ``method``. An overload without
+``run`` is served by its function's common implementation, or is an operator that the planner evaluates itself.
 """
 
 from __future__ import annotations
@@ -18,18 +18,21 @@ Run: TypeAlias = Callable[..., Value]
 
 @dataclass(frozen=True, slots=True)
 class Overload:
-    """One signature of a function. ``guarded`` tells whether arguments are compared with it when the call runs."""
+    """One signature of a function."""
 
     function: str
     id: str
+    """cel-go's name for the overload, by which its cost is looked up."""
     member: bool
+    """Whether it is called as a method of its first parameter."""
     params: tuple[Type, ...]
     result: Type
     run: Run | None = None
     guarded: bool = True
+    """Whether the arguments' types are checked again at run time."""
 
     def takes(self, args: Sequence[Value]) -> bool:
-        """Return whether values fit, as far as they are looked at: of a list or map only the first element."""
+        """Return whether these values fit the parameters. Of a list or map, only the first element is checked."""
         return len(args) == len(self.params) and (not self.guarded or all(map(_takes, self.params, args)))
 
 
@@ -58,13 +61,13 @@ def method(name: str, signature: str, id_: str, run: Run | None = None, *, guard
 
 
 def table(overloads: Iterable[Overload], singletons: dict[str, Run]) -> dict[str, Function]:
-    """Collect overloads by name, with the implementations that serve all overloads of a name."""
-    found: dict[str, Function] = {}
+    """Group overloads by function. ``singletons`` are implementations that serve all overloads of a function."""
+    functions: dict[str, Function] = {}
     for overload in overloads:
-        found.setdefault(
+        functions.setdefault(
             overload.function, Function(overload.function, run=singletons.get(overload.function))
         ).overloads.append(overload)
-    return found
+    return functions
 
 
 def _takes(t: Type, value: Value) -> bool:

@@ -1,4 +1,4 @@
-"""Tokens of CEL, as its grammar defines them; the longest match wins."""
+"""Split the text of a CEL expression into tokens for the parser, as CEL's grammar defines them."""
 
 from __future__ import annotations
 
@@ -48,8 +48,8 @@ _KEYWORDS: Final = frozenset(("in", "true", "false", "null"))
 
 
 def tokens(text: str) -> list[Token]:
-    """Split the expression; the last token has the kind ``end``. Raises ``CompileError`` for what is no token."""
-    found: list[Token] = []
+    """Split the expression into tokens. The last has the kind ``end``. Raises ``CompileError`` for invalid text."""
+    result: list[Token] = []
     at = 0
     while at < len(text):
         match = _TOKENS.match(text, at)
@@ -59,14 +59,15 @@ def tokens(text: str) -> list[Token]:
         assert kind is not None
         if kind != "skip":
             written = match[0]
-            found.append(Token(written if kind == "op" or written in _KEYWORDS else kind, written, at))
+            result.append(Token(written if kind == "op" or written in _KEYWORDS else kind, written, at))
         at = match.end()
-    found.append(Token("end", "<EOF>", len(text)))
-    return found
+
+    result.append(Token("end", "<EOF>", len(text)))
+    return result
 
 
 def place(text: str, at: int, message: str) -> str:
-    """Name line and column of an error, and show the line."""
+    """Format an error at offset ``at`` as cel-go does: line and column, then the line with a caret below it."""
     line = text.count("\n", 0, at)
     column = at - (text.rfind("\n", 0, at) + 1)
     shown = text.split("\n")[line].replace("\t", " ")

@@ -1,4 +1,4 @@
-"""Values of literals: numbers within 64 bits, strings and bytes with their escapes."""
+"""Convert the text of a CEL literal to its value: numbers within 64 bits, and strings and bytes with their escapes."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ _SIMPLE: Final = {
     "\\": "\\", "'": "'", '"': '"', "`": "`", "?": "?",
 }  # fmt: skip
 _ESCAPED: Final = re.compile(r"\\(?:([xX])(..)|u(....)|U(........)|([0-3][0-7]{2})|(.))", re.DOTALL)
+"""An escape. Its groups are: the x, two hex digits, four hex digits, eight hex digits, octal digits, one character."""
 
 
 def int_value(text: str) -> int:
@@ -55,6 +56,7 @@ def bytes_value(text: str) -> bytes:
     body, raw = _unquote(text[1:])
     if raw:
         return body.encode()
+
     parts: list[bytes] = []
     end = 0
     for match in _ESCAPED.finditer(body):
@@ -64,6 +66,7 @@ def bytes_value(text: str) -> bytes:
 
 
 def _unquote(text: str) -> tuple[str, bool]:
+    """Return a literal's text without its quotes, and whether it is a raw string."""
     text = text.replace("\r\n", "\n").replace("\r", "\n")
     raw = text[0] in "rR"
     text = text[raw:]

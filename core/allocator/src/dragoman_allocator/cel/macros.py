@@ -1,4 +1,8 @@
-"""Macros: calls that become loops, presence tests and bindings before types are checked."""
+"""Expand CEL's macros, such as ``has``, ``all``, ``map`` and ``cel.bind``, while an expression is parsed.
+
+A macro looks like a call, but is replaced by other nodes before types are checked. Most become a ``Fold``: a loop that
+updates an accumulator. The expansions are those of cel-go. The argument ``at`` is the call's offset in the text.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +13,7 @@ from dragoman_allocator.cel.syntax import Call, Fold, Ident, ListNode, Literal, 
 
 ACCUMULATOR: Final = "@result"
 UNUSED: Final = "#unused"
+"""The loop variable of a binding, which is a loop over nothing."""
 _OVERWRITES: Final = "iteration variable overwrites accumulator variable"
 
 
@@ -24,7 +29,7 @@ _Macro: TypeAlias = Callable[[Node, Sequence[Node], int], Node | None]
 
 
 def expand(name: str, target: Node | None, args: Sequence[Node], at: int) -> Node | None:
-    """Return what the call expands to; None if it is no macro. Raises ``MacroError``."""
+    """Return what a call expands to, or None if it is not a macro. Raises ``MacroError``."""
     if target is None:
         return _has(args[0], at) if name.removeprefix(".") == "has" and name == "has" and len(args) == 1 else None
     macro = _MACROS.get((name, len(args)))
@@ -96,6 +101,7 @@ def _quantifier(make: Callable[[Node, tuple[str, str | None], Node, int], Node])
 def _collect(
     target: Node, names: tuple[str, str | None], init: Node, step: Node, filtered: Node | None, at: int
 ) -> Node:
+    """Return a loop that runs ``step`` for every element, or only for those for which ``filtered`` is true."""
     if filtered is not None:
         step = Call("_?_:_", [filtered, step, _accumulated(at)], at=at)
     return _loop(target, names, init, Literal(value=True, at=at), step)

@@ -1,4 +1,7 @@
-"""Equality, order and arithmetic of values, with cel-go's rules for mixed types and its 64-bit overflows."""
+"""Implement CEL's equality, ordering, ``in`` and arithmetic on values.
+
+They follow cel-go's rules for operands of mixed types, and its errors for an overflow of 64 bits.
+"""
 
 from __future__ import annotations
 
@@ -41,10 +44,11 @@ WRAPPERS: dict[type, tuple[tuple[type, ...], Callable[[Value, Value], bool]]] = 
     Sum: (_QUANTITIES, lambda a, b: a.quantity == b),
     Version: ((Version,), lambda a, b: a == b),
 }
+"""For each class that a library adds to CEL: the classes with which it can be compared, and how."""
 
 
 def register_equality(cls: type, equal_values: Callable[[Value, Value], bool]) -> None:
-    """Give a library's class equality with its own kind; with any other type on the right it is an error."""
+    """Register how two values of a library's class are compared. Any other type on the right is then an error."""
     WRAPPERS[cls] = ((cls,), equal_values)
 
 
@@ -62,12 +66,13 @@ def equal(a: Value, b: Value) -> bool:
 
 
 def same(a: Value, b: Value) -> bool:
-    """Compare without the exception for null on the right, as the search in lists does."""
+    """Return whether two values are equal, as a search in a list decides it: null is no special case."""
     cls = type(a)
     if cls in _PLAIN and cls is type(b):
         if cls is str:
             work.characters(min(len(a), len(b)))
         return bool(a == b)
+
     if cls in WRAPPERS:
         others, compare_values = WRAPPERS[cls]
         if type(b) not in others:
@@ -87,6 +92,7 @@ def _equal_lists(a: list[Value], b: list[Value]) -> bool:
     work.container(len(a))
     if len(a) != len(b):
         return False
+
     failure: EvaluationError | None = None
     for first, second in zip(a, b, strict=True):
         try:
@@ -94,7 +100,7 @@ def _equal_lists(a: list[Value], b: list[Value]) -> bool:
                 return False
         except EvaluationError as error:
             failure = failure or error
-    if failure is not None and type(a) is Joined:  # other lists take elements that cannot be compared for equal
+    if failure is not None and type(a) is Joined:  # other lists treat elements that cannot be compared as equal
         raise failure
     return True
 
@@ -103,6 +109,7 @@ def _equal_maps(a: Map, b: Map) -> bool:
     work.container(len(a))
     if len(a) != len(b):
         return False
+
     for key, value in zip(a.cel_keys(), a.values(), strict=True):
         other = b.look_up(key)
         if other is MISSING:
@@ -132,7 +139,7 @@ _EQUALITIES: Final[tuple[tuple[frozenset[type], Callable[[Value, Value], bool]],
 
 
 def contains(elements: list[Value], value: Value) -> bool:
-    """Return whether a list has an element equal to the value; elements that cannot be compared with it are not."""
+    """Return whether a list has an element equal to the value. Elements that cannot be compared with it are skipped."""
     work.container(len(elements))
     for element in elements:
         try:
@@ -165,6 +172,7 @@ def _unordered(a: Value, b: Value) -> bool:
 
 
 def _compare_numbers(a: float, b: float) -> int:
+    """Return -1, 0 or 1 for two numbers of any classes. If one is a double, they are compared as doubles."""
     if type(a) is float or type(b) is float:
         if type(a) is not float:
             return -_compare_numbers(b, a)
@@ -184,6 +192,7 @@ def compare(a: Value, b: Value) -> int:
         if _unordered(a, b):
             raise EvaluationError("NaN values cannot be ordered")
         return _compare_numbers(a, b)
+
     if cls not in _ORDERED or cls is not type(b):
         raise no_such_overload()
     if cls in (str, bytes):
@@ -207,7 +216,7 @@ _BOUNDS: Final[dict[type, tuple[int, int, str]]] = {
 
 
 def bounded(cls: type, value: int) -> Value:
-    """Make a number of the class. Raises ``EvaluationError`` beyond its range."""
+    """Return the integer as a value of the class ``cls``. Raises ``EvaluationError`` beyond that class's range."""
     low, high, message = _BOUNDS[cls]
     if not low <= value <= high:
         raise EvaluationError(message)
@@ -225,6 +234,7 @@ def add(a: Value, b: Value) -> Value:
         if cls in (str, bytes):
             work.characters(len(a) + len(b))
             return a + b
+
     if cls in LISTS and type(b) in LISTS:
         return _join(a, b)
     if {cls, type(b)} == {Duration, Timestamp}:
@@ -314,7 +324,7 @@ def negate(a: Value) -> Value:
 
 
 class Members:
-    """The constants of ``x in [1, 2]``: found by hashing, as cel-go does where all are numbers, strings or booleans."""
+    """The constants of ``x in [1, 2]`` as a set, which cel-go builds if all are numbers, strings or booleans."""
 
     __slots__ = ("_keys",)
 
@@ -336,6 +346,7 @@ _HASHED: Final = frozenset((bool, int, Uint, float, str))
 
 
 def _equal_keys(element: Value) -> list[Value]:
+    """Return the map keys of all values that equal the element: 1, 1u and 1.0 are equal."""
     cls = type(element)
     if cls is float:
         if isnan(element):

@@ -1,4 +1,7 @@
-"""From tokens to a tree, with macros expanded on the way."""
+"""Parse the text of a CEL expression into the tree of ``syntax``, and expand macros on the way.
+
+Operators become calls with cel-go's names for them, such as ``_+_`` or ``_?_:_``. The limits on nesting are cel-go's.
+"""
 
 from __future__ import annotations
 
@@ -26,12 +29,12 @@ N = TypeVar("N", bound=Node)
 
 
 def parse(text: str) -> Node:
-    """Read an expression. Raises ``CompileError`` at the first place that is not CEL."""
+    """Parse an expression. Raises ``CompileError`` for the first syntax error."""
     return Parser(text).expression()
 
 
 class Parser:
-    """A recursive descent over the tokens.
+    """A recursive-descent parser for one expression.
 
     Every method reads one rule of the grammar and leaves the next token current.
     """
@@ -40,7 +43,7 @@ class Parser:
         self.text = text
         self._tokens = tokens(text)
         self._next = 0
-        self._open = {"expression": 0, "relation": 0, "sum": 0}
+        self._open = {"expression": 0, "relation": 0, "sum": 0}  # how deep each rule is nested now
 
     def expression(self) -> Node:
         """Read the whole text."""
@@ -59,6 +62,7 @@ class Parser:
         return token
 
     def _skip(self, kind: str) -> bool:
+        """Consume the current token if it is of this kind, and return whether it was."""
         if self._token.kind != kind:
             return False
         self._next += 1
@@ -70,7 +74,7 @@ class Parser:
         return self._take()
 
     def error(self, at: int, message: str) -> CompileError:
-        """Make an error at a place of the text."""
+        """Return the error for the offset ``at`` of the text."""
         return CompileError("compilation failed: " + place(self.text, at, message))
 
     def _unexpected(self, wanted: str = "") -> CompileError:
@@ -107,6 +111,7 @@ class Parser:
         first = read()
         if self._token.kind != operator:
             return first
+
         at, terms = self._token.at, [first]
         while self._skip(operator):
             terms.append(read())
@@ -128,6 +133,7 @@ class Parser:
         return self._operations(self._unary, _PRODUCTS, "sum")
 
     def _operations(self, read: Callable[[], Node], operators: Collection[str], rule: str) -> Node:
+        """Parse operands with ``read``, joined from left to right by any of the operators."""
         node = read()
         while self._token.kind in operators:
             token = self._take()
@@ -141,6 +147,8 @@ class Parser:
         kind, at = self._token.kind, self._token.at
         if kind not in ("!", "-") or (kind == "-" and self._tokens[self._next + 1].kind in _NUMBERS):
             return self._member()
+
+        # Pairs of the same operator cancel out.
         count = 0
         while self._skip(kind):
             count += 1
@@ -162,6 +170,7 @@ class Parser:
         if token.kind not in ("ident", "escaped"):
             self._next -= 1
             raise self._unexpected("expecting IDENTIFIER")
+
         name = token.text.strip("`")
         if optional:
             return _deeper(Call("_?._", [node, Literal(value=name, at=token.at)], at=at))
@@ -183,6 +192,7 @@ class Parser:
             while self._skip(","):
                 args.append(self._ternary())
             self._expect(")")
+
         try:
             node = expand(name, target, args, at) or Call(name, args, target, at=at)
         except MacroError as error:
@@ -216,6 +226,7 @@ class Parser:
         return self._call(name, None) if self._token.kind == "(" else Ident(name, at=token.at)
 
     def _message_ahead(self) -> bool:
+        """Return whether the next tokens begin a message, such as ``a.b.Name{``."""
         at = self._next + (self._token.kind == ".")
         while self._tokens[at].kind == "ident" and self._tokens[at + 1].kind == ".":
             at += 2
@@ -227,6 +238,7 @@ class Parser:
         while self._token.kind != "{":
             name += self._take().text
         self._take()
+
         fields: list[tuple[str, Node]] = []
         while not self._skip("}"):
             self._skip("?")
@@ -249,6 +261,7 @@ class Parser:
         optional: set[int] = set()
         if self._token.kind == "," and self._tokens[self._next + 1].kind == "]":
             self._take()
+
         while not self._skip("]"):
             if self._skip("?"):
                 optional.add(len(elements))
@@ -261,6 +274,7 @@ class Parser:
         entries: list[Entry] = []
         if self._token.kind == "," and self._tokens[self._next + 1].kind == "}":
             self._take()
+
         while not self._skip("}"):
             optional = self._skip("?")
             key = self._ternary()
@@ -288,12 +302,13 @@ def _too_deep() -> CompileError:
 
 
 def _as_deep(node: N, *parts: Node) -> N:
-    """Note how deep operators and selections are nested within a part."""
+    """Give the node the depth of its deepest part, and return it."""
     node.depth = max((part.depth for part in parts), default=0)
     return node
 
 
 def _counted(node: N) -> N:
+    """Add one to the node's depth, and return it. Raises ``CompileError`` beyond the limit."""
     node.depth += 1
     if node.depth > DEEPEST:
         raise _too_deep()
@@ -301,6 +316,7 @@ def _counted(node: N) -> N:
 
 
 def _deeper(node: Call | Select) -> Node:
+    """Make the node one deeper than its operands, and return it."""
     parts = [node.operand] if isinstance(node, Select) else node.args
     return _counted(_as_deep(node, *parts))
 

@@ -1,4 +1,8 @@
-"""Finds the operands that keep a selector from being true for a device, as the user wrote them."""
+"""Find the parts of a selector because of which a device does not match, for explanations to users.
+
+The expression is split at ``&&``, ``||`` and ``?:`` by its tokens, so that each part keeps the user's spelling. Each
+part is then compiled and evaluated on its own.
+"""
 
 from __future__ import annotations
 
@@ -26,20 +30,20 @@ _CLOSING: Final = (")", "]", "}")
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """An operand that is false, or fails with ``error``. ``values``: what it reads of the device, by name, as text.
-
-    ``program`` is the operand as an expression of its own, with the names that are bound around it.
-    """
+    """An operand of a selector that is false for a device, or fails on it."""
 
     text: str
     error: str
+    """The error message, or "" if the operand is false."""
     values: Mapping[str, str]
+    """What the operand reads of the device, by name, as text."""
     program: str = ""
+    """The operand as an expression of its own, with the names that are bound around it."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Operand:
-    """Some tokens of an expression, inside ``cel.bind`` calls that are given as name and value."""
+    """A run of an expression's tokens, with the name and value of each ``cel.bind`` call around it."""
 
     tokens: tuple[Token, ...]
     bindings: tuple[tuple[str, str], ...] = ()
@@ -77,17 +81,20 @@ class _Operand:
 
 @dataclass(frozen=True, slots=True)
 class _Node:
-    """``operator`` is ``&&``, ``||``, ``?`` (condition and both branches), or "" for a leaf with what it ``reads``."""
+    """A node of the tree into which a selector is split."""
 
     text: str
     program: str
+    """The node as an expression that can be compiled on its own."""
     operator: str = ""
+    """``&&``, ``||``, ``?`` (with the condition and both branches as operands), or "" for a leaf."""
     operands: Sequence[_Node] = ()
     reads: Sequence[tuple[str, str]] = ()
+    """For a leaf, the name of each value that it reads, and an expression for that value."""
 
 
 def failing_parts(environment: Environment, expression: str, driver: str, device: Device) -> list[Part]:
-    """Return the smallest operands to which a selector owes its error or its verdict false; none if it is true.
+    """Return the smallest operands that make a selector false or make it fail. The list is empty if it is true.
 
     ``&&``, ``||``, ``?:``, brackets and ``cel.bind`` are taken apart. Raises ``CompileError``, or ``EvaluationError``
     for a device with an invalid attribute.
@@ -100,6 +107,8 @@ def failing_parts(environment: Environment, expression: str, driver: str, device
 
 @dataclass(frozen=True, slots=True)
 class _Evaluation:
+    """Evaluates the nodes of a split selector on one device."""
+
     environment: Environment
     device: Value
 
@@ -107,6 +116,7 @@ class _Evaluation:
         verdict = self._verdict(node)
         if verdict is True:
             return
+
         if node.operator == "?":
             condition, then, otherwise = node.operands
             chosen = self._verdict(condition)
@@ -122,12 +132,14 @@ class _Evaluation:
             yield Part(node.text, verdict or "", values, node.program)
 
     def _verdict(self, node: _Node) -> bool | str:
+        """Return the node's result, or its error message."""
         try:
             return to_bool(self.environment.compile(node.program).value(self.device))
         except (CompileError, EvaluationError) as error:
             return str(error)
 
     def _shown(self, program: str) -> str:
+        """Return an expression's value as text, or "" if it is not worth showing."""
         try:
             value = self.environment.compile(program).value(self.device)
         except EvaluationError:
@@ -155,12 +167,12 @@ def _node(operand: _Operand, levels: int) -> _Node:
     if len(operands) == 1:
         return _node(operands[0], levels - 1)
     reads = [] if operands else [(name, _program(path, operand)) for name, path in _reads(operand)]
-    below = [_node(each, levels - 1) for each in operands]
+    below = [_node(inner, levels - 1) for inner in operands]
     return _Node(operand.text, _program(operand.text, operand), operator, below, reads)
 
 
 def _operands(operand: _Operand) -> tuple[str, list[_Operand]]:
-    """Split at the operator that binds least, or unwrap."""
+    """Split at the operator that binds least, and return it with its operands. Otherwise unwrap one level, if any."""
     if len(around := operand.split("?")) > 1:
         rest = operand.cut(len(around[0].tokens) + 1)
         then = rest.split(":")[0]
@@ -168,6 +180,7 @@ def _operands(operand: _Operand) -> tuple[str, list[_Operand]]:
     for operator in ("||", "&&"):
         if len(operands := operand.split(operator)) > 1:
             return operator, operands
+
     if arguments := operand.inside("cel", ".", "bind", "("):
         name, value, body = arguments.split(",")
         return "", [_Operand(body.tokens, (*operand.bindings, (name.text, value.text)))]
@@ -177,12 +190,13 @@ def _operands(operand: _Operand) -> tuple[str, list[_Operand]]:
 
 def _reads(operand: _Operand) -> Iterator[tuple[str, str]]:
     """Yield the last name and the text of each chain of fields and keys that starts at the device or a bound name."""
-    roots, found = {"device", *(name for name, _ in operand.bindings)}, operand.tokens
-    for start, root in enumerate(found):
-        if root.text not in roots or (start and found[start - 1].kind == "."):
+    roots, operand_tokens = {"device", *(name for name, _ in operand.bindings)}, operand.tokens
+    for start, root in enumerate(operand_tokens):
+        if root.text not in roots or (start and operand_tokens[start - 1].kind == "."):
             continue
+
         # Without the question marks, an optional read fails where the attribute is missing.
-        rest = [token for token in found[start + 1 : start + 16] if token.kind != "?"]
+        rest = [token for token in operand_tokens[start + 1 : start + 16] if token.kind != "?"]
         name = path = root.text
         while step := _step(rest):
             name, path = rest[1].text.strip("\"'`"), path + "".join(token.text for token in rest[:step])
@@ -201,6 +215,7 @@ def _step(rest: Sequence[Token]) -> int:
 
 
 def _program(text: str, within: _Operand) -> str:
+    """Return ``text`` as an expression of its own, inside the bindings of ``within``."""
     for name, value in reversed(within.bindings):
         text = f"cel.bind({name}, {value}, {text})"
     return f"dyn({text})"

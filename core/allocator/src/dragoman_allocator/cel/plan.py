@@ -1,8 +1,7 @@
-"""From a checked tree to closures that evaluate it.
+"""Turn a type-checked tree into nested closures that evaluate it. cel-go calls this step planning.
 
-Constants are folded as cel-go's planner folds them, since that decides what costs nothing and which faults are found
-before any device
-is looked at.
+The closures come from ``attributes``, ``calls`` and ``folds``. Constants are folded exactly where cel-go folds them,
+because that decides what costs nothing, and which errors are found before any device is evaluated.
 """
 
 from __future__ import annotations
@@ -27,14 +26,13 @@ CONVERSIONS: Final = frozenset(
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """How a part is evaluated.
-
-    ``constant`` is its value if that is known already, ``attribute`` its chain if it is one.
-    """
+    """How one node of an expression is evaluated."""
 
     run: Evaluate
     constant: Value = MISSING
+    """The node's value, if it is known at compile time."""
     attribute: Attribute | None = None
+    """The chain of selections and indexes, if the node is one. A parent node can extend it."""
 
     @property
     def known(self) -> bool:
@@ -43,12 +41,12 @@ class Plan:
 
 
 def constant(value: Value) -> Plan:
-    """Plan a value that is known."""
+    """Return the plan for a value that is known at compile time."""
     return Plan(lambda _: value, value)
 
 
 def chain(attribute: Attribute) -> Plan:
-    """Plan a chain."""
+    """Return the plan for a chain of selections and indexes."""
     return Plan(attribute.evaluation(), attribute=attribute)
 
 
@@ -85,11 +83,11 @@ class Planner:
         }
 
     def plan(self, node: Node) -> Plan:
-        """Plan a part. Raises ``ProgramError`` for a fault in constants."""
-        found = self._plans.get(id(node))
-        if found is None:
-            found = self._plans[id(node)] = self._visit[type(node)](node)
-        return found
+        """Return the plan for a node. Raises ``ProgramError`` if evaluating its constants fails."""
+        planned = self._plans.get(id(node))
+        if planned is None:
+            planned = self._plans[id(node)] = self._visit[type(node)](node)
+        return planned
 
     def _ident(self, node: Ident) -> Plan:
         if node.stands_for is not None:
@@ -108,6 +106,7 @@ class Planner:
         return chain(attribute)
 
     def _chain(self, node: Node) -> Attribute:
+        """Return the node as a chain to which a step can be added."""
         planned = self.plan(node)
         if planned.attribute is None or planned.attribute.test:
             return Attribute(planned.run, 1)
@@ -121,6 +120,7 @@ class Planner:
         key = self.plan(node.args[1])
         if key.known and not valid_key(key.constant):
             raise _unplanned(f"invalid qualifier type: {type_of(key.constant).name}")
+
         if key.known:
             step = Step(key.constant, optional=optional)
         elif key.attribute is not None and not key.attribute.test:
@@ -198,15 +198,18 @@ class Planner:
         init, over = self.plan(node.init).run, self.plan(node.range).run
         accumulator, first = self._slot(), self._slot()
         second = self._slot() if node.variable2 is not None else None
-        names = {node.accumulator: folds.accumulator(accumulator, init)}
-        inner = {node.variable: folds.variable(first)}
+        accumulator_scope = {node.accumulator: folds.accumulator(accumulator, init)}
+        loop_scope = {node.variable: folds.variable(first)}
         if node.variable2 is not None and second is not None:
-            inner[node.variable2] = folds.variable(second)
-        self._scopes += (names, inner)
+            loop_scope[node.variable2] = folds.variable(second)
+
+        # The result sees the accumulator, but not the loop's variables.
+        self._scopes += (accumulator_scope, loop_scope)
         condition, step = self.plan(node.condition).run, self.plan(node.step).run
         self._scopes.pop()
         result = self.plan(node.result).run
         self._scopes.pop()
+
         if second is None:
             return Plan(folds.loop(over, (accumulator, first), condition, step, result))
         return Plan(folds.loop_over_entries(over, (accumulator, first, second), condition, step, result))
@@ -217,6 +220,7 @@ def _unplanned(message: str) -> ProgramError:
 
 
 def _fold_constant(planned: Plan) -> Plan:
+    """Evaluate a plan now, at compile time, and return its value as a constant."""
     try:
         return constant(planned.run(Frame(None, 0)))
     except (EvaluationError, Abort) as error:
@@ -230,17 +234,17 @@ def _list_of(elements: tuple[Evaluate, ...], optional: frozenset[int]) -> Evalua
 
     def run_optional(frame: Frame) -> list[Value]:
         frame.cost += NEW_LIST
-        made = []
-        for at, element in enumerate(elements):
+        values = []
+        for index, element in enumerate(elements):
             value = element(frame)
-            if at in optional:
+            if index in optional:
                 if type(value) is not Optional:
                     raise EvaluationError("cannot initialize optional list element from non-optional value")
                 if value.value is MISSING:
                     continue
                 value = value.value
-            made.append(value)
-        return made
+            values.append(value)
+        return values
 
     return run_optional if optional else run
 
@@ -248,7 +252,7 @@ def _list_of(elements: tuple[Evaluate, ...], optional: frozenset[int]) -> Evalua
 def _map_of(entries: tuple[tuple[Evaluate, Evaluate, bool], ...]) -> Evaluate:
     def run(frame: Frame) -> Map:
         frame.cost += NEW_MAP
-        made = Map()
+        result = Map()
         for key_run, value_run, optional in entries:
             key, value = key_of(key_run(frame)), value_run(frame)
             if optional:
@@ -256,9 +260,9 @@ def _map_of(entries: tuple[tuple[Evaluate, Evaluate, bool], ...]) -> Evaluate:
                     raise EvaluationError("cannot initialize optional entry from non-optional value")
                 value = value.value
             if value is MISSING:
-                made.pop(key, None)
+                result.pop(key, None)
             else:
-                made[key] = value
-        return made
+                result[key] = value
+        return result
 
     return run

@@ -1,4 +1,4 @@
-"""Finds what selectors ask of a device, without a device to run them on.
+"""Analyse selectors without a device: which attributes they read, and which values they ask for.
 
 The parse tree is reduced to a formula of *and* and *or* over tests of single attributes. Negations are pushed down to
 the tests, and variables are replaced by their values, so equivalent spellings give the same answers. A part that is not
@@ -21,31 +21,34 @@ Path = tuple[str, ...]
 
 _DRIVER: Final = ("driver",)
 _ABSENT, _UNKNOWN = object(), object()
-"""In place of a value: there is none, and one that the expression does not spell out."""
+"""Placeholders for a value: the attribute is missing, or it has a value that the expression does not spell out."""
 _MAX_STEPS: Final = 10_000
-"""Variables and conditionals can double the formula at each level."""
+"""The limit for reducing one expression, because variables and conditionals can double the formula at each level."""
 
 
 @dataclass(frozen=True, slots=True)
 class Read:
-    """A ``path`` below ``device``, such as ``("attributes", DOMAIN, NAME)``, and the strings compared with it."""
+    """A value of the device that a selector reads, and the strings with which it compares that value."""
 
     path: Path
+    """The keys below ``device``, such as ``("attributes", DOMAIN, NAME)``."""
     expected: tuple[str, ...] = ()
+    """The strings that the value is tested to equal."""
     excluded: tuple[str, ...] = ()
+    """The strings that the value is tested to differ from."""
 
 
 def reads(expression: str) -> list[Read]:
-    """Return the reads whose keys are constants. Raises ``CompileError``."""
-    found = []
+    """Return what an expression reads of the device, as far as the keys are constants. Raises ``CompileError``."""
+    all_reads = []
     for test in _formula(expression).tests():
         strings = tuple(value for value in test.values if isinstance(value, str))
-        found.append(Read(test.path, expected=strings) if test.equals else Read(test.path, excluded=strings))
-    return list(dict.fromkeys(found))
+        all_reads.append(Read(test.path, expected=strings) if test.equals else Read(test.path, excluded=strings))
+    return list(dict.fromkeys(all_reads))
 
 
 class Selection:
-    """What all of these selectors ask of the attributes in one driver's domain. An invalid one asks nothing."""
+    """What several selectors together ask of the attributes in one driver's domain. Invalid selectors are ignored."""
 
     def __init__(self, expressions: Iterable[str], driver: str) -> None:
         self._driver = driver
@@ -89,6 +92,7 @@ class Selection:
         return [value for value in self.wanted(attribute) if isinstance(value, str)]
 
     def _named(self, path: Path) -> list[object]:
+        """Return the values that the selectors test ``path`` to equal."""
         tests = [test for test in self._formula.tests() if test.path == path and test.equals]
         return list(dict.fromkeys(value for test in tests for value in test.values))
 
@@ -98,7 +102,7 @@ class Selection:
 
 @dataclass(frozen=True, slots=True)
 class _Test:
-    """The value at ``path`` is one of ``values``, or without ``equals`` none of them."""
+    """A leaf of the formula: the value at ``path`` is one of ``values`` or, without ``equals``, none of them."""
 
     path: Path
     values: tuple[object, ...] = ()
@@ -117,6 +121,8 @@ class _Test:
 
 @dataclass(frozen=True, slots=True)
 class _Junction:
+    """An *and* (with ``needs_all``) or an *or* of formulas. An empty *and* is true, and an empty *or* false."""
+
     parts: Sequence[_Formula]
     needs_all: bool
 
@@ -156,6 +162,8 @@ class _Term(NamedTuple):
 
 
 class _Reducer:
+    """Reduces the tree of one expression to a formula. Raises ``RecursionError`` after ``_MAX_STEPS``."""
+
     def __init__(self) -> None:
         self._steps = 0
 
@@ -167,31 +175,33 @@ class _Reducer:
         return self._logic(term, outcome=outcome) or _test(term, outcome=outcome) or self._not_understood(term)
 
     def _logic(self, term: _Term, *, outcome: bool) -> _Formula | None:
+        """Reduce a logical operator, a conditional, a binding or a quantifier. Return None for any other node."""
+
         def part(node: Node, variables: Mapping[str, _Term] | None = None, *, outcome: bool = outcome) -> _Formula:
             return self.reduce(term.child(node, variables), outcome=outcome)
 
-        found: _Formula | None = None
+        formula: _Formula | None = None
         match term.node:
             case Literal(bool(value)):
-                found = _Junction((), needs_all=value == outcome)
+                formula = _Junction((), needs_all=value == outcome)
             case Call("!_" | "dyn" as function, [operand]):
-                found = part(operand, outcome=outcome if function == "dyn" else not outcome)
+                formula = part(operand, outcome=outcome if function == "dyn" else not outcome)
             case Call("_&&_" | "_||_" as operator, operands):
-                found = _Junction(list(map(part, operands)), needs_all=(operator == "_&&_") == outcome)
+                formula = _Junction(list(map(part, operands)), needs_all=(operator == "_&&_") == outcome)
             case Call("_==_" | "_!=_" as operator, [operand, Literal(bool(value))] | [Literal(bool(value)), operand]):
                 is_negation = (operator == "_==_") != value
-                found = part(operand, outcome=outcome != is_negation)
+                formula = part(operand, outcome=outcome != is_negation)
             case Call("_?_:_", [condition, then, otherwise]):
                 if_true = _all([part(condition, outcome=True), part(then)])
                 if_false = _all([part(condition, outcome=False), part(otherwise)])
-                found = _Junction([if_true, if_false], needs_all=False)
+                formula = _Junction([if_true, if_false], needs_all=False)
             case Fold() as binding if binding.variable == UNUSED:  # cel.bind
-                found = part(binding.result, {binding.accumulator: term.child(binding.init)})
+                formula = part(binding.result, {binding.accumulator: term.child(binding.init)})
             case Fold(items, variable, None, step=Call("_&&_" | "_||_" as operator, [_, body])):  # all, exists
                 if elements := _elements(term.child(items)):
                     rounds = [part(body, {variable: element}) for element in elements]
-                    found = _Junction(rounds, needs_all=(operator == "_&&_") == outcome)
-        return found
+                    formula = _Junction(rounds, needs_all=(operator == "_&&_") == outcome)
+        return formula
 
     def _not_understood(self, term: _Term) -> _Formula:
         """Keep only which attributes are read, and that a function fails for an argument that is missing."""
@@ -204,8 +214,10 @@ class _Reducer:
 
 
 def _test(term: _Term, *, outcome: bool) -> _Test | None:
+    """Reduce a test of one value of the device, or return None if the term is not one."""
     if path := _tested_for_presence(term):
         return _Test(path, equals=not outcome, holds_if_absent=not outcome)
+
     match term.node:
         case Call("_==_" | "_!=_" as operator, [first, second]):
             left, right, equals = term.child(first), term.child(second), (operator == "_==_") == outcome
@@ -236,6 +248,7 @@ def _compare(operand: _Term, values: Sequence[object], *, equals: bool) -> _Test
     path = _path(operand)
     if not path or _UNKNOWN in values:
         return None
+
     match operand.node:
         case Call("orValue", [fallback]):
             default = _constant(operand.child(fallback))
@@ -246,6 +259,7 @@ def _compare(operand: _Term, values: Sequence[object], *, equals: bool) -> _Test
 
 
 def _path(term: _Term) -> Path | None:
+    """Return the keys below ``device`` that the term reads, or None if it is not such a chain of constant keys."""
     match term.node:
         case Ident("device"):
             return ()
@@ -273,6 +287,7 @@ def _is_optional(term: _Term) -> bool:
 
 
 def _constant(term: _Term) -> object:
+    """Return the value of a string, integer or boolean literal, and ``_UNKNOWN`` for anything else."""
     match term.node:
         case Literal(str() | int() as value):
             return value

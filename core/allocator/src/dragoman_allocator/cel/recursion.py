@@ -1,4 +1,7 @@
-"""Room for deep expressions: upstream takes 250 levels, each of which needs several calls of Python here."""
+"""Raise Python's recursion limit when an expression needs it.
+
+cel-go accepts expressions that are nested 250 levels deep, and each level takes several Python calls here.
+"""
 
 from __future__ import annotations
 
@@ -7,15 +10,15 @@ from collections.abc import Callable
 from typing import Final, TypeVar
 
 DEEP: Final = 20_000
-"""Calls within calls that the deepest expression stays below."""
+"""A recursion limit that is enough for the deepest expression."""
 
 T = TypeVar("T")
 
 
 def with_room(run: Callable[[], T]) -> T:
-    """Run; where it needs more calls within calls than Python allows, raise that limit and run once more.
+    """Call ``run``. If it hits Python's recursion limit, raise the limit and call it once more.
 
-    Only an expression of some 60 levels gets there. The limit stays, since other threads may need it.
+    That takes an expression of some 60 levels. The limit is not lowered again, because other threads may need it.
     """
     try:
         return run()

@@ -1,4 +1,8 @@
-"""Regular expressions as Go has them, run by RE2, which takes time linear in the text."""
+"""Run the regular expressions of CEL's ``matches``, ``find`` and ``findAll``, with Go's syntax and error messages.
+
+They run on RE2, whose time is linear in the text. Its syntax differs from Go's in the names of Unicode character
+classes, so a pattern is translated first. Compiled patterns are cached up to a total size.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,7 @@ _OPTIONS.max_mem = 64 << 20
 
 
 class InvalidPattern(EvaluationError):
-    """The text is no regular expression."""
+    """The text is not a valid regular expression."""
 
 
 class UnsupportedPattern(InvalidPattern):
@@ -38,6 +42,7 @@ _NAMES: Final = {
     "privateuse": "Co", "punctuation": "P", "punct": "P", "separator": "Z", "spaceseparator": "Zs", "spacingmark": "Mc",
     "surrogate": "Cs", "symbol": "S", "titlecaseletter": "Lt", "uppercaseletter": "Lu",
 }  # fmt: skip
+"""The short name that RE2 needs for each long name of a Unicode category."""
 _CASED: Final = r"\p{Lu}\p{Ll}\p{Lt}"
 _ASSIGNED: Final = r"\pL\pM\pN\pP\pS\pZ\pC"
 _COMPOSED: Final = {
@@ -57,12 +62,13 @@ def _translate(token: re.Match[str]) -> str:
 
 
 def _as_re2(match: re.Match[str], *, in_brackets: bool) -> str:
-    """Write an escape of Go as RE2 has it: names of character classes in one spelling, no single bytes."""
+    """Translate one escape from Go to RE2: normalise the names of character classes, and reject single bytes."""
     if match["other"] == "C":
         raise InvalidPattern("error parsing regexp: invalid escape sequence: `\\C`")
     written = match["letter"] or match["name"]
     if written is None:
         return match[0]
+
     name = re.sub("[ _-]", "", written).lower()
     if name in _COMPOSED:
         members, complement = _COMPOSED[name]
@@ -84,21 +90,22 @@ _WORDS_OF_GO: Final = {
     "no argument for repetition operator": "missing argument to repetition operator",
     "trailing \\": "trailing backslash at end of expression",
 }
+"""Go's wording for each error of RE2 that it words differently."""
 _LARGEST_CACHE: Final = 400_000
-"""Instructions of all patterns that are kept; RE2 takes some hundred bytes for one."""
+"""The total size of the cached patterns, in RE2's instructions of some hundred bytes each."""
 _TOO_LARGE: Final = 1_000_000
 _cache: Final[dict[str, Any]] = {}
 _lock: Final = threading.Lock()
 
 
 def compiled(pattern: str) -> Any:
-    """Compile a pattern, or give it again. Raises ``InvalidPattern``, and ``Abort`` where that is too much work."""
-    found = _cache.get(pattern)
-    if found is None:
-        found = _compile(pattern)
-        work.elements(found.programsize)
-        _keep(pattern, found)
-    return found
+    """Return a compiled pattern, cached. Raises ``InvalidPattern``, or ``Abort`` if compiling is too much work."""
+    regex = _cache.get(pattern)
+    if regex is None:
+        regex = _compile(pattern)
+        work.elements(regex.programsize)
+        _keep(pattern, regex)
+    return regex
 
 
 def _keep(pattern: str, found: Any) -> None:
@@ -114,16 +121,17 @@ def _keep(pattern: str, found: Any) -> None:
 def _compile(pattern: str) -> Any:
     work.characters(len(pattern))
     try:
-        found = re2.compile(_TOKEN.sub(_translate, pattern), _OPTIONS)
+        regex = re2.compile(_TOKEN.sub(_translate, pattern), _OPTIONS)
     except (re2.error, ValueError) as error:
         if "too large" in str(error):
             work.elements(_TOO_LARGE)
         raise InvalidPattern(_in_words_of_go(error)) from None
-    re2.purge()  # it keeps the last 128 itself, however large
-    for name in found.groupindex:
+    re2.purge()  # re2 caches the last 128 patterns itself, however large they are
+
+    for name in regex.groupindex:
         if not name.isascii():
             raise InvalidPattern(f"error parsing regexp: invalid named capture: `(?P<{name}>`")
-    return found
+    return regex
 
 
 def _in_words_of_go(error: Exception) -> str:
@@ -142,21 +150,21 @@ def matches(text: str, pattern: str) -> bool:
 
 def find(text: str, pattern: str) -> str:
     """Return the first match, an empty text if there is none."""
-    found = _compiled_for_find(pattern).search(text)
-    return "" if found is None else str(found[0])
+    match = _compiled_for_find(pattern).search(text)
+    return "" if match is None else str(match[0])
 
 
 def find_all(text: str, pattern: str, limit: int = -1) -> list[str]:
     """Return all matches, or the first ``limit``; an empty match right after another match does not count."""
-    found: list[str] = []
+    texts: list[str] = []
     end = -1
     for match in _compiled_for_find(pattern).finditer(text):
-        if len(found) == limit:
+        if len(texts) == limit:
             break
         if match.end() > match.start() or match.start() != end:
-            found.append(str(match[0]))
+            texts.append(str(match[0]))
         end = match.end()
-    return found
+    return texts
 
 
 def _compiled_for_find(pattern: str) -> Any:

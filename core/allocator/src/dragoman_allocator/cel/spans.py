@@ -1,4 +1,7 @@
-"""Pairs of least and most, in unsigned 64-bit numbers that stop at the largest one."""
+"""Ranges from least to most, with which ``cost`` estimates the costs and sizes of expressions.
+
+As in cel-go, the numbers are unsigned and have 64 bits. Their arithmetic saturates at ``LARGEST``.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +26,7 @@ class Span:
         return Span(min(self.least * other.least, LARGEST), min(self.most * other.most, LARGEST))
 
     def union(self, other: Span) -> Span:
-        """Return what covers both."""
+        """Return the smallest span that covers both."""
         return Span(min(self.least, other.least), max(self.most, other.most))
 
     def times(self, factor: float) -> Span:

@@ -1,4 +1,7 @@
-"""The tree of an expression, after macros are expanded; the checker notes types and overloads in it."""
+"""The nodes of a CEL expression's syntax tree, after macros are expanded.
+
+``parser`` builds the tree, ``checker`` adds types and overloads to it, and ``plan`` turns it into closures.
+"""
 
 from __future__ import annotations
 
@@ -10,15 +13,14 @@ from dragoman_allocator.cel.types import Type
 
 @dataclass(slots=True, kw_only=True, eq=False)
 class Node:
-    """A part of an expression.
-
-    ``at`` is its offset in the text, ``depth`` how deep operators and selections are nested in it. The checker sets
-    ``type``.
-    """
+    """The base class of all nodes."""
 
     at: int = 0
+    """The offset in the expression's text."""
     depth: int = 0
+    """How deep operators and selections are nested in the node."""
     type: Type | None = None
+    """The type of its value, once the checker has set it."""
 
 
 @dataclass(slots=True, eq=False)
@@ -30,11 +32,13 @@ class Literal(Node):
 
 @dataclass(slots=True, eq=False)
 class Ident(Node):
-    """A name; ``stands_for`` is the type that it names, if it names one."""
+    """A name."""
 
     name: str
     stands_for: Type | None = None
+    """Set by the checker if the name is that of a type."""
     root: bool = False
+    """Set by the checker if the name is the variable ``device``, and not that of a loop."""
 
 
 @dataclass(slots=True, eq=False)
@@ -45,6 +49,7 @@ class Select(Node):
     field: str
     test: bool = False
     ident: Ident | None = None
+    """Set by the checker if the whole selection is one dotted name, such as ``net.IP``."""
 
 
 @dataclass(slots=True, eq=False)
@@ -76,14 +81,14 @@ class Entry:
 
 @dataclass(slots=True, eq=False)
 class MapNode(Node):
-    """``{key: value}``."""
+    """A map literal: ``{key: value}``."""
 
     entries: list[Entry]
 
 
 @dataclass(slots=True, eq=False)
 class MessageNode(Node):
-    """``name{field: value}``."""
+    """The construction of a protobuf message, ``name{field: value}``, which the checker refuses."""
 
     name: str
     fields: list[tuple[str, Node]]
@@ -91,16 +96,17 @@ class MessageNode(Node):
 
 @dataclass(slots=True, eq=False)
 class Fold(Node):
-    """What macros such as ``all`` become: a loop over ``range`` with an accumulator.
-
-    ``variable2`` is set by the macros that take key and value.
-    """
+    """A loop over a list or map with an accumulator, into which macros such as ``all`` expand."""
 
     range: Node
     variable: str
     variable2: str | None
+    """The second variable of the macros that take a key and a value."""
     accumulator: str
     init: Node
+    """The accumulator's initial value."""
     condition: Node
+    """Evaluated before each iteration. The loop ends if it is false."""
     step: Node
+    """The accumulator's next value."""
     result: Node

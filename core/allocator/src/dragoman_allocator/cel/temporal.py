@@ -1,4 +1,4 @@
-"""Texts of durations and points in time, as Go reads and writes them."""
+"""Parse and print CEL's durations and timestamps as Go does, and convert a timestamp to the date in a time zone."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ _EPOCH: Final = date(1970, 1, 1).toordinal()
 _LIMIT: Final = 2**63
 _NUMBER: Final = re.compile("[+-]?[0-9]+")
 _LOOKING_UP: Final = 128
-"""What a zone counts for, since one that is not known is looked for in files every time."""
+"""The work that looking up a time zone counts as, because an unknown one is searched for in files every time."""
 _CYCLE: Final = 146_097 * 86_400
 """Seconds of 400 years, after which the calendar repeats itself."""
 _SAFE: Final = 60_000_000_000
@@ -53,6 +53,7 @@ def parse_duration(text: str) -> Duration:
     rest = text[1:] if text[:1] in ("-", "+") else text
     if rest == "0":
         return Duration(0)
+
     total, at = 0, 0
     while at < len(rest):
         work.elements(1)
@@ -63,6 +64,7 @@ def parse_duration(text: str) -> Duration:
         if total > _LIMIT:
             raise _no_duration()
         at = match.end()
+
     if not rest or (total == _LIMIT and not negative):
         raise _no_duration()
     return Duration(-total if negative else total)
@@ -99,13 +101,14 @@ def parse_timestamp(text: str) -> Timestamp:
     match = _TIME.fullmatch(text)
     if match is None or not _valid(match):
         raise EvaluationError("type conversion error from 'string' to 'google.protobuf.Timestamp'")
-    year, month, day, hour, minute, second = (int(match[n]) for n in range(1, 7))
+    year, month, day, hour, minute, second = (int(match[group]) for group in range(1, 7))
     if year == 0:
         raise EvaluationError("timestamp overflow")
+
     offset = (int(match[9]) * 3600 + int(match[10]) * 60) * (-1 if match[8] == "-" else 1) if match[8] else 0
     seconds = (date(year, month, day).toordinal() - _EPOCH) * 86400 + hour * 3600 + minute * 60 + second - offset
-    found: Timestamp = bounded(Timestamp, seconds * _SECOND + int((match[7] or "0")[:9].ljust(9, "0")))
-    return found.at(offset)
+    timestamp: Timestamp = bounded(Timestamp, seconds * _SECOND + int((match[7] or "0")[:9].ljust(9, "0")))
+    return timestamp.at(offset)
 
 
 def _valid(match: re.Match[str]) -> bool:
@@ -128,7 +131,7 @@ def text_of_timestamp(value: Timestamp) -> str:
 
 
 class Civil(NamedTuple):
-    """A date and time without a zone; ``moment`` is right but for its year, which ``datetime`` may not know."""
+    """A date and time without a zone. ``year`` replaces that of ``moment``, as ``datetime`` cannot hold every year."""
 
     year: int
     moment: datetime
@@ -148,10 +151,12 @@ def local(value: Timestamp, zone: str = "UTC") -> Civil:
 
 
 def _offset_at(seconds: int, name: str) -> int:
+    """Return a zone's offset from UTC at the given time, in seconds."""
     if ":" in name:
         return _offset(name)
     if name in ("", "UTC", "Local"):  # the scheduler's container has no zone of its own
         return 0
+
     inside = min(max(seconds, -_SAFE), _SAFE)
     moment = datetime(1970, 1, 1, tzinfo=UTC) + timedelta(seconds=inside)
     offset = moment.astimezone(_zone(name)).utcoffset()

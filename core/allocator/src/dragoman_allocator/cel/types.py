@@ -1,7 +1,7 @@
-"""Types as the checker knows them.
+"""CEL's types, as the checker and the signatures of functions use them.
 
-A type is a kind, a name and parameters: ``list(int)``, ``map(string, dyn)``, ``optional_type(A)``. Names are those
-CEL itself prints.
+A type is a kind, a name and parameters: ``list(int)``, ``map(string, dyn)``, ``optional_type(A)``. The names are those
+that CEL itself prints.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from typing import Final
 
 
 class Kind(Enum):
-    """What a type is made of."""
+    """The category of a type. ``PARAM`` is a type parameter, and ``DYN`` a type that is known only at run time."""
 
     DYN = auto()
     ANY = auto()
@@ -47,7 +47,7 @@ class Type:
 
     @property
     def dynamic(self) -> bool:
-        """Whether any value may be behind it."""
+        """Whether a value of this type can be anything at run time."""
         return self.kind in (Kind.DYN, Kind.ANY)
 
     def __str__(self) -> str:
@@ -152,24 +152,25 @@ def parse_type(text: str) -> Type:
 
     Single capitals are parameters.
     """
-    tokens = [m[1] for m in _TOKEN.finditer(text)]
-    found = _read(tokens)
+    tokens = [match[1] for match in _TOKEN.finditer(text)]
+    parsed = _read(tokens)
     assert not tokens, text
-    return found
+    return parsed
 
 
 def parse_types(text: str) -> tuple[Type, ...]:
     """Read types separated by commas; an empty text gives none."""
-    tokens = [m[1] for m in _TOKEN.finditer(text)]
-    found = []
+    tokens = [match[1] for match in _TOKEN.finditer(text)]
+    parsed = []
     while tokens:
-        found.append(_read(tokens))
+        parsed.append(_read(tokens))
         if tokens:
             assert tokens.pop(0) == ",", text
-    return tuple(found)
+    return tuple(parsed)
 
 
 def _read(tokens: list[str]) -> Type:
+    """Parse one type, and remove its tokens from the front of the list."""
     name = tokens.pop(0)
     if tokens[:1] != ["<"]:
         return NAMED.get(name) or param(name)

@@ -1,7 +1,7 @@
-"""Which type fits where: assignability with type parameters, as cel-go's checker decides it.
+"""Decide for the type checker whether one type is assignable to another, and infer type parameters on the way.
 
-Bindings of parameters are kept in one table with a journal, so that an overload that does not fit leaves nothing
-behind.
+The rules are those of cel-go's checker. The bindings of parameters are kept in one table with a journal, so that they
+can be rolled back when an overload turns out not to fit.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ _NULLABLE = (Kind.OPAQUE, Kind.STRUCT, Kind.ANY, Kind.DURATION, Kind.TIMESTAMP)
 
 
 class Unifier:
-    """The types that parameters stand for so far."""
+    """Matches types against each other, and remembers which type each parameter is bound to."""
 
     __slots__ = ("_bound", "_journal", "_variables")
 
@@ -41,7 +41,7 @@ class Unifier:
             return fresh[t.name]
         if not t.params:
             return t
-        return Type(t.kind, t.name, tuple(self._refresh(p, fresh) for p in t.params))
+        return Type(t.kind, t.name, tuple(self._refresh(inner, fresh) for inner in t.params))
 
     def substitute(self, t: Type, *, free_to_dyn: bool = False) -> Type:
         """Replace bound parameters by what they stand for, and free ones by ``dyn`` if asked to."""
@@ -52,17 +52,19 @@ class Unifier:
             return DYN if free_to_dyn else t
         if not t.params:
             return t
-        return Type(t.kind, t.name, tuple(self.substitute(p, free_to_dyn=free_to_dyn) for p in t.params))
+        return Type(t.kind, t.name, tuple(self.substitute(inner, free_to_dyn=free_to_dyn) for inner in t.params))
 
     def assignable(self, first: Type, second: Type) -> bool:
         """Return whether the first type can stand where the second does; parameters are bound only if so."""
         return self.all_assignable((first,), (second,))
 
     def all_assignable(self, first: Sequence[Type], second: Sequence[Type]) -> bool:
-        """Do the same for two lists of types, which must be equally long."""
+        """Return whether two lists of types have the same length and are pairwise ``assignable``."""
         mark = len(self._journal)
         if self._list(first, second):
             return True
+
+        # Roll back the bindings that the failed match has made.
         while len(self._journal) > mark:
             name, old = self._journal.pop()
             if old is None:
@@ -88,6 +90,7 @@ class Unifier:
         return _open(a) or _open(b) or self._fits_closed(a, b)
 
     def _fits_closed(self, a: Type, b: Type) -> bool:
+        """Return whether two types fit, of which neither is a parameter, dynamic or an error."""
         if a.kind is Kind.NULL or b.kind is Kind.NULL:
             return _nullable(b if a.kind is Kind.NULL else a)
         if a.kind in _COMPOUND:
@@ -104,6 +107,7 @@ class Unifier:
                 self._bind(variable.name, t)
                 return True, False
             return False, False
+
         if t == current:
             return True, True
         if self._fits(t, current):
@@ -120,7 +124,7 @@ class Unifier:
         if within.kind is Kind.PARAM:
             bound = self._bound.get(within.name)
             return bound is None or self._absent(variable, bound)
-        return all(self._absent(variable, p) for p in within.params)
+        return all(self._absent(variable, inner) for inner in within.params)
 
 
 def most_general(a: Type, b: Type) -> Type:

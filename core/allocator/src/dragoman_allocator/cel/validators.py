@@ -1,6 +1,7 @@
-"""Checks of literals after types are known.
+"""Reject invalid literals at compile time, after the types are checked, as Kubernetes does.
 
-Regular expressions, durations, points in time, formats, and equal types in lists.
+That covers constant regular expressions, durations, timestamps and format strings, and list or map literals whose
+elements have different types.
 """
 
 from __future__ import annotations
@@ -24,14 +25,18 @@ def validate(tree: Node, text: str) -> None:
 
 
 class _Validator:
+    """Walks a tree and checks each node once."""
+
     def __init__(self, text: str) -> None:
         self._text = text
         self._seen: set[int] = set()
 
     def visit(self, node: Node, *, exempt: bool) -> None:
+        """Check a node and its children. ``exempt`` allows mixed types, which the arguments of ``format`` may have."""
         if id(node) in self._seen:
             return
         self._seen.add(id(node))
+
         check = _CHECKS.get(type(node))
         if check is not None and not (exempt and type(node) is not Call):
             check(self, node)
@@ -43,14 +48,15 @@ class _Validator:
         return CompileError("compilation failed: " + place(self._text, node.at, message))
 
     def call(self, node: Call) -> None:
-        literal = _ARGUMENTS.get(node.function)
-        if literal is not None and node.args and isinstance(node.args[0], Literal):
+        check_literal = _ARGUMENTS.get(node.function)
+        if check_literal is not None and node.args and isinstance(node.args[0], Literal):
             try:
-                literal(node.args[0].value)
+                check_literal(node.args[0].value)
             except regexes.UnsupportedPattern as error:
                 raise RefusedError(str(self.error(node.args[0], str(error)))) from None
             except EvaluationError:
                 raise self.error(node.args[0], f"invalid {node.function} argument") from None
+
         if node.function == "format" and isinstance(node.target, Literal) and isinstance(node.args[0], ListNode):
             try:
                 check_format(node.target.value, node.args[0].elements)
@@ -59,9 +65,9 @@ class _Validator:
 
     def elements(self, node: ListNode) -> None:
         expected: Type | None = None
-        for at, element in enumerate(node.elements):
-            found = _type(element, optional=at in node.optional)
-            expected = self._same(element, expected, found)
+        for index, element in enumerate(node.elements):
+            actual = _type(element, optional=index in node.optional)
+            expected = self._same(element, expected, actual)
 
     def entries(self, node: MapNode) -> None:
         key: Type | None = None
@@ -82,7 +88,7 @@ def _type(node: Node, *, optional: bool = False) -> Type:
 
 
 def children(node: Node) -> Iterator[Node]:
-    """Return the parts of a node."""
+    """Yield the direct children of a node."""
     if isinstance(node, Select):
         yield node.operand
     elif isinstance(node, Call):

@@ -1,8 +1,8 @@
-"""Values while an expression runs.
+"""The Python classes that represent CEL's values while an expression runs.
 
-bool, int, float (double), str, bytes, None (null) and list stand for themselves. The others have a class of their
-own, because an
-int64, a uint64 and a bool must never be taken for one another. The class of a value is its type: ``KINDS`` says which.
+bool, int, float (double), str, bytes, None (null) and list stand for themselves. The other types have classes of their
+own, because an int64, a uint64 and a bool must never be mistaken for one another. A value's exact class decides its CEL
+type; ``KINDS`` has the table.
 """
 
 from __future__ import annotations
@@ -39,6 +39,7 @@ INT_MIN: Final = -(2**63)
 INT_MAX: Final = 2**63 - 1
 UINT_MAX: Final = 2**64 - 1
 MISSING: Final = object()
+"""Stands for the absence of a value, because None is CEL's null."""
 
 
 class Uint(int):
@@ -59,13 +60,13 @@ class Timestamp(int):
     offset = 0
 
     def at(self, offset: int) -> Timestamp:
-        """Return the same point in time, to be printed with an offset."""
+        """Set the offset with which the timestamp is printed, and return the timestamp."""
         self.offset = offset
         return self
 
 
 class Joined(list[Value]):
-    """A list made by ``+`` from two that are not empty; its elements compare more strictly (see ``equality``)."""
+    """The result of ``+`` on two non-empty lists. In ``==``, elements that cannot be compared are an error."""
 
     __slots__ = ()
 
@@ -87,27 +88,28 @@ class Map(dict[Value, Value]):
 
     @classmethod
     def of(cls, entries: dict[Value, Value]) -> Map:
-        """Make a map from CEL keys and values."""
+        """Create a map from CEL keys and values."""
         return cls((key_of(key), value) for key, value in entries.items())
 
     def look_up(self, key: Value) -> Value:
         """Return the value or ``MISSING``; a number finds the entry of another numeric class that is equal to it."""
         if type(key) is str:
             return self.get(key, MISSING)
-        if not self:  # which upstream need not hash anything for
+        if not self:  # upstream does not hash the key for an empty map, so an unhashable one is no error
             return MISSING
-        found = self.get(key_of(key), MISSING)
-        if found is MISSING and type(key) in NUMBERS:
+
+        value = self.get(key_of(key), MISSING)
+        if value is MISSING and type(key) in NUMBERS:
             return self._look_up_number(key)
-        return found
+        return value
 
     def _look_up_number(self, key: Value) -> Value:
         if type(key) is float and not key.is_integer():
             return MISSING
         for cls in (int, Uint):
-            found = self.get((cls, int(key)), MISSING)
-            if found is not MISSING:
-                return found
+            value = self.get((cls, int(key)), MISSING)
+            if value is not MISSING:
+                return value
         return MISSING
 
     def cel_keys(self) -> Iterator[Value]:
@@ -122,7 +124,7 @@ class GrowingMap(Map):
 
 
 class Named(Map):
-    """What a device has in one domain, by name: no other key is ever looked for."""
+    """A device's attributes or capacities in one domain, by name. ``unreadable`` names the invalid attributes."""
 
     __slots__ = ("unreadable",)
 
@@ -140,7 +142,7 @@ class Named(Map):
 
 
 class Domains(Named):
-    """``device.attributes`` and ``device.capacity``: looking up a domain that no name has gives an empty map."""
+    """``device.attributes`` or ``device.capacity``, by domain. Looking up an unknown domain returns an empty map."""
 
     __slots__ = ()
 
@@ -196,7 +198,7 @@ NONE: Final = Optional(MISSING)
 
 
 class Sum:
-    """What ``add`` and ``sub`` give: equal to a quantity on its right, an error to be compared with on its left.
+    """The result of ``add`` or ``sub`` on a quantity. ``sum == quantity`` works, but ``quantity == sum`` is an error.
 
     Kubernetes behaves so because its sum is a pointer to a quantity. It matters, as ``!=`` turns the error into true.
     """
@@ -237,7 +239,7 @@ NUMBERS: Final = frozenset((int, Uint, float))
 
 
 def register(cls: type, kind: Type) -> None:
-    """Make a class of a library a type of CEL."""
+    """Register a library's class as the representation of a CEL type."""
     KINDS[cls] = kind
 
 

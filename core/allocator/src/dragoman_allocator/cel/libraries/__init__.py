@@ -1,4 +1,8 @@
-"""The functions of the environment, one table per library: Kubernetes' base environment and DRA."""
+"""The functions that CEL expressions can call: those of Kubernetes' base environment, and those that DRA adds.
+
+Each module is one library. Its ``OVERLOADS`` declare the signatures, mostly with their implementations. Its optional
+``SINGLETONS`` are implementations that serve all overloads of a function.
+"""
 
 from __future__ import annotations
 
@@ -42,8 +46,9 @@ def functions(*, includes: bool = True, since_1_38: bool = False, stored: bool =
     """
     overloads = [overload for library in _LIBRARIES for overload in library.OVERLOADS]
     if since_1_38:
-        overloads = [each for each in overloads if each.function not in ("quantity", "isQuantity")]
+        overloads = [overload for overload in overloads if overload.function not in ("quantity", "isQuantity")]
         overloads += quantities.constructors(_saturating.parse_text)
         overloads += [network.IS_MASK] if stored else []
+
     singletons = {name: run for library in _LIBRARIES for name, run in getattr(library, "SINGLETONS", {}).items()}
-    return table((o for o in overloads if includes or o.function != "includes"), singletons)
+    return table((overload for overload in overloads if includes or overload.function != "includes"), singletons)

@@ -1,4 +1,7 @@
-"""The methods of an authorizer: declared for all expressions, though selectors have no value to call them on."""
+"""The signatures of Kubernetes' CEL library for authorization checks, without implementations.
+
+Kubernetes declares these methods for all expressions, although a selector has no authorizer to call them on.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Conversions between types, with the texts and ranges that Go accepts."""
+"""CEL's type conversions, such as ``int("3")`` and ``string(1.5)``, with the texts and ranges that Go accepts."""
 
 from __future__ import annotations
 
@@ -66,6 +66,7 @@ def double_of_text(text: str) -> float:
         if "nan" in text.lower() and text[0] in "+-":
             raise _failed("string", "double")
         return float(text)
+
     digits = _BETWEEN_DIGITS.sub("", text)
     value = float(digits) if _DECIMAL.fullmatch(digits) else _hexadecimal(text)
     if isinf(value):
@@ -91,6 +92,7 @@ def text_of_double(value: float) -> str:
         return "+Inf" if value > 0 else "-Inf"
     if value == 0:
         return "-0" if str(value)[0] == "-" else "0"
+
     sign, digits, exponent = Decimal(repr(value)).normalize().as_tuple()
     assert isinstance(exponent, int)
     power = exponent + len(digits) - 1
@@ -136,6 +138,7 @@ def _same(value: Value) -> Value:
 
 
 def _to(target: str, **sources: tuple[str, Callable[[Value], Value]]) -> Iterator[Overload]:
+    """Yield the overloads of the conversion to ``target``, from each source type's overload ID and implementation."""
     for source, (id_, run) in sources.items():
         yield function(target, f"{source} -> {target}", id_, run)
 

@@ -1,4 +1,7 @@
-"""``format``: named formats of texts; the complaints are those of the API server."""
+"""Kubernetes' CEL library ``format``, which validates strings: ``format.dns1123Label().validate(name)``.
+
+The messages are those of the API server. The method ``format`` of strings is in ``formatting``.
+"""
 
 from __future__ import annotations
 
@@ -37,18 +40,18 @@ values.UNHASHABLE.add(Format)
 
 
 def _label_1035(name: str) -> list[str]:
-    found = ["must be no more than 63 characters"] if names.size(name) > names.LABEL_LENGTH else []
+    errors = ["must be no more than 63 characters"] if names.size(name) > names.LABEL_LENGTH else []
     if not re.fullmatch(_LABEL_1035, name):
         rule = (
             "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic "
             "character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', "
         )
-        found.append(f"{rule}regex used for validation is '{_LABEL_1035}')")
-    return found
+        errors.append(f"{rule}regex used for validation is '{_LABEL_1035}')")
+    return errors
 
 
 def _as_prefix(check: Callable[[str], Sequence[str]]) -> Callable[[str], Sequence[str]]:
-    """Check what may end in a dash because a name follows."""
+    """Return the check for a prefix of such names, which may end in a dash."""
 
     def run(name: str) -> Sequence[str]:
         return check(f"{name[:-2]}a" if len(name) > 1 and name.endswith("-") else name)
@@ -57,6 +60,7 @@ def _as_prefix(check: Callable[[str], Sequence[str]]) -> Callable[[str], Sequenc
 
 
 def _unless(test: Callable[[str], object], complaint: str) -> Callable[[str], Sequence[str]]:
+    """Return a check that reports ``complaint`` unless ``test`` passes."""
     return lambda text: () if test(text) else (complaint,)
 
 

@@ -1,7 +1,7 @@
-"""``format`` of cel-go's strings extension, version 2, in the English locale.
+"""The CEL method ``format`` of strings, as in ``"%s: %d".format([name, 1])``.
 
-Doubles are grouped by thousands and rounded from their exact value. The precision of ``%e`` is taken for a width by
-upstream, and so it is here.
+It follows version 2 of cel-go's strings extension, in the English locale. Doubles are grouped by thousands and rounded
+from their exact value. Upstream treats the precision of ``%e`` as a width, and so does this module.
 """
 
 from __future__ import annotations
@@ -36,25 +36,27 @@ Clause: TypeAlias = Callable[[Value, int | None], str]
 
 
 def clauses(text: str) -> list[tuple[str, str, int | None]]:
-    """Split a format into texts, each with letter and precision of the clause after it (at the end an empty letter).
+    """Split a format string into (literal text, letter, precision), one for each ``%`` clause and the text before it.
 
-    Raises ``EvaluationError`` for a clause that there is not.
+    The last entry has the remaining text and an empty letter. Raises ``EvaluationError`` for an invalid clause.
     """
-    found: list[tuple[str, str, int | None]] = []
+    parsed: list[tuple[str, str, int | None]] = []
     before, at = "", 0
     while (start := text.find("%", at)) >= 0:
         match = _CLAUSE.match(text, start)
         if match is None:
             raise EvaluationError("could not parse formatting clause")
+
         before += text[at:start]
         at = match.end()
         if match[2] is None:
             before += "%"
             continue
-        found.append((before, match[2], _precision(match[1])))
+        parsed.append((before, match[2], _precision(match[1])))
         before = ""
-    found.append((before + text[at:], "", None))
-    return found
+
+    parsed.append((before + text[at:], "", None))
+    return parsed
 
 
 def _precision(digits: str | None) -> int | None:
@@ -121,6 +123,7 @@ def _member(value: Value) -> str:
         return _plain_double(value)
     if cls not in _TEXTS:
         raise EvaluationError(f"no formatting function for {type_of(value).name}")
+
     text = _TEXTS[cls](value)
     work.characters(len(text))
     if cls is str:
@@ -199,12 +202,13 @@ def _fixed(value: Value, precision: int | None) -> str:
     special = _infinite(number)
     if special is not None:
         return special
+
     # Upstream keeps the least number of places in 8 bits and the most in 16, where below zero means all there are.
     least, most = places % 2**8, (places + 2**15) % 2**16 - 2**15
     digits = f"{abs(number):.{most}f}" if most >= 0 else f"{Decimal(repr(abs(number))):f}"
-    whole, _, part = digits.partition(".")
-    part = part.rstrip("0").ljust(least, "0")
-    return f"{'-' * (number < 0)}{int(whole):,}{'.' * bool(part)}{part}"
+    whole, _, fraction = digits.partition(".")
+    fraction = fraction.rstrip("0").ljust(least, "0")
+    return f"{'-' * (number < 0)}{int(whole):,}{'.' * bool(fraction)}{fraction}"
 
 
 def _scientific(value: Value, precision: int | None) -> str:
@@ -216,6 +220,7 @@ def _scientific(value: Value, precision: int | None) -> str:
     special = _infinite(number)
     if special is not None:
         return special.rjust(width)
+
     mantissa, _, exponent = f"{number:.6e}".partition("e")
     if not number:
         mantissa, exponent = mantissa.removeprefix("-"), "0"
@@ -272,15 +277,16 @@ _TAKEN: Final = {
     "x": frozenset((Kind.INT, Kind.UINT, Kind.STRING, Kind.BYTES)),
     "X": frozenset((Kind.INT, Kind.UINT, Kind.STRING, Kind.BYTES)),
 }
+"""The kinds of argument that each clause accepts."""
 
 
 def check_format(text: str, args: Sequence[Node]) -> None:
-    """Check a constant format against the types of a list that is written beside it. Raises ``EvaluationError``."""
+    """Check a constant format string against the types in a list literal. Raises ``EvaluationError``."""
     letters = [letter for _, letter, _ in clauses(text) if letter]
-    for at, letter in enumerate(letters):
-        if at >= len(args):
-            raise EvaluationError(f"index {at} out of range")
-        _check_clause(args[at], letter)
+    for index, letter in enumerate(letters):
+        if index >= len(args):
+            raise EvaluationError(f"index {index} out of range")
+        _check_clause(args[index], letter)
     if len(args) > len(letters):
         raise EvaluationError(
             f"too many arguments supplied to string.format (expected {len(letters)}, got {len(args)})"
@@ -293,6 +299,7 @@ def _check_clause(arg: Node, letter: str) -> None:
         raise EvaluationError(f"error during formatting: clause {letter} cannot be used on {arg.type}")
     if letter != "s":
         return
+
     parts = arg.elements if isinstance(arg, ListNode) else []
     if isinstance(arg, MapNode):
         parts = [part for entry in arg.entries for part in (entry.key, entry.value)]

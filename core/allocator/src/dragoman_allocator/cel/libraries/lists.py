@@ -1,6 +1,7 @@
-"""Lists.
+"""CEL's functions on lists, such as ``slice``, ``sort``, ``sets.contains``, ``sum`` and ``includes``.
 
-Cel-go's extension version 3, its sets, the insertion into maps that macros use, and Kubernetes' own list functions.
+They come from version 3 of cel-go's lists extension, its sets extension, and Kubernetes' own list library. The
+insertion into maps, which the ``transformMap`` macros use, is here too.
 """
 
 from __future__ import annotations
@@ -80,10 +81,11 @@ def _sort_by_keys(elements: list[Value], keys: list[Value]) -> list[Value]:
         raise EvaluationError("list elements must be comparable")
     if any(type(key) is not type(keys[0]) for key in keys):
         raise EvaluationError("list elements must have the same type")
+
     work.elements(len(keys) * len(keys).bit_length())
     by_key = cmp_to_key(_order)
-    positions = sorted(range(len(keys)), key=lambda at: by_key(keys[at]))
-    return [elements[at] for at in positions]
+    positions = sorted(range(len(keys)), key=lambda index: by_key(keys[index]))
+    return [elements[index] for index in positions]
 
 
 def _sort(elements: Value) -> list[Value]:
@@ -111,7 +113,7 @@ def _distinct(elements: list[Value]) -> list[Value]:
     unique: list[Value] = []
     for position, element in enumerate(elements):
         work.elements(len(unique))
-        if not any(_equal(element, other) for at, other in enumerate(unique) if at != position):
+        if not any(_equal(element, other) for index, other in enumerate(unique) if index != position):
             unique.append(element)
     return unique
 
@@ -135,10 +137,10 @@ def _map_insert_all(entries: Map, others: Map) -> Map:
 
 
 def _is_sorted(elements: list[Value]) -> bool:
-    for at, element in enumerate(elements):
+    for index, element in enumerate(elements):
         if not is_ordered(element):
             raise no_such_overload()
-        if at and _order(elements[at - 1], element) > 0:
+        if index and _order(elements[index - 1], element) > 0:
             return False
     return True
 
@@ -154,6 +156,8 @@ def _sum(zero: Value) -> Run:
 
 
 def _best(name: str, prefers: int) -> Run:
+    """Return ``max`` (``prefers`` is -1) or ``min`` (1). An element wins if the best so far compares so with it."""
+
     def run(elements: list[Value]) -> Value:
         if not elements:
             raise EvaluationError(f"{name} called on empty list")
@@ -169,11 +173,11 @@ def _best(name: str, prefers: int) -> Run:
 
 
 def _index_of(elements: list[Value], value: Value) -> int:
-    return next((at for at, element in enumerate(elements) if _equal(element, value)), -1)
+    return next((index for index, element in enumerate(elements) if _equal(element, value)), -1)
 
 
 def _last_index_of(elements: list[Value], value: Value) -> int:
-    return next((at for at in range(len(elements) - 1, -1, -1) if _equal(elements[at], value)), -1)
+    return next((index for index in range(len(elements) - 1, -1, -1) if _equal(elements[index], value)), -1)
 
 
 def _includes(target: Value, value: Value) -> bool:

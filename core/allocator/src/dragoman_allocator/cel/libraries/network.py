@@ -1,4 +1,7 @@
-"""``ip`` and ``cidr``: addresses and prefixes without zones and without IPv4 in IPv6."""
+"""Kubernetes' CEL libraries for IP addresses (``ip``) and prefixes (``cidr``).
+
+They reject addresses with a zone, and IPv4-mapped IPv6 addresses.
+"""
 
 from __future__ import annotations
 
@@ -39,13 +42,13 @@ class Prefix:
 
     def masked(self) -> Prefix:
         """Clear the bits beyond the length."""
-        drop = self.ip.max_prefixlen - self.length
-        return Prefix(type(self.ip)(int(self.ip) >> drop << drop), self.length)
+        host_bits = self.ip.max_prefixlen - self.length
+        return Prefix(type(self.ip)(int(self.ip) >> host_bits << host_bits), self.length)
 
     def covers(self, ip: _Address) -> bool:
-        """Return whether an address is within."""
-        drop = self.ip.max_prefixlen - self.length
-        return type(ip) is type(self.ip) and int(ip) >> drop == int(self.ip) >> drop
+        """Return whether the address is within the prefix."""
+        host_bits = self.ip.max_prefixlen - self.length
+        return type(ip) is type(self.ip) and int(ip) >> host_bits == int(self.ip) >> host_bits
 
 
 values.register(Address, IP)
@@ -115,10 +118,12 @@ def _global_unicast(address: Address) -> bool:
 
 
 def _link_local(ip: _Address) -> bool:
+    """Return whether the address is in 169.254.0.0/16 or fe80::/10."""
     return int(ip) >> 16 == 0xA9FE if ip.version == 4 else int(ip) >> 118 == 0x3FA
 
 
 def _link_local_multicast(address: Address) -> bool:
+    """Return whether the address is in 224.0.0.0/24, or is IPv6 multicast with link-local scope."""
     ip = address.ip
     return int(ip) >> 8 == 0xE00000 if ip.version == 4 else int(ip) >> 112 & 0xFF0F == 0xFF02
 

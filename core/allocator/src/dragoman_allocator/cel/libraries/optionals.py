@@ -1,4 +1,7 @@
-"""Optional values; ``or`` and ``orValue`` are evaluated by the planner, since they may leave their argument alone."""
+"""CEL's functions on optional values, such as ``optional.of`` and ``hasValue``.
+
+``or`` and ``orValue`` are only declared here. The planner evaluates them, because they may skip their argument.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ _FIRST_MOMENT: Final = -62_135_596_800 * 10**9
 
 
 def _of_non_zero(value: Value) -> Optional:
-    """Zero are empty and null values and the first moment of year 1; quantities, versions ... never are."""
+    """Wrap a value unless it is zero: empty, null, or the first moment of year 1. Library types are never zero."""
     if type(value) is Timestamp:
         return NONE if value == _FIRST_MOMENT else Optional(value)
     return Optional(value) if value or type(value) not in _ZERO_IF_FALSE else NONE

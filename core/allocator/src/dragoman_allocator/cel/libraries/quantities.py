@@ -1,4 +1,4 @@
-"""``quantity`` and ``semver``: values of capacity and of version attributes, and their methods."""
+"""Kubernetes' CEL libraries ``quantity`` and ``semver``: the types of a device's capacities and version attributes."""
 
 from __future__ import annotations
 
@@ -92,6 +92,7 @@ _SUB: Final = _calculated(lambda a, b: a - b)
 
 
 def _wrapped(number: int) -> int:
+    """Reinterpret an unsigned 64-bit number as a signed one."""
     return number - 2**64 if number >= 2**63 else number
 
 

@@ -1,4 +1,7 @@
-"""Operators, ``size``, ``matches`` and the string tests of the language definition."""
+"""The functions of CEL's language definition: operators, ``size``, ``matches`` and the tests on strings.
+
+Kubernetes' ``find`` and ``findAll`` are declared here too.
+"""
 
 from __future__ import annotations
 

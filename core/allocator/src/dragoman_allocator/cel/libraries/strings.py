@@ -1,4 +1,7 @@
-"""The string functions of cel-go's extension, version 2; positions count code points."""
+"""CEL's functions on strings, such as ``split`` and ``replace``, as in version 2 of cel-go's strings extension.
+
+Positions count code points.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Parts of points in time and of durations."""
+"""CEL's methods that return a part of a timestamp or a duration, such as ``getFullYear`` and ``getHours``."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def _part(read: Callable[[Civil], int]) -> Callable[..., int]:
 
 
 def _milliseconds(value: Timestamp, zone: str = "UTC") -> int:
-    local(value, zone)
+    local(value, zone)  # raises for an invalid zone
     return int(value) % 10**9 // 10**6
 
 

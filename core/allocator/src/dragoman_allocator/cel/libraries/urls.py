@@ -1,4 +1,4 @@
-"""``url``: URLs as Go's ``net/url`` reads them, bytes and all."""
+"""Kubernetes' CEL library ``url``, with a parser that accepts and splits URLs as Go's ``net/url`` does."""
 
 from __future__ import annotations
 
@@ -27,21 +27,26 @@ _ESCAPE: Final = re.compile(rb"%([0-9a-fA-F]{2})?")
 
 
 class _Invalid(ValueError):
-    """The text is no URL."""
+    """The text is not a valid URL."""
 
 
 @dataclass(frozen=True, slots=True)
 class Location:
-    """A value of type ``kubernetes.URL``; ``path`` is unescaped, ``raw_path`` as written, the rest as it is printed."""
+    """A value of type ``kubernetes.URL``. Apart from the two paths, the parts are kept as they are printed."""
 
     scheme: str = ""
     opaque: str = ""
+    """What follows the scheme if that is not a path, as in ``mailto:a@b``."""
     user: str | None = None
     host: str = ""
+    """The host, with its port if it has one."""
     path: bytes = b""
+    """The path, unescaped."""
     raw_path: str = ""
+    """The path as written."""
     query: str = ""
     forced_query: bool = False
+    """Whether the URL has a question mark although its query is empty."""
     fragment: str = ""
 
     def escaped_path(self) -> str:
@@ -49,7 +54,7 @@ class Location:
         return self.raw_path if _consists_of(self.raw_path, _VALID_PATH) else _escape(self.path, _IN_PATH)
 
     def host_and_port(self) -> tuple[str, str]:
-        """Split the host."""
+        """Return the host name without brackets, and the port or ""."""
         host, port = self.host, ""
         colon = host.rfind(":")
         if colon >= 0 and _PORT.fullmatch(host[colon:]):
@@ -64,6 +69,7 @@ class Location:
         fragment = f"#{self.fragment}" if self.fragment else ""
         if self.opaque:
             return f"{scheme}{self.opaque}{query}{fragment}"
+
         authority = ""
         if self.host or self.user is not None:
             user = "" if self.user is None else f"{self.user}@"
@@ -85,6 +91,7 @@ def _escape(raw: bytes, keep: frozenset[int]) -> str:
 
 
 def _unescape(text: str, *, host: bool = False, zone: bool = False) -> bytes:
+    """Decode percent escapes. ``host`` and ``zone`` add the restrictions for a host name and for an IPv6 zone."""
     raw = text.encode("utf-8", "surrogatepass")
 
     def byte(match: re.Match[bytes]) -> bytes:
@@ -107,17 +114,19 @@ def _text(raw: bytes) -> str:
 
 
 def parse(text: str, *, request: bool) -> Location:
-    """Read a URL; ``request`` asks for an absolute one and takes no fragment apart. Raises ``ValueError``."""
+    """Parse a URL. A ``request`` URL must be absolute, and has no fragment split off. Raises ``ValueError``."""
     fragment = ""
     if not request:
         text, _, fragment = text.partition("#")
         unescaped = _unescape(fragment)
         if not _consists_of(fragment, _VALID_FRAGMENT):
             fragment = _escape(unescaped, _IN_FRAGMENT)
+
     if any(char < " " or char == "\x7f" for char in text) or (request and not text):
         raise _Invalid("invalid control character or empty URL")
     if text == "*":
         return Location(path=b"*", raw_path="*", fragment=fragment)
+
     scheme, rest = _split_scheme(text)
     forced = rest.endswith("?") and rest.count("?") == 1
     rest, _, query = rest.partition("?")
@@ -126,6 +135,7 @@ def parse(text: str, *, request: bool) -> Location:
             return Location(scheme, rest, query=query, forced_query=forced, fragment=fragment)
         if request or ":" in rest.partition("/")[0]:
             raise _Invalid("invalid URI for request")
+
     user, host = None, ""
     if rest.startswith("//") and (scheme or (not request and not rest.startswith("///"))):
         authority, slash, path = rest[2:].partition("/")
@@ -142,6 +152,7 @@ def _split_scheme(text: str) -> tuple[str, str]:
 
 
 def _authority(scheme: str, authority: str) -> tuple[str | None, str]:
+    """Return the user information, if any, and the host."""
     user, at, host = authority.rpartition("@")
     parsed = _host(scheme, host)
     if not at:
@@ -157,6 +168,7 @@ def _host(scheme: str, host: str) -> str:
         raise _Invalid("invalid IP-literal")
     if bracket == 0:
         return _literal_host(host)
+
     first, last = host.find(":"), host.rfind(":")
     if first >= 0:
         port = host[first if scheme in ("http", "https") else last :]
@@ -166,9 +178,11 @@ def _host(scheme: str, host: str) -> str:
 
 
 def _literal_host(host: str) -> str:
+    """Check and unescape an IPv6 address in brackets, with an optional zone and port."""
     close = host.rfind("]")
     if close < 0 or not _PORT.fullmatch(host[close + 1 :]):
         raise _Invalid("missing ']' in host or invalid port")
+
     name, percent, zone = host[1:close].partition("%25")
     inner = _text(_unescape(name, host=True) + _unescape(percent + zone, zone=True))
     address, percent, zone = inner.partition("%")
@@ -199,7 +213,7 @@ def is_request(text: str) -> bool:
 
 
 def _query(url: Location) -> Map:
-    found: dict[str, list[str]] = {}
+    parameters: dict[str, list[str]] = {}
     work.characters(len(url.query))
     for part in url.query.split("&"):
         work.elements(1)
@@ -210,8 +224,8 @@ def _query(url: Location) -> Map:
             names = [_text(_unescape(text.replace("+", " "))) for text in (key, value)]
         except _Invalid:
             continue
-        found.setdefault(names[0], []).append(names[1])
-    return Map(found)
+        parameters.setdefault(names[0], []).append(names[1])
+    return Map(parameters)
 
 
 OVERLOADS: Final = (
