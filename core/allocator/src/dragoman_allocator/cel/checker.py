@@ -71,9 +71,9 @@ class Checker:
     def _error(self, node: Node, message: str) -> CompileError:
         return CompileError("compilation failed: " + place(self._text, node.at, message))
 
-    def _mismatch(self, node: Node, expected: Type, found: Type) -> CompileError:
-        expected, found = (self._types.substitute(t) for t in (expected, found))
-        return self._error(node, f"expected type '{expected}' but found '{found}'")
+    def _mismatch(self, node: Node, expected: Type, actual: Type) -> CompileError:
+        expected, actual = self._types.substitute(expected), self._types.substitute(actual)
+        return self._error(node, f"expected type '{expected}' but found '{actual}'")
 
     def _undeclared(self, node: Node, name: str) -> CompileError:
         return self._error(node, f"undeclared reference to '{name}' (in container '')")
@@ -197,10 +197,10 @@ class Checker:
         result, *params = self._types.instantiate((overload.result, *overload.params))
         return self._types.substitute(result) if self._types.all_assignable(args, params) else None
 
-    def _resolve_logical(self, node: Call, args: list[Node], found: list[Type]) -> Type:
-        for arg, t in zip(args, found, strict=True):
-            if not self._types.assignable(t, BOOL):
-                raise self._mismatch(arg, BOOL, t)
+    def _resolve_logical(self, node: Call, args: list[Node], arg_types: list[Type]) -> Type:
+        for arg, arg_type in zip(args, arg_types, strict=True):
+            if not self._types.assignable(arg_type, BOOL):
+                raise self._mismatch(arg, BOOL, arg_type)
         return BOOL
 
     def _applied(self, node: Call, args: list[Type]) -> str:

@@ -183,7 +183,7 @@ def _number(operand: Operand, default: int) -> int:
     return max(operand.literal, 0) if type(operand.literal) is int else default
 
 
-def _made(size: Span, factor: float = 1) -> Estimate:
+def _new_list(size: Span, factor: float = 1) -> Estimate:
     """Return the estimate for building a new list of this size."""
     return Estimate(size.times(factor) + _NEW_LIST, size)
 
@@ -192,26 +192,26 @@ def _slice(_: str, target: Operand | None, args: list[Operand]) -> Estimate | No
     if target is None:
         return None
     size = (_number(args[1], target.sized.most) - _number(args[0], 0)) % 2**64
-    return _made(Span(size, size))
+    return _new_list(Span(size, size))
 
 
 def _flatten(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
-    return None if target is None else _made(target.sized, _number(args[0], LARGEST) if args else 1)
+    return None if target is None else _new_list(target.sized, _number(args[0], LARGEST) if args else 1)
 
 
 def _range(_: str, __: Operand | None, args: list[Operand]) -> Estimate | None:
     size = _number(args[0], LARGEST)
-    return _made(Span(size, size))
+    return _new_list(Span(size, size))
 
 
 def _reverse(_: str, target: Operand | None, __: list[Operand]) -> Estimate | None:
-    return None if target is None else _made(target.sized)
+    return None if target is None else _new_list(target.sized)
 
 
 def _compared(factor: float, *, by: bool = False) -> Price:
     def price(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
         operand = args[0] if by else target
-        return None if operand is None else _made(operand.sized * operand.sized, factor)
+        return None if operand is None else _new_list(operand.sized * operand.sized, factor)
 
     return price
 

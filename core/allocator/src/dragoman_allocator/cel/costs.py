@@ -122,7 +122,7 @@ def _compared(position: int) -> Price:
     return price
 
 
-def _made(_: tuple[Value, ...], result: Value) -> int:
+def _new_list(_: tuple[Value, ...], result: Value) -> int:
     return size(result) + NEW_LIST + 1
 
 
@@ -135,9 +135,9 @@ def _one(_: tuple[Value, ...], __: Value) -> int:
 
 
 BY_OVERLOAD: Final[dict[str, Price]] = {
-    "list_slice": _made,
-    "lists_range": _made,
-    "list_reverse": _made,
+    "list_slice": _new_list,
+    "lists_range": _new_list,
+    "list_reverse": _new_list,
     "list_flatten": _flatten,
     "list_flatten_int": _flatten,
     "list_distinct": _compared(0),

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from dragoman_allocator import _saturating, quantity, semver
 from dragoman_allocator._qualified import spellings
@@ -113,8 +113,20 @@ def _unwrapped(value: Value) -> Value:
     return value
 
 
-_MEMBERS: Final = {bool: ("bool_", "bools", "bool"), int: ("int_", "ints", "int"), str: ("string", "strings", "string")}
-_VERSION: Final = ("version", "versions", "semver")
+class _AttributeFields(NamedTuple):
+    """The fields of an ``Attribute`` for one type of value, and that type's name in errors."""
+
+    scalar: str
+    plural: str
+    type_name: str
+
+
+_MEMBERS: Final = {
+    bool: _AttributeFields("bool_", "bools", "bool"),
+    int: _AttributeFields("int_", "ints", "int"),
+    str: _AttributeFields("string", "strings", "string"),
+}
+_VERSION: Final = _AttributeFields("version", "versions", "semver")
 _GO_TYPES: Final = {
     "double": "float64",
     "uint": "uint64",
@@ -135,29 +147,33 @@ def to_attribute(value: Value) -> Attribute:
     """
     if type(value) in LISTS:
         return _list_attribute(value)
-    converted, names = _converted(value)
-    if names is None:
+    converted, fields = _converted(value)
+    if fields is None:
         raise EvaluationError(f"unsupported CEL return type: {_go_type(value)}")
-    return Attribute(**{names[0]: converted})
+    return Attribute(**{fields.scalar: converted})
 
 
 def _list_attribute(elements: list[Value]) -> Attribute:
     if not elements:
         return Attribute(strings=[])
-    _, names = _converted(elements[0])
-    if names is None:
+    _, fields = _converted(elements[0])
+    if fields is None:
         raise EvaluationError(f"unsupported list element type: {_go_type(elements[0])}")
+
     values = []
-    for at, element in enumerate(elements):
-        converted, found = _converted(element)
-        if found != names:
-            raise EvaluationError(f"expected list element at index {at} to be {names[2]}, got {_go_type(element)}")
+    for index, element in enumerate(elements):
+        converted, element_fields = _converted(element)
+        if element_fields != fields:
+            raise EvaluationError(
+                f"expected list element at index {index} to be {fields.type_name}, got {_go_type(element)}"
+            )
         values.append(converted)
-    members: dict[str, Any] = {names[1]: values}
+    members: dict[str, Any] = {fields.plural: values}
     return Attribute(**members)
 
 
-def _converted(value: Value) -> tuple[Any, tuple[str, str, str] | None]:
+def _converted(value: Value) -> tuple[Any, _AttributeFields | None]:
+    """Return a value as an ``Attribute`` holds it, and the fields for its type, or None if there are none."""
     value = _unwrapped(value)
     if type(value) is Version:
         return value.text, _VERSION

@@ -18,7 +18,7 @@ from dragoman_allocator.cel.errors import Abort, Aborted, CompileError
 from dragoman_allocator.cel.libraries import functions
 from dragoman_allocator.cel.parser import parse
 from dragoman_allocator.cel.plan import Planner
-from dragoman_allocator.cel.recursion import with_room
+from dragoman_allocator.cel.recursion import with_deep_recursion
 from dragoman_allocator.cel.syntax import Node
 from dragoman_allocator.cel.types import ANY, BOOL, DEVICE, DYN, INT, QUANTITY, SEMVER, STRING, Kind, Type, map_of
 from dragoman_allocator.cel.validators import validate
@@ -64,7 +64,7 @@ class Program:
 
     def measured(self, device: Value, limit: int = LIMIT) -> tuple[Value, int]:
         """Return the value and what its evaluation cost in CEL's units. Raises ``EvaluationError``."""
-        return with_room(lambda: self._measured(device, limit))
+        return with_deep_recursion(lambda: self._measured(device, limit))
 
     def _measured(self, device: Value, limit: int) -> tuple[Value, int]:
         frame = Frame(device, self._slots, limit)
@@ -113,7 +113,7 @@ class Environment:
 
     def _estimate(self, expression: str) -> int:
         """Return what the expression may cost at most; 2**64 - 1 also for "unknown". Raises ``CompileError``."""
-        return with_room(lambda: Estimator().cost(self._checked(expression)[0]).most)
+        return with_deep_recursion(lambda: Estimator().cost(self._checked(expression)[0]).most)
 
     def _compiled_selector(self, expression: str) -> Program | CompileError:
         try:
@@ -142,7 +142,7 @@ class Environment:
         if len(expression) > STORED_LONGEST:
             size = len(expression)
             raise CompileError(f"expression code point size exceeds limit: size: {size}, limit {STORED_LONGEST}")
-        return with_room(lambda: self._program(expression))
+        return with_deep_recursion(lambda: self._program(expression))
 
     def _program(self, expression: str) -> Program:
         tree, output = self._checked(expression)

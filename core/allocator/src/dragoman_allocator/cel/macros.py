@@ -89,13 +89,15 @@ def _exists_one(target: Node, names: tuple[str, str | None], body: Node, at: int
 
 
 def _quantifier(make: Callable[[Node, tuple[str, str | None], Node, int], Node]) -> dict[int, _Macro]:
-    def one(target: Node, args: Sequence[Node], at: int) -> Node:
+    """Return the forms of a quantifier such as ``all`` with one and with two variables, by number of arguments."""
+
+    def with_one_variable(target: Node, args: Sequence[Node], at: int) -> Node:
         return make(target, (_variable(args[0]), None), args[1], at)
 
-    def two(target: Node, args: Sequence[Node], at: int) -> Node:
+    def with_two_variables(target: Node, args: Sequence[Node], at: int) -> Node:
         return make(target, _variables(args), args[2], at)
 
-    return {2: one, 3: two}
+    return {2: with_one_variable, 3: with_two_variables}
 
 
 def _collect(
@@ -184,9 +186,9 @@ def _sort_by(target: Node, args: Sequence[Node], at: int) -> Node:
 
 
 _MACROS: Final[dict[tuple[str, int], _Macro]] = {
-    **{("all", n): macro for n, macro in _quantifier(_all).items()},
-    **{("exists", n): macro for n, macro in _quantifier(_exists).items()},
-    **{("exists_one", n): macro for n, macro in _quantifier(_exists_one).items()},
+    **{("all", arity): macro for arity, macro in _quantifier(_all).items()},
+    **{("exists", arity): macro for arity, macro in _quantifier(_exists).items()},
+    **{("exists_one", arity): macro for arity, macro in _quantifier(_exists_one).items()},
     ("existsOne", 3): _quantifier(_exists_one)[3],
     ("map", 2): _map,
     ("map", 3): _map,

@@ -123,10 +123,10 @@ class _Evaluation:
             branch = then if chosen else otherwise
             is_guard = chosen is False and branch.text == "false"  # another spelling of &&
             yield from self.failing(condition if isinstance(chosen, str) or is_guard else branch)
-        elif causes := [each for each in node.operands if self._verdict(each) == verdict]:
-            # An error beside a false operand of && is absorbed, so only those with the whole's outcome count.
-            for each in causes:
-                yield from self.failing(each)
+        elif causes := [operand for operand in node.operands if self._verdict(operand) == verdict]:
+            # An error beside a false operand of && is ignored, so only operands with the node's own outcome count.
+            for cause in causes:
+                yield from self.failing(cause)
         else:
             values = {name: shown for name, program in node.reads if (shown := self._shown(program))}
             yield Part(node.text, verdict or "", values, node.program)
@@ -173,12 +173,15 @@ def _node(operand: _Operand, levels: int) -> _Node:
 
 def _operands(operand: _Operand) -> tuple[str, list[_Operand]]:
     """Split at the operator that binds least, and return it with its operands. Otherwise unwrap one level, if any."""
-    if len(around := operand.split("?")) > 1:
+    around = operand.split("?")
+    if len(around) > 1:
         rest = operand.cut(len(around[0].tokens) + 1)
         then = rest.split(":")[0]
         return "?", [around[0], then, rest.cut(len(then.tokens) + 1)]
+
     for operator in ("||", "&&"):
-        if len(operands := operand.split(operator)) > 1:
+        operands = operand.split(operator)
+        if len(operands) > 1:
             return operator, operands
 
     if arguments := operand.inside("cel", ".", "bind", "("):

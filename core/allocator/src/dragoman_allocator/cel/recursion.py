@@ -15,7 +15,7 @@ DEEP: Final = 20_000
 T = TypeVar("T")
 
 
-def with_room(run: Callable[[], T]) -> T:
+def with_deep_recursion(run: Callable[[], T]) -> T:
     """Call ``run``. If it hits Python's recursion limit, raise the limit and call it once more.
 
     That takes an expression of some 60 levels. The limit is not lowered again, because other threads may need it.

@@ -108,9 +108,10 @@ def compiled(pattern: str) -> Any:
     return regex
 
 
-def _keep(pattern: str, found: Any) -> None:
+def _keep(pattern: str, regex: Any) -> None:
+    """Add a compiled pattern to the cache, and evict the oldest others while the cache is too large."""
     with _lock:
-        _cache[pattern] = found
+        _cache[pattern] = regex
         size = sum(kept.programsize for kept in _cache.values())
         for oldest in list(_cache)[:-1]:
             if size <= _LARGEST_CACHE:

@@ -76,10 +76,10 @@ class _Validator:
             key = self._same(entry.key, key, _type(entry.key))
             value = self._same(entry.value, value, _type(entry.value, optional=entry.optional))
 
-    def _same(self, node: Node, expected: Type | None, found: Type) -> Type:
-        if expected is not None and expected != found:
-            raise self.error(node, f"expected type '{expected}' but found '{found}'")
-        return found
+    def _same(self, node: Node, expected: Type | None, actual: Type) -> Type:
+        if expected is not None and expected != actual:
+            raise self.error(node, f"expected type '{expected}' but found '{actual}'")
+        return actual
 
 
 def _type(node: Node, *, optional: bool = False) -> Type:
