@@ -165,7 +165,8 @@ def parse_types(text: str) -> tuple[Type, ...]:
     while tokens:
         parsed.append(_read(tokens))
         if tokens:
-            assert tokens.pop(0) == ",", text
+            separator = tokens.pop(0)
+            assert separator == ",", text
     return tuple(parsed)
 
 
