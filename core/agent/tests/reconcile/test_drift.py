@@ -6,7 +6,7 @@ from dataclasses import dataclass
 import pytest
 
 from dragoman.model.errors import ClaimInUse
-from dragoman_hookspecs import ContainerEdits, DeviceError, InPlace, Prepared, Recovered, Recovery
+from dragoman_hookspecs import ContainerEdits, DeviceError, InPlace, Prepared, Problem, Recovered, Recovery, Verified
 from tests.fakes.node import opaque
 
 from .rebuildworld import is_empty, lost
@@ -42,6 +42,19 @@ async def test_a_lost_link_is_reported_everywhere_until_it_is_back(active):
     assert node.links.inside == {"tag:dummy0": (sandbox.netns_path, "dummy0")}
     assert [each.status for each in node.status.last(claim.uid).devices[0].conditions] == ["True", "True"]
     assert (node.lost, node.engine.problems(), len(await node.guards())) == ({}, {}, 1)
+
+
+async def test_a_warning_that_is_found_before_the_sandbox_exists_reaches_the_pod_once(node):
+    claim = await prepared(node)
+    warning = Problem(reason="Noisy", message="other traffic arrives", advice="steer it away")
+    node.hooks.fakes["dummy"].answers["verify_devices"] = lambda _: [Verified(problems=(warning,))]
+    await node.engine.verifier.verify("dummy")
+    assert node.events.events == []
+
+    await run(node, node.sandbox(claim))
+    await node.engine.verifier.verify("dummy")
+    events = [(event.reason, event.message) for event in node.events.events]
+    assert events == [("Noisy", "device dummy0: other traffic arrives; steer it away")]
 
 
 async def test_the_sweep_finds_a_lost_link_without_an_event(node):

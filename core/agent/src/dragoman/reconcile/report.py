@@ -19,6 +19,10 @@ from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
 from dragoman_hookspecs import AttachPending, Problem
 
 
+def _with_advice(problem: Problem) -> str:
+    return "; ".join(filter(None, (problem.message, problem.advice)))
+
+
 def _title(row: AllocationRow) -> str:
     """The device of a Multus network has a generated name, which its user has never seen."""
     match row.parameters:
@@ -50,6 +54,8 @@ class Reporter:
         self.unhealthy: dict[str, str] = {}
         self.warnings: dict[AllocationKey, Sequence[Problem]] = {}
         """What managers find wrong with devices that work."""
+        self._announced: dict[AllocationKey, Sequence[Problem]] = {}
+        """The warnings that a pod has had as events."""
 
     def lost(self, row: AllocationRow, reason: str) -> None:
         """Report a lost device at once, since restoring it may take long."""
@@ -78,8 +84,9 @@ class Reporter:
         before = self.warnings.get(row.key, ())
         for problem in problems:
             if problem not in before:
-                self._warn(row, problem.reason, "; ".join(filter(None, (problem.message, problem.advice))))
+                self._log_warning(row, _with_advice(problem))
         self.warnings[row.key] = problems
+        self._announce_warnings(row)
         if list(problems) != list(before):
             self._context.status.report(self._uid, self._build_status, after=WRITE_DELAY)
 
@@ -103,6 +110,8 @@ class Reporter:
         self._lost = {key: reason for key, reason in self._lost.items() if key in absent or key in gone}
         self.problems = {row.key: problem for row in rows if (problem := self._problem(row, failed))}
         self.warnings = {row.key: self.warnings.get(row.key, ()) for row in rows if row.serves_pods}
+        for row in rows:
+            self._announce_warnings(row)
         self._report_waiting(rows, sandbox, summarize(self._blocking_failures(rows, absent, failed)))
         self._publish(rows)
 
@@ -182,8 +191,26 @@ class Reporter:
         }
         return await describe.status(self._context, rows, findings) if are_prepared(rows) else None
 
-    def _warn(self, row: AllocationRow, reason: str, message: str) -> None:
+    def _announce_warnings(self, row: AllocationRow) -> None:
+        """Turn new warnings into events. A warning that is found before the pod has a sandbox waits for one."""
+        warnings = self.warnings.get(row.key, ())
+        announced = self._announced[row.key] = [old for old in self._announced.get(row.key, ()) if old in warnings]
+        new = [warning for warning in warnings if warning not in announced]
+        if not new:
+            return
+
+        sandboxes = self._context.users(row) or [user.sandbox for user in self._context.sandboxes.users([row])]
+        for sandbox in sandboxes:
+            for warning in new:
+                self._emit(sandbox, warning.reason, f"device {row.key.device}: {_with_advice(warning)}")
+        if sandboxes:
+            self._announced[row.key] = warnings
+
+    def _log_warning(self, row: AllocationRow, message: str) -> None:
         logger.bind(claim=row.claim.label, device=row.key.device).warning("{}", message)
+
+    def _warn(self, row: AllocationRow, reason: str, message: str) -> None:
+        self._log_warning(row, message)
         for sandbox in self._context.users(row):
             self._emit(sandbox, reason, f"device {row.key.device}: {message}")
 
