@@ -16,7 +16,7 @@ from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
 from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._ports import PortSpec
 from dragoman_hookspecs import DeviceError, rules
-from dragoman_kit.host import created_links, host_links, identity, tags
+from dragoman_kit.host import bring_up_facing_pods, created_links, host_links, identity, tags
 from dragoman_kit.host.nat_exemptions import Exemption, NatExemptions, between_ports, through_gateway_port
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 
@@ -122,7 +122,7 @@ class Bridges:
             if self.is_ours(bridge):
                 if wanted.port.has_vlans:
                     _kernel.enable_filtering(netlink, bridge.index)
-                self._bring_up(netlink, bridge)
+                bring_up_facing_pods(netlink, self._proc, bridge)
             elif self._exemptions.is_in_force(between_ports(bridge.name)):  # The node's bridge has replaced ours.
                 self._remove_unused_exemptions(netlink)
             if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
@@ -175,16 +175,9 @@ class Bridges:
             created_links.ensure(name, spec.tag, functools.partial(_add_pair, spec.tag, mac, bridge.mtu))
             link = identity.require(netlink, identity.of_tag(spec.tag), name)
         if self.is_ours(link) and (port := netlink.link(spec.name)):
-            self._bring_up(netlink, link)
+            bring_up_facing_pods(netlink, self._proc, link)
             _ports.connect(netlink, self._proc, spec, port, bridge)
         return link
-
-    def _bring_up(self, netlink: Netlink, link: LinkInfo) -> None:
-        if not link.up:
-            # Pods must not find the node's other addresses by ARP, or become its IPv6 router.
-            _ports.write_sysctls(self._proc, "ipv4", link.name, {"arp_ignore": "1"})
-            _ports.write_sysctls(self._proc, "ipv6", link.name, {"accept_ra": "0"})
-            netlink.set_link(link.index, up=True)
 
     def _needed_exemptions(self, bridge: LinkInfo, gateway: LinkInfo | None) -> Iterator[Exemption]:
         """``gateway`` is the bridge itself, or the node's link in one of its VLANs."""

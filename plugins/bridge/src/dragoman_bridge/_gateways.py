@@ -11,10 +11,10 @@ from pathlib import Path
 from uuid import uuid4
 
 from dragoman_bridge import _node_routes
-from dragoman_bridge._ports import stable_mac, write_sysctls
+from dragoman_bridge._ports import stable_mac
 from dragoman_hookspecs import DeviceError
 from dragoman_kit.host import node_endpoints, subnet_use
-from dragoman_kit.netlink import Entry, LinkInfo, Netlink, address_entry
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, address_entry, sysctl
 
 _PROTOCOL = 215
 """``IFA_PROTO``. Kernels before 5.18 drop it, so there our addresses count as the node's."""
@@ -63,7 +63,7 @@ def add(netlink: Netlink, proc: Path, link: LinkInfo, wanted: Sequence[str]) -> 
         is_ipv6 = entry["family"] == socket.AF_INET6
         # Writing IPv6's sysctl forwarding would delete the default routes that the node has from router advertisements.
         family, leaf = ("ipv6", "force_forwarding") if is_ipv6 else ("ipv4", "forwarding")
-        write_sysctls(proc, family, link.name, {leaf: "1"})
+        sysctl.write_existing(proc, family, link.name, {leaf: "1"})
         with contextlib.suppress(FileExistsError):
             netlink.add_address(entry | {"index": link.index, "proto": _PROTOCOL, "flags": _IFA_F_NODAD * is_ipv6})
 

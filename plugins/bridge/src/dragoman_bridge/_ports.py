@@ -97,7 +97,7 @@ def connect(netlink: Netlink, proc: Path, spec: PortSpec, link: LinkInfo, bridge
     if link.master != bridge.index:
         # A smaller MTU would lower the bridge's, and so the node's.
         netlink.set_link(link.index, up=False, mtu=max(link.mtu, bridge.mtu))
-        write_sysctls(proc, "ipv6", link.name, {"disable_ipv6": "1"})
+        sysctl.write_existing(proc, "ipv6", link.name, {"disable_ipv6": "1"})
         netlink.set_link(link.index, master=bridge.index)
     _kernel.set_port_options(netlink, link.index, hairpin=spec.hairpin, isolated=spec.isolated)
     if spec.has_vlans:
@@ -107,9 +107,3 @@ def connect(netlink: Netlink, proc: Path, spec: PortSpec, link: LinkInfo, bridge
     if spec.only_mac:
         _spoof_check.install(netlink, link.index, spec.only_mac)
     netlink.set_link(link.index, up=True)
-
-
-def write_sysctls(proc: Path, family: str, name: str, leaves: dict[str, str]) -> None:
-    """Write those sysctls that the link has: the kernel may be older than one, or have IPv6 turned off."""
-    folder = proc / "sys/net" / family / "conf" / name
-    sysctl.write(proc, family, name, {leaf: value for leaf, value in leaves.items() if (folder / leaf).exists()})

@@ -11,10 +11,12 @@ import functools
 from dataclasses import dataclass
 from typing import Any
 
+from dragoman_kit.hardware import _steering
+from dragoman_kit.hardware._ethtool_ioctl import Ioctl
 from dragoman_kit.netlink import Rtnl, nested, wire
 from dragoman_kit.netlink._genl import GenericNetlink, messages
 
-__all__ = ["Lease", "RxQueue", "can_lease", "lease", "netns_id", "rx_queues"]
+__all__ = ["Lease", "RxQueue", "can_lease", "lease", "netns_id", "rss_queues", "rx_queues"]
 
 # Documentation/netlink/specs/netdev.yaml
 _QUEUE_GET, _QUEUE_CREATE = 10, 16
@@ -56,6 +58,12 @@ def rx_queues(index: int) -> dict[int, RxQueue]:
     with GenericNetlink("netdev") as netdev:
         replies = netdev.dump(messages().NetdevQueue, _QUEUE_GET, {"IFINDEX": index})
     return {message.get_attr("ID"): _queue(message) for message in replies if message.get_attr("TYPE") == _RX}
+
+
+def rss_queues(name: str) -> frozenset[int]:
+    """Return the ids of the RX queues in a link's RSS indirection table, as ``ethtool -x`` shows it."""
+    with Rtnl() as rtnl:
+        return frozenset(_steering.read_rss(Ioctl(rtnl, name))["table"])
 
 
 def lease(index: int, nic_index: int, queue: int, nic_netns_id: int) -> int:

@@ -5,6 +5,7 @@ and ``created_links`` name, create and delete Dragoman's own links.
 ``multipath`` takes a link out of the host's routes, and ``nat_exemptions`` out of its masquerade.
 """
 
+from dragoman_kit.host._pod_facing import bring_up_facing_pods
 from dragoman_kit.host._selectors import Selected, Selector, is_representor, select
 from dragoman_kit.host._subnets import SubnetUse, subnet_use
 from dragoman_kit.host._uplinks import (
@@ -25,6 +26,7 @@ __all__ = [
     "Selected",
     "Selector",
     "SubnetUse",
+    "bring_up_facing_pods",
     "default_link",
     "host_addresses",
     "host_links",

@@ -16,7 +16,7 @@ from stat import S_IWUSR
 from dragoman_hookspecs import DeviceError, rules
 from dragoman_hookspecs.sysctl_rules import KNOWN_SYSCTLS, check_pod_sysctl
 
-__all__ = ["differing", "write"]
+__all__ = ["differing", "write", "write_existing"]
 
 _VALUE_BYTES = 4096
 _MEMO_SECONDS = 60  # How long a change of the namespace's defaults can go unnoticed.
@@ -34,6 +34,12 @@ def write(proc: Path, family: str, interface: str, leaves: Mapping[str, str]) ->
         if fault := rules.interface_name(interface) or rules.sysctl_leaf(leaf) or rules.sysctl_value(value):
             raise DeviceError(f"sysctl of {interface} is not written: {fault}")
         _write(f"{proc}/sys/net/{family}/conf/{interface}/{leaf}", f"net.{family}.conf.{interface}.{leaf}", value)
+
+
+def write_existing(proc: Path, family: str, interface: str, leaves: Mapping[str, str]) -> None:
+    """Like ``write``, but skip the sysctls that an interface lacks: the kernel may be older, or have IPv6 off."""
+    folder = proc / "sys/net" / family / "conf" / interface
+    write(proc, family, interface, {leaf: value for leaf, value in leaves.items() if (folder / leaf).exists()})
 
 
 def write_named(proc: Path, interface: str, sysctls: Mapping[str, str]) -> None:
