@@ -31,6 +31,7 @@ class Node:
     def __init__(self, root):
         self.tree = FakeSysfs(root)
         self.now, self.limit, self.writes = 0.0, 128, []
+        self.brought_up = []
 
     def add(self, name, bus, vfs=0):
         sh(f"ip link add {name} up type veth peer name wire{bus}")
@@ -38,7 +39,10 @@ class Node:
 
     def provisioner(self, *ifaces, **settings):
         settings = SriovSettings(ifaces=ifaces, **settings)
-        return Provisioner(self.tree.root, settings, Holdings(), self._write, lambda: self.now)
+        return Provisioner(self.tree.root, settings, Holdings(), self._write, lambda: self.now, bring_up=self._bring_up)
+
+    def _bring_up(self, pf):
+        self.brought_up.append((pf.name, len(self.writes)))
 
     def _write(self, path, text):
         self.writes.append((path.parent.name, int(text)))
@@ -143,6 +147,33 @@ def test_retries_become_rarer_up_to_five_minutes(node):
             times.append(node.now)
     assert times == [10, 30, 70, 150, 310, 610, 910]
     assert len(node.writes) == 1 + len(times)
+
+
+def test_a_pf_is_brought_up_before_the_first_count_and_not_for_a_retry(node):
+    node.add("ens1", 1)
+    node.limit = 0
+    provisioner = node.provisioner(Iface(if_name="ens1", vf_count=4))
+    for node.now in (0, 1000):
+        provisioner.run()
+    assert (node.brought_up, len(node.writes)) == ([("ens1", 0)], 2)
+
+
+def test_a_pf_is_not_brought_up_for_a_resize_or_after_its_vfs_were_removed(node):
+    pf = node.add("ens1", 1, vfs=2)
+    provisioner = node.provisioner(Iface(if_name="ens1", vf_count=4), reconcile_vfs=True)
+    provisioner.holdings_complete = True
+    provisioner.run()
+    for vf in pf.glob("virtfn*"):
+        vf.unlink()
+    provisioner.run()
+    assert (node.brought_up, [count for _, count in node.writes]) == ([], [0, 4, 4])
+
+
+@pytest.mark.parametrize("count", [None, 0, 999])
+def test_a_pf_that_gets_no_count_is_not_brought_up(node, count):
+    node.add("ens1", 1)
+    node.provisioner(Iface(if_name="ens1", vf_count=count, mtu=9000)).run()
+    assert (node.brought_up, node.writes) == ([], [])
 
 
 def test_fewer_vfs_than_asked_for_are_reported_and_kept(node):

@@ -202,9 +202,11 @@ async def feature_gate_is_off(node):
 
 
 @fault("DevicesNotOffered", "its driver accepted a count of", naming=["pf0", "bring the PF up"])
-async def vfs_are_created_while_the_pf_is_down(node):
+async def vfs_are_created_while_the_pf_is_a_port_that_is_down(node):
     await card.plug_in(node, BNXT, vfs=0)
-    ip("link set pf0 down")
+    ip(
+        "link add trunk0 type bridge", "link set pf0 down master trunk0"
+    )  # The agent sets up only a PF without a master.
     node.managers(sriov={"ifaces": [{"ifName": "pf0", "vfCount": 2}]})
     yield
     ip("link set pf0 up")

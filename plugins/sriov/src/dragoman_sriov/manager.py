@@ -6,6 +6,7 @@ import contextlib
 import threading
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from dragoman_hookspecs import (
     AttachDevice,
@@ -42,7 +43,7 @@ from dragoman_hookspecs import (
 from dragoman_kit.hardware import LinuxKernel, SriovKernel, pci, rdma
 from dragoman_kit.hardware.rdma_only import RdmaOnly
 from dragoman_kit.managers import NetdevManager
-from dragoman_sriov import _groups, addressing, events, parameters, plan, sysfs, workload
+from dragoman_sriov import _groups, _pf_link, addressing, events, parameters, plan, sysfs, workload
 from dragoman_sriov.configure import VfConfigurator
 from dragoman_sriov.holdings import Holding, Holdings
 from dragoman_sriov.inventory import Scan
@@ -70,7 +71,9 @@ class Sriov(NetdevManager[SriovSettings]):
         self._rdma_only = RdmaOnly(context.host.sys, mover)
         self._kernel = kernel or LinuxKernel(context.host.sys)
         self._holdings = Holdings()
-        self._provisioner = Provisioner(context.host.sys, settings, self._holdings, self._kernel.write)
+        self._provisioner = Provisioner(
+            context.host.sys, settings, self._holdings, self._kernel.write, bring_up=partial(_pf_link.bring_up, context)
+        )
         self._rescan = threading.Event()
         self._provisioning_problems: Sequence[Problem] = ()
         context.device_metrics(self._metrics)

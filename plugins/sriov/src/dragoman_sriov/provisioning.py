@@ -42,6 +42,7 @@ class Provisioner:
     """Raises MTUs and sets VF counts. ``write`` writes a sysfs file.
 
     It removes no VF until ``holdings_complete`` is set: before that, any VF may be a claim's.
+    ``bring_up`` is called once for a PF without VFs, before the first count is written to it.
     """
 
     def __init__(
@@ -51,6 +52,8 @@ class Provisioner:
         holdings: Holdings,
         write: Callable[[Path, str], object] = Path.write_text,
         clock: Callable[[], float] = time.monotonic,
+        *,
+        bring_up: Callable[[Pf], None] = lambda _pf: None,
     ) -> None:
         self.holdings_complete = False
         self.resolver = PfResolver(sys, settings)
@@ -59,7 +62,9 @@ class Provisioner:
         self._holdings = holdings
         self._write = write
         self._clock = clock
+        self._bring_up = bring_up
         self._provisioned: set[_Instance] = set()
+        self._attempted: set[_Instance] = set()
         self._failures: dict[tuple[_Instance, str], _Failure] = {}
         self._last_run = clock()
 
@@ -128,6 +133,12 @@ class Provisioner:
         with self._holdings.lock(pf.address):
             if current and (obstacle := next(self._obstacles(pf), None)):
                 raise DeviceError(f"the change from {current} to {wanted} VFs is postponed: {obstacle}")
+
+            # Only the first time, so that neither a resize nor a retry undoes an administrator's `down`.
+            if instance not in self._provisioned and instance not in self._attempted:
+                self._bring_up(pf)
+            self._attempted.add(instance)
+
             # Each attempt destroys the existing VFs, so it is repeated rarely.
             with self._attempt(pf, "vfCount", _LONGEST_RETRY_SECONDS if current else _FIRST_RETRY_SECONDS):
                 self._resize(pf, current, wanted)

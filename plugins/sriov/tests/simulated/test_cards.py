@@ -213,8 +213,7 @@ def test_a_claim_is_recovered_once_its_pf_is_up_and_has_vfs(node):
     node.card.reload(0)
     with Netlink() as netlink:
         netlink.set_link(netlink.link("pf0").index, up=False)
-        assert "no longer exists" in node.start(vf_count=2).recover(record)[0].message
-        netlink.set_link(netlink.link("pf0").index, up=True)
+    assert "no longer exists" in node.start().recover(record)[0].message
     node.start(vf_count=2)
     node.recover(record)
     assert node.card.settings(0).vlan == 100
