@@ -183,6 +183,40 @@ def test_externally_managed_vfs_are_not_created():
     assert group == {"pfs": [{"vendorIDs": ["0x8086"]}], "rdma": True, "driver": "kernel"}
 
 
+@pytest.mark.parametrize(
+    ("body", "notes"),
+    [
+        (policy(), 0),
+        (policy(externallyManaged=True), 1),
+        (config_map(*({"resourceName": name, "selectors": {"pfNames": [name]}} for name in ("ens1", "ens2"))), 1),
+        (definition({"type": "sriov", "deviceID": "0000:3b:02.0"}), 1),
+        (FAST, 0),
+    ],
+)
+def test_a_host_that_creates_the_vfs_is_told_to_set_their_pf_up(body, notes):
+    assert sum("must also set their PF up" in note.message for note in last(body).notes) == notes
+
+
+@pytest.mark.parametrize("kind", ["SriovNetwork", "SriovIBNetwork"])
+@pytest.mark.parametrize(("state", "notes"), [("enable", 1), ("auto", 0)])
+def test_a_forced_link_state_gets_the_advice_to_tolerate_the_taint_but_no_toleration(kind, state, notes):
+    network = manifest(kind, "vfs", spec={"resourceName": "fast", "linkState": state})
+    advice = [note.message for note in last(network).notes if "/unhealthy, operator: Exists" in note.message]
+    assert ["admits VFs that are broken" in message for message in advice] == [True] * notes
+
+    template, _ = last(network, pod("vfs")).objects
+    assert "tolerations" not in json.dumps(template)
+
+
+@pytest.mark.parametrize(("addresses", "notes"), [([], 1), (["0000:00:05.0"], 0)])
+def test_a_virtio_resource_matches_the_driver_of_the_link_and_should_list_addresses(addresses, notes):
+    selectors = {"drivers": ["virtio-pci"], "pciAddresses": addresses}
+    result = last(config_map({"resourceName": "a", "selectors": selectors}))
+    [nics] = settings_of(result.objects[0])["netdev"]
+    assert nics["drivers"] == ["virtio-pci", "virtio_net"]
+    assert sum("NICs in pciAddresses" in note.message for note in result.notes) == notes
+
+
 def test_the_device_plugin_s_resources_keep_their_order_and_take_nics_without_a_pf():
     first = {"resourceName": "a", "selectors": [{"rootDevices": ["3b:00.0#1,4-5"]}]}
     second = {"resourceName": "b", "resourcePrefix": "example.com", "selectors": {"drivers": ["ena"]}}

@@ -22,6 +22,12 @@ _LINK_LAYERS = {"eth": "Ethernet", "ether": "Ethernet", "ib": "InfiniBand", "inf
 _UIO_DRIVERS = frozenset({"igb_uio", "uio_pci_generic"})
 _PER_NODE_CONFIG_MAP = "device-plugin-config"
 _TOPOLOGY = "not needed: only the resources in the chart value plugins.numa.resources are aligned"
+_VIRTIO_FUNCTION_DRIVER, _VIRTIO_LINK_DRIVER = "virtio-pci", "virtio_net"
+
+HOST_SETS_PF_UP = (
+    "where the host creates the VFs, it must also set their PF up at every boot. Dragoman does that only for a PF "
+    "whose VFs it creates, and the VFs of a PF that is down get no pods"
+)
 
 _Choice = tuple[str, tuple[str, ...]]
 """A PF's name or address, and the indexes of its VFs, or none for all."""
@@ -57,6 +63,8 @@ def of_policy(body: Fields) -> list[Resource]:
         "priority": spec.number("priority", 0, 99),
     }
     groups = [common | group for group in _by_pf(nic, hardware)]
+    if spec.flag("externallyManaged"):
+        spec.note("externallyManaged", HOST_SETS_PF_UP)
     if spec.raw("numVfs") is None:
         spec.error("numVfs", "is required")
     if not any(group.get("pfs") for group in groups):
@@ -122,6 +130,8 @@ def of_config_map(body: Fields) -> list[Resource]:
             source = label(resource, namespace, name, key, str(position), shown=1)
             found.append(_with_topology(_resource(resource, source, *_devices(entry, position), nodes), entry))
         config.finish("the device plugin")
+    if found:
+        body.note("", f"the device plugin creates no VFs, and neither do these settings; {HOST_SETS_PF_UP}")
     body.findings.check()
     return found
 
@@ -157,7 +167,7 @@ def _devices(entry: Fields, position: int) -> tuple[list[JsonObject], list[JsonO
         by_pf = _by_pf(selectors, {})
         groups += [common | own | group for group in by_pf]
         if hardware and not any(group.get("pfs") for group in by_pf):
-            nics.append(hardware | common | {"standalone": True})
+            nics.append(_with_link_drivers(hardware, selectors) | common | {"standalone": True})
             selectors.drop("applies only to VFs whose PF is on the node; else set it in the class", "needVhostNet")
     return groups, nics
 
@@ -173,6 +183,22 @@ def _hardware(selectors: Fields) -> JsonObject:
         "pciAddrs": list(selectors.each("pciAddresses", values.PCI_ADDRESS.parse, values.PCI_ADDRESS.expected)),
         "drivers": [each for each in drivers if each not in _UIO_DRIVERS],
     }
+
+
+def _with_link_drivers(hardware: JsonObject, selectors: Fields) -> JsonObject:
+    """The device plugin compares the PCI function's driver, and netdev the link's. The two differ for virtio."""
+    drivers = hardware.get("drivers", [])
+    if _VIRTIO_FUNCTION_DRIVER not in drivers:
+        return hardware
+
+    if "pciAddrs" not in hardware:
+        selectors.note(
+            "drivers",
+            f"{_VIRTIO_FUNCTION_DRIVER} also matches a node's uplink if that is a virtio NIC. Dragoman withholds the "
+            "uplink and reports it as a problem, but cannot detect every other use of a NIC; list the pods' NICs in "
+            "pciAddresses, and convert again",
+        )
+    return hardware | {"drivers": list(dict.fromkeys([*drivers, _VIRTIO_LINK_DRIVER]))}
 
 
 def _link_layer(text: str) -> str:

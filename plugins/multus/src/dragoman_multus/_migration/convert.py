@@ -16,7 +16,7 @@ from dragoman_multus._definition.names import NETWORKS_ANNOTATION, network_of
 from dragoman_multus._definition.network import Network, NetworkName
 from dragoman_multus._definition.translate import located, name_of, translate
 from dragoman_multus._json.go_json import Fields, Findings
-from dragoman_multus._migration import pod_notes, policies, quota_check
+from dragoman_multus._migration import pod_notes, policies, quota_check, vf_notes
 from dragoman_multus._migration.needed_values import needed_values
 from dragoman_multus._pod import doubled, longhorn, numa, workloads
 from dragoman_multus._pod.quotas import Quota
@@ -175,6 +175,7 @@ class _Converter:
         if (resource := network.link.resource_name) and self._resources.isdisjoint((resource, _bare(resource))):
             advice = "convert its node policy or the device plugin's ConfigMap too"
             findings.notes.append(Fault("", f"nothing here defines the devices of {resource}; {advice}"))
+        findings.notes += vf_notes.of_definition(network, self._options.driver)
         findings.notes += numa.definition_notes(network, self._alignment)
         return self._objects(network, own)
 
