@@ -19,7 +19,7 @@ from dragoman_testkit.bench import Bench, allocate
 from dragoman_testkit.contract import ManagerContract, ObservedDevice
 from tests.e2e import objects
 from tests.lab.features import QUEUE_LEASES, needs
-from tests.lab.hardware import add_netdevsim, ip, reset, sh
+from tests.lab.hardware import add_netdevsim, ip, reload_driver, reset, sh
 from tests.lab.netkit_pods import SETTINGS, netkit, replace_interface, switch_to_netkit
 from tests.lab.node import eventually
 
@@ -242,6 +242,46 @@ class TestVerification:
         record = bench.attach(bench.prepare(allocate(device, Parameters())), pod.netns)
         sh("ip link del v7")
         assert (device.name, leases(), bench.verify(record)) == ("ens1f0-rx", {3: 1}, [Verified()])
+
+
+@pytest.mark.extended
+class TestRss:
+    """igb cannot lease, but unlike netdevsim it has an RSS table, and a queue is chosen before the lease."""
+
+    @pytest.fixture(autouse=True)
+    def _four_queues(self, nics):
+        sh("ethtool -L pf0 combined 4")
+        yield
+        reload_driver(nics["pf0"])
+
+    def test_each_claim_is_warned_until_the_table_avoids_its_queue(self, tmp_path):
+        bench = Bench.of(plugin, RxQueueSettings(ifaces=(Iface(if_name="pf0", count=2),)), tmp_path, 120)
+        [device] = bench.scan().devices
+        first = bench.prepare(allocate(device, Parameters()))
+        second = bench.prepare(allocate(device, Parameters(), 1), [first])
+        table = sh("ethtool -x pf0")
+
+        [[of_first], [of_second]] = [verified.problems for verified in bench.verify(first, second)]
+        assert ("queue 3 of pf0" in of_first.message, "queue 2 of pf0" in of_second.message) == (True, True)
+        assert "`ethtool -X pf0 equal 2`" in of_first.advice
+        assert (sh("ethtool -x pf0"), bench.scan().devices[0].unhealthy) == (table, "")
+
+        sh("ethtool -X pf0 equal 3")
+        assert [verified.problems for verified in bench.verify(first, second)] == [(), (of_second,)]
+        sh("ethtool -X pf0 equal 2")
+        assert bench.verify(first, second) == [Verified(), Verified()]
+
+    async def test_the_pod_and_the_status_show_the_warning_before_the_lease(self, lab):
+        await lab.offer("pf0", deviceManagerConfigs={"rxQueue": {"ifaces": [{"ifName": "pf0"}]}})
+        lab.start_pod("app")
+        await lab.until(lambda: lab.events("app", "RxQueueNotIsolated"), "the pod is warned")
+        assert "ethtool -X pf0 equal 3" in (await lab.run("status")).out
+
+        async def is_cleared():
+            return "RxQueueNotIsolated" not in (await lab.run("status")).out
+
+        await lab.sh("ethtool -X pf0 equal 3")
+        await eventually(is_cleared, "the warning is gone")
 
 
 @pytest.mark.extended

@@ -37,6 +37,7 @@ from dragoman_kit import netns
 from dragoman_kit.causes import not_offered
 from dragoman_kit.host import host_links, parents
 from dragoman_kit.netlink import Netlink, step, sysctl, watch_links
+from dragoman_rxqueue._rss import RssCheck
 from dragoman_rxqueue.leasing import ensure_lease, lease_problem, pod_interface
 from dragoman_rxqueue.nic import CAPACITY, Nic
 from dragoman_rxqueue.settings import RxQueueSettings
@@ -166,9 +167,10 @@ class RxQueues:
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Check that each queue exists and, once attached, is leased to its pod."""
+        """Check that each queue exists and, once attached, is leased to its pod. Warn if RSS feeds it."""
         nics: dict[tuple[str, str], Nic] = {}
-        return [self._verify(record, nics) for record in request.records]
+        rss = RssCheck()
+        return [self._verify(record, nics, rss) for record in request.records]
 
     @hookimpl
     def device_metadata(self, request: DescribeDevice) -> Metadata:
@@ -190,7 +192,7 @@ class RxQueues:
         state = {**record.prepared.state, _CHANGED: changed}
         return Recovered(outcome=Recovery.RESTORED, prepared=replace(record.prepared, state=state))
 
-    def _verify(self, record: Record, nics: dict[tuple[str, str], Nic]) -> Verified:
+    def _verify(self, record: Record, nics: dict[tuple[str, str], Nic], rss: RssCheck) -> Verified:
         device, queue = record.allocation.device, _queue(record)
         if (key := (device.name, device.identity)) not in nics:
             try:
@@ -204,8 +206,10 @@ class RxQueues:
                 lost = lease_problem(nic, queue, record.attached.state[_VIRTUAL], record.netns)
         if lost:
             return Verified(lost=lost)
+
         told, now = {**device.attributes, **_changed(record)}, {**device.attributes, **self._changes(nic, record)}
-        return Verified(drift=tuple(f"{key} is {now[key]}, not {told[key]}" for key in now if now[key] != told[key]))
+        drift = tuple(f"{key} is {now[key]}, not {told[key]}" for key in now if now[key] != told[key])
+        return Verified(drift=drift, problems=rss.problems(nic, queue, device.private["count"]))
 
     def _changes(self, nic: Nic, record: Record) -> JsonObject:
         device = record.allocation.device

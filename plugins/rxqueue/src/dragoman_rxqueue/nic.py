@@ -47,9 +47,14 @@ class Nic:
         with step(f"look for the NIC of device {device.name}"), Netlink() as netlink:
             return cls.read(_find(netlink, device, sys))
 
+    @property
+    def printable_name(self) -> str:
+        """The link's name for messages. The kernel allows bytes in a name that are not UTF-8."""
+        return self.link.name.encode(errors="replace").decode()
+
     def problem(self, count: int) -> Problem | None:
         """Return why ``count`` queues cannot be reserved."""
-        name = self.link.name.encode(errors="replace").decode()  # the kernel allows bytes that are not UTF-8
+        name = self.printable_name
         active = len(self.rx_queues)
         if not self.can_lease:
             return Problem(
