@@ -33,6 +33,12 @@ class TestDistribution:
         # hatchling packs the license beside pyproject.toml, and nothing from above it.
         assert (WORKSPACE / member.folder / "LICENSE").read_bytes() == (WORKSPACE / "LICENSE").read_bytes()
 
+    def test_can_be_found_on_a_package_index(self, member):
+        own = project(member.folder)
+
+        assert "kubernetes" in own["keywords"]
+        assert "Topic :: System :: Networking" in own["classifiers"]
+
     def test_bounds_every_dependency_from_below_and_ours_from_above(self, member):
         ranges = [text for text in member.dependencies if not text.endswith(f"=={distributions.version()}")]
         assert [text for text in ranges if ">=" not in text] == []
