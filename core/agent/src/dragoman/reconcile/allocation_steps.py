@@ -1,4 +1,8 @@
-"""The steps that prepare, restore and free devices. A row is durable before the side effect that it announces."""
+"""The steps of the reconcile loop that prepare, restore, verify and free devices on the host.
+
+A claim's worker runs them. Each calls the device's manager and stores the result in the device's row in the ledger.
+A row is on disk before the side effect that it announces, so the agent can clean up after a crash.
+"""
 
 from __future__ import annotations
 
@@ -20,25 +24,28 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
     """Prepare all devices of a claim and write its files. A failure may leave PREPARING rows."""
     installed = [info.kind for info in context.hooks.managers()] + context.hooks.link_plugins.installed()
     planned = plan_claim(claim, context.driver, context.pool, context.find, installed)
-    for each in planned:
-        siblings = [other.allocation for other in planned if other is not each and not other.allocation.admin_access]
-        await _check_config(context, each, siblings)
-        await link_steps.check_config(context, each)
+    for entry in planned:
+        siblings = [other.allocation for other in planned if other is not entry and not other.allocation.admin_access]
+        await _check_config(context, entry, siblings)
+        await link_steps.check_config(context, entry)
     if complete := context.complete_parameters:
-        planned = [replace(each, parameters_json=await complete(each.parameters_json)) for each in planned]
-    managers = {each.known.kind.type for each in planned}
+        planned = [replace(entry, parameters_json=await complete(entry.parameters_json)) for entry in planned]
+
+    managers = {entry.known.kind.type for entry in planned}
     async with context.managers.shared(managers):
         # Before the lock, so that the claims of pods that start together share one reading.
-        devices = [each.allocation.device for each in planned if not each.allocation.admin_access]
+        devices = [entry.allocation.device for entry in planned if not entry.allocation.admin_access]
         topology = await context.topology_for(devices)
+
         async with context.planning.hold_all(managers):
             rows = await _plan(context, claim, planned)
             # Last, so that no other manager's rows can appear between this check and the write.
             await context.check_host_links(devices, topology)
-            beside = [row for each in claim.reserved_for for row in context.ledger.of_pod(each.uid)]
-            context.ledger.put_allocations(with_numbered_names(rows, beside))
+            pod_rows = [row for consumer in claim.reserved_for for row in context.ledger.of_pod(consumer.uid)]
+            context.ledger.put_allocations(with_numbered_names(rows, pod_rows))
         context.on_rows_changed()
         await context.ledger.flush()
+
         rows = list(context.ledger.of_claim(claim.uid))
         try:
             for index, row in enumerate(rows):
@@ -52,6 +59,7 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
         except Exception:
             context.ledger.put_allocations(rows)  # free_device gets the results so far
             raise
+
         context.ledger.put_allocations([replace(row, state=AllocationState.PREPARED) for row in rows])
     return files
 
@@ -68,18 +76,20 @@ async def _check_config(context: EngineContext, planned: Planned, siblings: Sequ
 
 
 async def _plan(context: EngineContext, claim: Claim, planned: Sequence[Planned]) -> list[AllocationRow]:
+    """Return a new row for each device. A manager plans each device knowing all its others, also those of this call."""
     rows: list[AllocationRow] = []
-    for each in planned:
-        check_held(each, context.ledger.of_device(each.key.device))
-        manager, plan = each.known.kind.type, {}
-        if not each.allocation.admin_access:
+    for entry in planned:
+        check_held(entry, context.ledger.of_device(entry.key.device))
+        manager, plan = entry.known.kind.type, {}
+        if not entry.allocation.admin_access:
             others = [row for row in (*context.owning_rows(), *rows) if row.manager == manager and not row.admin_access]
-            plan = await context.hooks.plan_device(manager, each.allocation, LazyRecords(others, context.record))
-        rows.append(each.row(claim, plan))
+            plan = await context.hooks.plan_device(manager, entry.allocation, LazyRecords(others, context.record))
+        rows.append(entry.row(claim, plan))
     return rows
 
 
 async def _assign_addresses(context: EngineContext, row: AllocationRow) -> AllocationRow:
+    """Return the row with the addresses that its provider assigns, if its parameters ask for any."""
     if "addressFrom" not in row.parameters:
         return row
     name, uid = next(((each.name, each.uid) for each in row.reserved_for if each.resource == "pods"), ("", ""))
@@ -121,22 +131,25 @@ async def recovered(context: EngineContext, row: AllocationRow, answer: Recovere
     after = row.recovered(answer)
     if after.prepared == row.prepared:
         return after
+
     try:
-        was, now = [
-            (await context.hooks.device_metadata(row.manager, context.record(each))).attributes for each in (row, after)
+        old_metadata, new_metadata = [
+            (await context.hooks.device_metadata(row.manager, context.record(version))).attributes
+            for version in (row, after)
         ]
     except DragomanError:
         return after  # the new state must be stored regardless; writing the files reports this error
+
     # An attribute that metadata has always overridden, such as a VF's driver, describes the device without the claim.
     attributes = {
-        name: now.get(name, value) if was.get(name, value) == value else value
+        name: new_metadata.get(name, value) if old_metadata.get(name, value) == value else value
         for name, value in row.device.attributes.items()
     }
     return replace(after, device=replace(row.device, attributes=attributes))
 
 
 async def verify(context: EngineContext, row: AllocationRow) -> Verified:
-    """Return what the manager finds, and store a loss or new addresses."""
+    """Have the manager verify a device, store a loss or new addresses, and return the manager's result."""
     attachment = context.ledger.attachment(row.key)
     record = context.with_siblings(row, context.record(row, attachment))
     (result,) = await context.hooks.verify_devices(row.manager, [record])
@@ -152,6 +165,7 @@ async def free(context: EngineContext, rows: Sequence[AllocationRow], *, manual:
     ledger = context.ledger
     await ledger.flush()
     rows = [row for row in rows if ledger.attachment(row.key) is None]
+
     failures: dict[AllocationKey, Failure] = {}
     for row in reversed(rows):
         try:
@@ -162,6 +176,7 @@ async def free(context: EngineContext, rows: Sequence[AllocationRow], *, manual:
         await context.hooks.remove_metadata(rows[0].claim.uid)
     except DragomanError as error:
         failures.setdefault(rows[0].key, Failure(error))  # one row stays, so that the step is retried
+
     ledger.put_allocations([replace(row, failure=failures[row.key].reason) for row in rows if row.key in failures])
     if freed := [row for row in rows if row.key not in failures]:
         context.on_freed(freed)
@@ -173,6 +188,7 @@ async def free(context: EngineContext, rows: Sequence[AllocationRow], *, manual:
 
 
 async def _free_device(context: EngineContext, row: AllocationRow, *, manual: bool) -> None:
+    """Free one device, its addresses and its CDI specs. With ``manual``, a missing manager is skipped."""
     if not row.admin_access:
         record = context.record(row)
         try:

@@ -1,4 +1,8 @@
-"""The steps that move a device into a sandbox, look for it there, and return it."""
+"""The steps of the reconcile loop that move a device into a pod sandbox, look for it there, and return it to the host.
+
+A claim's worker runs them. The device's manager does the moving, and the link plugins run before and after it. The
+attachment's row in the ledger records how far the step has come.
+"""
 
 from __future__ import annotations
 
@@ -33,13 +37,17 @@ _GVISOR = frozenset({"runsc", "gvisor"})
 
 
 async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *, check_names: bool) -> None:
-    """Attach a device. The guard stays closed. A failure may leave an ATTACHING row."""
+    """Attach a device to a sandbox. Its guard stays closed, so containers still wait.
+
+    ``check_names`` first checks the interface names of the whole claim. A failure may leave an ATTACHING row.
+    """
     if sandbox.runtime_handler in _GVISOR:
         raise DeviceError(
             f"{sandbox} runs under gVisor (runtime handler {sandbox.runtime_handler}), which ignores devices that "
             "arrive after its sandbox has started; use another RuntimeClass"
         )
     netns = _netns(context, sandbox)
+
     reads: list[Awaitable[JsonObject | None]] = []
     if check_names:
         reads.append(_check_names(context, row.claim.uid, sandbox, netns))
@@ -53,6 +61,7 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
         if isinstance(result, BaseException):
             raise result
     snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
+
     attachment = await link_steps.plan(context, row, AttachmentRow.of(row.key, sandbox, netns, snapshot))
     context.ledger.put_attachments([attachment])
     await standby.mute(context, row, attachment)
@@ -64,6 +73,7 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
     """Call the attach hooks that have not succeeded yet. May be repeated after ``AttachPending``."""
     record, netns, sandbox = context.record(row, attachment), attachment.netns, attachment.sandbox
     context.links.held_namespaces.hold(row.key, netns)
+
     attached = attachment.attached or await context.hooks.attach_device(
         row.manager, context.with_siblings(row, record), netns, attachment.pod_name
     )
@@ -73,9 +83,11 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
         context.ledger.put_attachments([replace(attachment, attached=attached)])
         raise
     attachment = replace(attachment, attached=attached)
+
     if attachment.link_plans:
         context.ledger.put_attachments([attachment])  # to undo their steps, the plugins need the same addresses
         await link_steps.run(context, "after_attach", row, attachment)
+
     context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED)])
     _log(row, sandbox, f"is in {sandbox}" + (f" as {attached.interface}" if attached.interface else ""))
 
@@ -83,34 +95,36 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
 async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox, netns: Netns) -> None:
     """Check the interface names of all devices of the claim before the first one moves."""
     ledger = context.ledger
-    taken = dict.fromkeys(await context.links.interfaces(netns), f"{sandbox} has an interface of that name")
+    conflict_by_name = dict.fromkeys(await context.links.interfaces(netns), f"{sandbox} has an interface of that name")
     for row in ledger.of_pod(sandbox.pod_uid):
         if row.claim.uid != claim_uid and isinstance(row.target, Link):
-            taken[row.interface] = f"device {row.key.device} of {row.claim} is to have that name too"
+            conflict_by_name[row.interface] = f"device {row.key.device} of {row.claim} is to have that name too"
+
     for row in ledger.of_claim(claim_uid):
-        if isinstance(row.target, InPlace) and row.target.name and row.target.name not in taken:
+        if isinstance(row.target, InPlace) and row.target.name and row.target.name not in conflict_by_name:
             raise DeviceError(
                 f"request {row.key.request} uses interface {row.target.name}, which {sandbox} does not have"
             )
         if isinstance(row.target, Link) and ledger.attachment(row.key) is None:
-            if row.interface in taken:
+            if row.interface in conflict_by_name:
                 raise DeviceError(
                     f"the interface of request {row.key.request} is to be named {row.interface}, but "
-                    f"{taken[row.interface]}; choose another podIfName"
+                    f"{conflict_by_name[row.interface]}; choose another podIfName"
                 )
-            taken[row.interface] = f"device {row.key.device} is to have that name too"
+            conflict_by_name[row.interface] = f"device {row.key.device} is to have that name too"
 
 
 async def presence(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> Presence:
-    """Look for the link in its pod."""
+    """Return whether an attached link is still in its pod. Raises ``DeviceError`` if the namespace is hidden."""
     _netns(context, attachment.sandbox)  # raises if the namespace is hidden
     context.links.held_namespaces.hold(row.key, attachment.netns)  # the previous run's hold ended with it
     if not isinstance(row.target, Link):
         return Presence.PRESENT  # only its manager can tell
-    found = await context.links.find_attached(context.record(row, attachment))
-    if found.seen:
+
+    link = await context.links.find_attached(context.record(row, attachment))
+    if link.seen:
         return Presence.PRESENT
-    return Presence.GUEST_LINK_GONE if found.taken_by_guest else Presence.LINK_GONE
+    return Presence.GUEST_LINK_GONE if link.taken_by_guest else Presence.LINK_GONE
 
 
 async def detach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
@@ -122,6 +136,7 @@ async def detach(context: EngineContext, row: AllocationRow, attachment: Attachm
         await context.cdi.close_guard(row.key)
     attachment = replace(attachment, state=AttachmentState.DETACHING)
     ledger.put_attachments([attachment])
+
     try:
         has_path = context.links.find_netns(attachment.netns_path) == attachment.netns
         netns = attachment.netns if has_path else context.links.held_namespaces.find(row.key)
@@ -137,6 +152,7 @@ async def detach(context: EngineContext, row: AllocationRow, attachment: Attachm
     finally:
         # Also after a failure: the end of the namespace returns hardware to the host.
         context.links.held_namespaces.release(row.key)
+
     ledger.delete_attachments([attachment.key])
     _log(row, attachment.sandbox, f"is detached {'from its pod' if netns else 'after its network namespace had ended'}")
 
@@ -144,6 +160,7 @@ async def detach(context: EngineContext, row: AllocationRow, attachment: Attachm
 async def _move_back(
     context: EngineContext, row: AllocationRow, attachment: AttachmentRow, netns: Netns | None
 ) -> None:
+    """Have the manager detach a device. If the manager is not loaded, restore or delete the link without it."""
     try:
         state = await context.hooks.detach_device(row.manager, context.record(row, attachment), netns)
     except PluginMissing:
@@ -156,6 +173,7 @@ async def _move_back(
 
 
 def _netns(context: EngineContext, sandbox: Sandbox) -> Netns:
+    """Return the sandbox's own network namespace. Raises ``DeviceError`` if it has none, or the agent cannot see it."""
     netns = context.links.find_netns(sandbox.netns_path) if sandbox.netns_path else None
     if sandbox.netns_path is None or (netns is not None and context.links.is_host(netns)):
         raise DeviceError(

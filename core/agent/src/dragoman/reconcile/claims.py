@@ -1,4 +1,7 @@
-"""The calls of the kubelet and of ``allocations release``. Each requests a pass and waits for it."""
+"""Serves the kubelet's prepare and unprepare calls, and the command ``dragoman allocations release``.
+
+Each call requests a pass from the claim's worker, waits for it, and turns its outcome into the caller's answer.
+"""
 
 from __future__ import annotations
 
@@ -32,23 +35,30 @@ class AmbiguousClaim(DragomanError):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Taken:
-    """A device that a release took from a running pod, given as ``namespace/name``."""
+    """A device that a release took from a running pod."""
 
     device: str
     pod: str
+    """The pod, as ``namespace/name``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Released:
-    """What a release freed. ``claim`` is ``namespace/name``, or "" if the ledger does not have it."""
+    """The result of releasing a claim by hand."""
 
     claim: str = ""
+    """The claim as ``namespace/name``, or "" if the ledger does not have it."""
     devices: tuple[str, ...] = ()
+    """The names of the freed devices."""
     taken: tuple[Taken, ...] = ()
+    """The devices that running pods were still using."""
 
 
 class ClaimService:
-    """Every claim of a batch gets its own answer. A caller that goes away does not interrupt the pass."""
+    """Prepares, unprepares and releases claims.
+
+    Every claim of a batch gets its own answer. A caller that goes away does not interrupt the pass.
+    """
 
     def __init__(self, context: EngineContext, workers: Workers, rebuild: LedgerRebuild) -> None:
         self._context = context
@@ -57,17 +67,21 @@ class ClaimService:
         self._preparing: dict[object, str] = {}
         """The claim UID of each running prepare that no unprepare has overtaken."""
         self.before_new_claim: Callable[[], Awaitable[None]] | None = None
+        """Awaited before a claim that is not prepared yet."""
         self.before_prepare: Callable[[Claim], Awaitable[None]] | None = None
+        """Awaited with each claim that was read from the API server. An error fails the prepare."""
         self.on_prepared: Callable[[ClaimRef, Claim | None, Failure | None], None] = lambda *_: None
+        """Called after each prepare, with the claim if it was read, and the failure if there was one."""
         self.on_unprepare: Callable[[ClaimRef], None] = lambda _: None
+        """Called when an unprepare begins."""
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
-        """Return one answer for each UID."""
+        """Prepare the claims concurrently, and return one answer for each UID."""
         refs = {ref.uid: ref for ref in claims}
         return dict(zip(refs, await asyncio.gather(*map(self._prepare, refs.values())), strict=True))
 
     async def unprepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, str]:
-        """Return an error text for each UID, "" for success."""
+        """Free the claims concurrently, and return an error text for each UID, "" for success."""
         refs = {ref.uid: ref for ref in claims}
         return dict(zip(refs, await asyncio.gather(*map(self._unprepare, refs.values())), strict=True))
 
@@ -84,6 +98,7 @@ class ClaimService:
             raise AmbiguousClaim(
                 f"claim {name} is prepared under {len(uids)} UIDs on this node; name one: {', '.join(uids)}"
             )
+
         claim = rows[0].claim
         outcome = await self._free(claim, Request(Goal.FREE if from_pods else Goal.FREE_IF_UNUSED, manual=True))
 
@@ -92,7 +107,7 @@ class ClaimService:
 
         # Kubernetes clears status entries on deallocation, but this claim may stay allocated.
         self._context.status.report(claim.uid, no_devices)
-        taken = tuple(Taken(device=each.device, pod=each.sandbox.label) for each in outcome.taken)
+        taken = tuple(Taken(device=use.device, pod=use.sandbox.label) for use in outcome.taken)
         return Released(claim=claim.path, devices=tuple(row.key.device for row in rows), taken=taken)
 
     async def _prepare(self, ref: ClaimRef) -> PrepareAnswer:
@@ -108,6 +123,7 @@ class ClaimService:
             return PrepareAnswer(error=_log_failure(ref, "prepared", error))
         finally:
             self._preparing.pop(call, None)
+
         self.on_prepared(ref, claim, None)
         names = ", ".join(device.device for device in devices)
         logger.bind(claim=ref.label).info("{} is prepared: {}", ref, names or "no devices")
@@ -122,6 +138,7 @@ class ClaimService:
             if are_prepared(rows) and not any(map(self._may_have_lost_addresses, rows)):
                 return None
             raise
+
         allocated_keys(claim, self._context.driver)  # refuses a claim that is not allocated
         if self.before_new_claim and not are_prepared(self._context.ledger.of_claim(ref.uid)):
             await self.before_new_claim()
@@ -136,6 +153,7 @@ class ClaimService:
         return row.addresses is not None and row.expects_more_pods and self._context.ledger.attached(row.key) is None
 
     async def _until_prepared(self, ref: ClaimRef, claim: Claim | None) -> Outcome:
+        """Request passes until the claim is prepared, waiting for devices that other claims are about to free."""
         context, clock = self._context, self._context.clock
         deadline = clock.monotonic() + DEVICE_TIMEOUT
         while True:
@@ -151,6 +169,7 @@ class ClaimService:
                 if not self._is_leaving(holder, ref):
                     raise failure.error
                 await context.freed.wait(clock, deadline - clock.monotonic())
+
         # A device that cannot be attached does not fail the prepare: its guard holds the containers back.
         if any(step.device is None or not are_prepared(outcome.rows) for step in outcome.failed):
             raise DeviceError(summarize(outcome.failed.values()))
@@ -160,6 +179,7 @@ class ClaimService:
         return outcome
 
     def _is_leaving(self, holder: AllocationRow, ref: ClaimRef) -> bool:
+        """Return whether the claim that holds a device is being freed, or is an earlier claim of the same name."""
         unpreparing = Goal.FREE in self._workers[holder.claim.uid].passes.values()
         return unpreparing or holder.state is AllocationState.FREEING or holder.claim.path == ref.path
 

@@ -1,4 +1,4 @@
-"""The dependencies that all parts of the reconcile loop share."""
+"""The dependencies that all parts of the reconcile loop share, and their common queries of the ledger."""
 
 from __future__ import annotations
 
@@ -25,10 +25,11 @@ from dragoman_hookspecs import Device, DeviceError, JsonObject, Record
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EngineContext:
-    """``pool`` is the node's name. ``find`` looks up an advertised device."""
+    """The ledger, the plugins, the outside world and the shared state that every step and service works with."""
 
     driver: str
     pool: str
+    """The DRA pool, which is the node's name."""
     ledger: Ledger
     hooks: Hooks
     links: Links
@@ -40,22 +41,30 @@ class EngineContext:
     node_claims: NodeClaims
     pod_resources: PodResources
     find: Callable[[str], Known | None]
+    """Looks up an advertised device by its name."""
 
     on_rows_changed: Callable[[], None] = lambda: None
+    """Called when allocation rows were added or removed, or their devices changed."""
     on_freed: Callable[[Sequence[AllocationRow]], None] = lambda _: None
+    """Gets the rows of freed devices, just before they are deleted."""
     on_late_attach: Callable[[Iterable[str]], None] = lambda _: None
     """Gets the devices whose containers may have been refused and can start now."""
     on_lost: Callable[[Mapping[str, str]], None] = lambda _: None
     """Gets all lost devices, each with the reason."""
     on_reconciled: Callable[[str], None] = lambda _: None
+    """Gets a claim's UID at the end of each pass."""
     container_blockers: ContainerBlockers = lambda *_: asyncio.sleep(0, ())
     resync_runtime: Callable[[], None] = lambda: None
+    """Has the runtime list its sandboxes again."""
     wants_single_spec: Callable[[], bool] = lambda: False
+    """Returns whether a new claim's devices may have one CDI spec each, the guard's, instead of two."""
     complete_parameters: Callable[[JsonObject], Awaitable[JsonObject]] | None = None
+    """Returns a device's parameters as they are to be stored in its row."""
 
     sandboxes: SandboxTable = field(default_factory=SandboxTable)
     runtime_calls: RuntimeCalls = field(default_factory=RuntimeCalls)
     freed: Changes = field(default_factory=Changes)
+    """Notified whenever devices were freed."""
     planning: KeyedLocks = field(default_factory=KeyedLocks)
     """Held by manager from ``plan_device`` until the rows are visible, so that each plan sees all earlier ones."""
     managers: SharedLocks = field(default_factory=SharedLocks)
@@ -74,11 +83,13 @@ class EngineContext:
 
     def with_siblings(self, row: AllocationRow, record: Record) -> Record:
         """Return a row's record with the claim's other devices as they are now."""
-        others = [each for each in self.ledger.of_claim(row.claim.uid) if each.key != row.key and not each.admin_access]
+        others = [
+            other for other in self.ledger.of_claim(row.claim.uid) if other.key != row.key and not other.admin_access
+        ]
         if not others:
             return record
-        attached = {each.key: self.ledger.attached(each.key) for each in others}
-        return replace(record, siblings=LazyRecords(others, lambda each: self.record(each, attached[each.key])))
+        attached = {other.key: self.ledger.attached(other.key) for other in others}
+        return replace(record, siblings=LazyRecords(others, lambda other: self.record(other, attached[other.key])))
 
     def redundant_link(self, row: AllocationRow) -> AttachmentRow | None:
         """Return the attachment of a link that works without this device, because another of its ports is there."""
@@ -103,7 +114,7 @@ class EngineContext:
         """Return the sandboxes that have a device: the one it is attached to, or all that can open its nodes."""
         if attachment := self.ledger.attachment(row.key):
             return [attachment.sandbox]
-        return [each.sandbox for each in self.sandboxes.users([row])] if row.device_nodes_only else []
+        return [user.sandbox for user in self.sandboxes.users([row])] if row.device_nodes_only else []
 
     async def topology_for(self, devices: Sequence[Device], *, other_namespaces: bool = True) -> Topology | None:
         """Read the host's links if the host-link rule needs them for these devices. Raises ``DeviceError``."""
@@ -114,7 +125,7 @@ class EngineContext:
     async def check_host_links(
         self, devices: Sequence[Device], topology: Topology | None = None, *, other_namespaces: bool = True
     ) -> None:
-        """Apply the host-link rule to devices that are about to be used. Raises ``DeviceError``."""
+        """Raise ``DeviceError`` if a device that is about to be used conflicts with another use of its host link."""
         if topology := topology or await self.topology_for(devices, other_namespaces=other_namespaces):
             for device in devices:
                 if reason := conflict(device, self._in_use_with(devices), topology):

@@ -1,4 +1,10 @@
-"""The one place that decides what happens to a claim next. Pure; docs/states.md is generated from ``RULES``."""
+"""The one place that decides what happens to a claim next.
+
+``next_step`` takes a claim's observed state and returns the action of the first rule in ``RULES`` that applies. It has
+no side effects: the claim's worker runs the step and asks again. docs/states.md is generated from ``RULES``.
+
+A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
+"""
 
 from __future__ import annotations
 
@@ -80,10 +86,13 @@ class DeviceState:
     key: AllocationKey
     allocation: AllocationState = AllocationState.PREPARED
     attachable: bool = True
+    """It has something to attach to a pod, such as a link."""
     missing: bool = False
+    """It is lost and has to be restored."""
     suspect: bool = False
     """Its manager has reported a change, which has to be confirmed."""
     drifted: bool = False
+    """Its manager or a link plugin has something to repair."""
     unprotected: bool = False
     """A protective link plugin has work to repair."""
     opened: bool = False
@@ -97,7 +106,7 @@ class DeviceState:
     redundant: bool = False
     """It is a redundant port that is not in the pod, of a link that works there without it."""
     guard_open: bool | None = False
-    """None: unknown."""
+    """Whether containers can start with it, or None if that is unknown."""
 
     @property
     def in_use(self) -> bool:
@@ -119,9 +128,12 @@ class ClaimState:
     allocated: frozenset[AllocationKey] = frozenset()
     """With ``Goal.PREPARE``, the devices that the claim has in the API."""
     has_sandbox: bool = False
+    """Whether a running sandbox should have the claim's devices."""
     devices: tuple[DeviceState, ...] = ()
     files_written: bool = True
+    """Whether the metadata and the CDI specs are known to be up to date."""
     consumers_changed: bool = False
+    """Whether the claim's ``reservedFor`` differs from the one in its rows."""
 
     def all_are(self, state: AllocationState) -> bool:
         """Return whether the claim has rows, and all of them in this state."""

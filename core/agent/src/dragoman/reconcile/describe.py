@@ -27,18 +27,22 @@ _NO_EDITS = ContainerEdits()
 
 @dataclass(frozen=True, slots=True)
 class Content:
-    """What a claim's containers are to get. A lost device has no edits: its nodes may be another device's by now."""
+    """What a claim's containers are to get."""
 
     devices: Sequence[MetadataDevice]
+    """The metadata of each device."""
     edits: Mapping[AllocationKey, ContainerEdits]
+    """Each device's changes to a container. A lost device has none: its nodes may be another device's by now."""
 
 
 @dataclass(frozen=True, slots=True)
 class Files:
-    """The writers' CDI ids, and the edits that are left to the guards of a claim with single specs."""
+    """The result of writing a claim's metadata and CDI specs."""
 
     writer_ids: Mapping[AllocationKey, Sequence[str]] = field(default_factory=dict)
+    """The CDI ids of the writers' files, by the device that carries them."""
     guard_edits: Mapping[AllocationKey, ContainerEdits] = field(default_factory=dict)
+    """The edits that each guard has to carry, if the claim's devices have no other spec."""
 
 
 async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Content:
@@ -49,18 +53,20 @@ async def collect(context: EngineContext, rows: Sequence[AllocationRow]) -> Cont
         added = descriptions.get(row.key, DeviceDescription())
         attachment = context.ledger.attached(row.key)
         record = context.record(row, attachment)
+
         if row.admin_access or (attachment is None and context.redundant_link(row)):
             edits[row.key] = _NO_EDITS
         elif not row.failure:
-            own = await context.hooks.container_edits(row.manager, record)
-            edits[row.key] = merged_edits(ContainerEdits(env=added.env), own)
+            manager_edits = await context.hooks.container_edits(row.manager, record)
+            edits[row.key] = merged_edits(ContainerEdits(env=added.env), manager_edits)
+
         device = metadata_device(row, attachment, await _metadata(context, row, record))
         devices.append(with_attributes(device, added.attributes))
     return Content(devices, edits)
 
 
 def suits_single_spec(rows: Sequence[AllocationRow], content: Content) -> bool:
-    """Return whether all devices are plain links.
+    """Return whether each device can do with one CDI spec, its guard's. That needs all of them to be plain links.
 
     Releases before 0.1.3 drop the edits from a guard, so after a rollback a container would lack its device nodes. And
     a redundant port has to lose its edits while its guard stays open.
@@ -71,22 +77,24 @@ def suits_single_spec(rows: Sequence[AllocationRow], content: Content) -> bool:
 
 async def write_files(context: EngineContext, rows: Sequence[AllocationRow], content: Content) -> Files:
     """Write a claim's metadata and device specs. Idempotent."""
-    single = all(row.single_spec for row in rows)
-    written = await context.hooks.write_metadata(metadata_claim(rows[0]), content.devices, accepts_edits=single)
-    ids, guard_edits, seen = {}, {}, set()
+    single_spec = all(row.single_spec for row in rows)
+    written = await context.hooks.write_metadata(metadata_claim(rows[0]), content.devices, accepts_edits=single_spec)
+
+    writer_ids, guard_edits, seen_requests = {}, {}, set()
     for row in rows:
         request = base_request(row.key.request)
-        answers = () if request in seen else written  # a request's files travel with its first device
-        seen.add(request)
-        ids[row.key] = [name for each in answers for name in each.cdi_devices.get(request, ())]
-        if single:
-            added = (each.edits.get(request, _NO_EDITS) for each in answers)
-            guard_edits[row.key] = merged_edits(content.edits.get(row.key, _NO_EDITS), *added)
+        results = () if request in seen_requests else written  # a request's files travel with its first device
+        seen_requests.add(request)
+        writer_ids[row.key] = [name for result in results for name in result.cdi_devices.get(request, ())]
+
+        if single_spec:
+            writer_edits = (result.edits.get(request, _NO_EDITS) for result in results)
+            guard_edits[row.key] = merged_edits(content.edits.get(row.key, _NO_EDITS), *writer_edits)
             await context.cdi.mark_prepared(row.key)
         elif row.key in content.edits:
             # After the metadata, because this spec lets containers start if its device has nothing to attach.
             await context.cdi.write_device(row.key, content.edits[row.key])
-    return Files(ids, guard_edits)
+    return Files(writer_ids, guard_edits)
 
 
 def answer(context: EngineContext, rows: Sequence[AllocationRow], files: Files) -> tuple[PreparedDevice, ...]:

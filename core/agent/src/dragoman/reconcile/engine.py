@@ -1,4 +1,8 @@
-"""The reconcile loop and its inputs over one open ledger. It exists while this agent is the active one."""
+"""Assembles the reconcile loop: the claims' workers, and the services that give them work.
+
+An ``Engine`` belongs to one open ledger, so it exists only while this agent is the node's active one. During an
+upgrade two agents run side by side, and the old one hands over to the new one.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,7 @@ from dragoman_hookspecs import Link
 
 
 class Engine:
-    """Connects the workers to everything that can request a pass."""
+    """The claims' workers, connected to everything that can request a reconcile pass."""
 
     def __init__(self, context: EngineContext, *, orphan_grace: float) -> None:
         self.context = context
@@ -57,7 +61,7 @@ class Engine:
 
     def problems(self) -> dict[AllocationKey, str]:
         """Return why devices are not where they should be."""
-        return {key: why for worker in self.workers.values() for key, why in worker.reporter.problems.items()}
+        return {key: problem for worker in self.workers.values() for key, problem in worker.reporter.problems.items()}
 
     async def drain(self) -> None:
         """Wait for the queued passes and start no others. ``recovery.recover`` resumes."""

@@ -1,4 +1,8 @@
-"""The link plugins' part in each step. An attachment's row lists the plugins before the first of them runs."""
+"""Calls the link plugins during the steps of the reconcile loop: prepare, attach, detach, verify and repair.
+
+The plugins run in order for an attach and in reverse for a detach. An attachment's row in the ledger lists them before
+the first one runs, so that a detach knows whose work to undo.
+"""
 
 from __future__ import annotations
 
@@ -42,6 +46,7 @@ async def check_config(context: EngineContext, planned: Planned) -> None:
     )
     if allocation.admin_access or (allocation.device.effective_link_source is LinkSource.NONE and not named):
         return
+
     # Whether the device has a link is not known yet, so a broken plugin for all links is left to the attach.
     for plugin in hooks.required(named) if named else hooks.wanted(named):
         parameters = decode_own(named[plugin.type], plugin.parameters) if plugin.type in named else None
@@ -76,6 +81,7 @@ async def plan(context: EngineContext, row: AllocationRow, attachment: Attachmen
 async def _with_plan(
     context: EngineContext, plugin: LinkPlugin, row: AllocationRow, attachment: AttachmentRow, *, late: bool = False
 ) -> AttachmentRow:
+    """Return the attachment with one more plugin's plan. ``late``: the link is already in its pod."""
     if running := context.sandboxes.running.get(attachment.key.sandbox_id):
         attachment = replace(attachment, pod_labels=running.sandbox.labels)
     request = AttachLink(link=view(context, plugin, row, attachment))
@@ -88,7 +94,7 @@ async def _with_plan(
 async def run(context: EngineContext, hook: str, row: AllocationRow, attachment: AttachmentRow) -> None:
     """Run ``before_attach`` or ``after_attach`` of each plugin in order."""
     loaded = context.hooks.link_plugins.loaded() if attachment.link_plans else {}
-    for plugin in (loaded[each.type] for each in attachment.link_plans):
+    for plugin in (loaded[entry.type] for entry in attachment.link_plans):
         await context.hooks.link_plugins.step(plugin, hook, AttachLink(link=view(context, plugin, row, attachment)))
 
 
@@ -103,6 +109,7 @@ async def describe(context: EngineContext, rows: Sequence[AllocationRow]) -> dic
             if plugin.type in named:
                 raise
             continue  # logged by the call
+
         for row, new in zip(rows, descriptions, strict=True):
             old = merged[row.key]
             attributes, env = {**old.attributes, **new.attributes}, {**old.env, **new.env}
@@ -124,15 +131,16 @@ async def undo(
 ) -> list[DragomanError]:
     """Run ``before_detach`` or ``after_detach`` of each plugin in reverse order, and return the errors."""
     errors: list[DragomanError] = []
-    for each in reversed(attachment.link_plans):
-        if (plugin := context.hooks.link_plugins.loaded().get(each.type)) is None:
-            if broken := context.hooks.link_plugins.broken(each.type):
-                errors.append(broken)
+    for entry in reversed(attachment.link_plans):
+        if (plugin := context.hooks.link_plugins.loaded().get(entry.type)) is None:
+            if load_error := context.hooks.link_plugins.broken(entry.type):
+                errors.append(load_error)
                 continue
             # Removing a plugin is the way out if it fails for good, so a missing one must not hold the device.
             bound = logger.bind(claim=row.claim.label, device=row.key.device)
-            bound.warning("link plugin {} is not loaded, so its {} for {} is skipped", each.type, hook, row.interface)
+            bound.warning("link plugin {} is not loaded, so its {} for {} is skipped", entry.type, hook, row.interface)
             continue
+
         link = replace(view(context, plugin, row, attachment), netns=netns or attachment.netns)
         try:
             await context.hooks.link_plugins.step(plugin, hook, DetachLink(link=link, netns=netns))
@@ -142,11 +150,12 @@ async def undo(
 
 
 class Subject(NamedTuple):
-    """An attached link that concerns a plugin. ``view`` is None until the plugin's steps have run for it."""
+    """An attached link that a plugin has to verify."""
 
     row: AllocationRow
     attachment: AttachmentRow
     view: Attachment | None
+    """The link as the plugin sees it, or None until the plugin's steps have run for it."""
 
 
 def subject(context: EngineContext, plugin: LinkPlugin, row: AllocationRow) -> Subject | None:
@@ -161,33 +170,33 @@ def subject(context: EngineContext, plugin: LinkPlugin, row: AllocationRow) -> S
 
 async def differences(context: EngineContext, plugin: LinkPlugin, links: Sequence[Subject]) -> list[str]:
     """Return what one plugin has to repair on each link, or "". Raises ``DragomanError``."""
-    hooks, found = context.hooks.link_plugins, []
-    results = iter(await hooks.verify(plugin, [each.view for each in links if each.view]))
+    hooks, link_differences = context.hooks.link_plugins, []
+    results = iter(await hooks.verify(plugin, [link.view for link in links if link.view]))
     is_enabled = plugin in hooks.wanted([plugin.type])
     for _, attachment, applied in links:
         if applied:
-            found.append(next(results))
+            link_differences.append(next(results))
         else:
             # Only the runtime knows the pod's labels, and after a restart its list may still be on the way.
             has_labels = attachment.link_plan(plugin.type) or attachment.key.sandbox_id in context.sandboxes.running
-            found.append(NOT_APPLIED if is_enabled and has_labels else "")
-    return found
+            link_differences.append(NOT_APPLIED if is_enabled and has_labels else "")
+    return link_differences
 
 
 async def verify(context: EngineContext, row: AllocationRow) -> dict[str, str]:
     """Return what the plugins have to repair on one link, by plugin."""
-    found = {}
+    drift = {}
     for plugin in context.hooks.link_plugins.loaded().values():
         if link := subject(context, plugin, row):
             with suppress(DragomanError):  # logged by the call; it must not stop the manager's repair
-                (found[plugin.type],) = await differences(context, plugin, [link])
-    return {type_: difference for type_, difference in found.items() if difference}
+                (drift[plugin.type],) = await differences(context, plugin, [link])
+    return {type_: difference for type_, difference in drift.items() if difference}
 
 
 def is_unprotected(context: EngineContext, drift: Mapping[str, str]) -> bool:
     """Return whether a protective plugin's work is broken. One that is installed later holds back no running pod."""
     loaded = context.hooks.link_plugins.loaded() if drift else {}
-    return any(each.protective and drift.get(type_, NOT_APPLIED) != NOT_APPLIED for type_, each in loaded.items())
+    return any(plugin.protective and drift.get(type_, NOT_APPLIED) != NOT_APPLIED for type_, plugin in loaded.items())
 
 
 async def repair(context: EngineContext, row: AllocationRow, types: Collection[str]) -> None:
@@ -207,9 +216,13 @@ async def _repair(context: EngineContext, plugin: LinkPlugin, row: AllocationRow
     if attachment.link_plan(plugin.type) is None:
         attachment = await _with_plan(context, plugin, row, attachment, late=True)
         context.ledger.put_attachments([attachment])
+
     for hook in ("before_attach", "after_attach"):
         await context.hooks.link_plugins.step(plugin, hook, AttachLink(link=view(context, plugin, row, attachment)))
-    plans = tuple(replace(each, pending=False) if each.type == plugin.type else each for each in attachment.link_plans)
+
+    plans = tuple(
+        replace(entry, pending=False) if entry.type == plugin.type else entry for entry in attachment.link_plans
+    )
     context.ledger.put_attachments([replace(attachment, link_plans=plans)])
 
 

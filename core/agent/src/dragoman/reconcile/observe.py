@@ -1,4 +1,8 @@
-"""Collects the state that ``decide`` needs from the ledger, the runtime's sandboxes and the kernel."""
+"""Observes a claim: collects the state that ``decide`` needs from the ledger, the runtime's sandboxes and the kernel.
+
+Each claim's worker has an ``Observer`` and asks it before every step. The observer also chooses the pod sandbox that
+should have the claim's devices.
+"""
 
 from __future__ import annotations
 
@@ -21,16 +25,22 @@ from dragoman_hookspecs import ContainerEdits, DeviceError, Netns
 
 @dataclass(slots=True)
 class _DeviceCache:
-    """What steps found out about one device. None: unknown."""
+    """What earlier steps found out about one device. None means unknown."""
 
     link: Presence | None = None
     guard_open: bool | None = None
     guard_edits: ContainerEdits | None = None
+    """What the guard has to carry, or None if the device has a CDI spec of its own."""
     missing: bool = False
+    """The device has to be restored."""
     pending: bool = False
+    """Its attach has asked to be called again."""
     suspect: bool = False
+    """It has to be verified."""
     drift: tuple[str, ...] = ()
+    """The host-side settings that differ from the parameters."""
     link_drift: Mapping[str, str] = field(default_factory=dict)
+    """What link plugins have to repair, by plugin."""
 
 
 class Observer:
@@ -75,7 +85,9 @@ class Observer:
     @property
     def drifted(self) -> Mapping[AllocationKey, tuple[str, ...]]:
         """The devices that need a repair, each with the link plugins that have work to do on it."""
-        return {key: tuple(each.link_drift) for key, each in self._devices.items() if each.drift or each.link_drift}
+        return {
+            key: tuple(device.link_drift) for key, device in self._devices.items() if device.drift or device.link_drift
+        }
 
     def mark_stopped(self, sandbox_id: str) -> None:
         """Note that the runtime has stopped a sandbox."""
@@ -144,22 +156,25 @@ class Observer:
         ledger, table = self._context.ledger, self._context.sandboxes
         # A link that is created in the pod may build on the others, so it comes last and leaves first.
         rows = sorted(ledger.of_claim(self._uid), key=lambda row: row.created_in_pod)
-        attachments = {row.key: each for row in rows if (each := ledger.attachment(row.key))}
+        attachments = {row.key: attachment for row in rows if (attachment := ledger.attachment(row.key))}
+
         # An attachment's sandbox counts even if the runtime has not listed it: it may be newer than the list.
-        sandboxes = {each.key.sandbox_id: each.sandbox for each in attachments.values()}
+        sandboxes = {attachment.key.sandbox_id: attachment.sandbox for attachment in attachments.values()}
         self._stopped &= sandboxes.keys()
         users = table.users(rows)
-        sandboxes |= {each.sandbox.id: each.sandbox for each in users}
+        sandboxes |= {user.sandbox.id: user.sandbox for user in users}
         if self._sandbox is not None and self._sandbox.id in table.running:
             sandboxes.setdefault(self._sandbox.id, self._sandbox)
+
         self._namespaces = {id_: netns for id_, netns in self._namespaces.items() if id_ in sandboxes}
         namespaces, candidates = {}, []
         for id_, sandbox in sandboxes.items():
-            inside = [each for each in attachments.values() if each.key.sandbox_id == id_]
+            inside = [attachment for attachment in attachments.values() if attachment.key.sandbox_id == id_]
             namespaces[id_] = self._namespace(sandbox, inside)
             if candidate := self._candidate(sandbox, inside, namespaces[id_]):
                 candidates.append(candidate)
         self._sandbox = choose_sandbox(candidates)
+
         return ClaimState(
             goal=goal,
             allocated=allocated_keys(claim, self._context.driver) if claim else frozenset(),
@@ -170,6 +185,7 @@ class Observer:
         )
 
     def _namespace(self, sandbox: Sandbox, inside: Sequence[AttachmentRow]) -> Presence:
+        """Return whether a sandbox's network namespace is present, gone or hidden. ``inside`` are its attachments."""
         table = self._context.sandboxes
         path = inside[0].netns_path if inside else sandbox.netns_path
         try:
@@ -179,18 +195,21 @@ class Observer:
                 return Presence.NAMESPACE_GONE if inside else Presence.NAMESPACE_HIDDEN
         except DeviceError:
             return Presence.NAMESPACE_HIDDEN
+
         if netns is not None:
             expected = self._namespaces.setdefault(sandbox.id, inside[0].netns if inside else netns)
             return Presence.PRESENT if netns == expected else Presence.NAMESPACE_GONE
+
         # A missing path alone proves nothing: the agent's container may lack the mount.
         unlisted = table.complete and sandbox.id not in table.running
         return Presence.NAMESPACE_GONE if unlisted or sandbox.id in self._namespaces else Presence.NAMESPACE_HIDDEN
 
     def _candidate(self, sandbox: Sandbox, inside: Sequence[AttachmentRow], namespace: Presence) -> Candidate | None:
+        """Return the sandbox as a candidate for the claim's devices, or None if it has ended."""
         running = self._context.sandboxes.running.get(sandbox.id)
         if namespace is Presence.NAMESPACE_GONE or (running is None and sandbox.id in self._stopped):
             return None
-        states = {each.state for each in inside}
+        states = {attachment.state for attachment in inside}
         return Candidate(
             sandbox=sandbox,
             visible=namespace is Presence.PRESENT,
@@ -216,6 +235,7 @@ class Observer:
             redundant=self._context.ledger.attached(row.key) is None and self._context.redundant_link(row) is not None,
             guard_open=cached.guard_open,
         )
+
         if attachment is not None:
             device.attachment = attachment.state
             device.pending = attachment.state is AttachmentState.ATTACHING and cached.pending

@@ -31,6 +31,7 @@ class PodLookup:
         self._context = context
         self._found = found
         self._lookups: dict[str, tuple[asyncio.Task[None], asyncio.Task[bool]]] = {}
+        """By sandbox id: the task that retries the lookup, and the task of its first attempt."""
         self._started = Wakeup()
 
     async def run(self) -> None:
@@ -40,8 +41,9 @@ class PodLookup:
         await self._context.node_claims.watch_pods()
 
     def may_be_consumer(self, sandbox: Sandbox) -> bool:
-        """Return whether the pod must wait for its lookup. A generated claim is meant for the pod that it was made for.
+        """Return whether the pod must wait for its lookup, because a prepared claim may be shared with it.
 
+        A claim that was generated from a template is meant for the pod that it was generated for.
         A pod that names one anyway is found by ``add_referenced``, or attached late.
         """
         return any(row.expects_more_pods for row in self.candidates(sandbox))
@@ -55,9 +57,9 @@ class PodLookup:
         """Return the rows that the pod could be using without the ledger knowing."""
         ledger = self._context.ledger
         # By name, which also leaves out a leftover claim that one of the pod's own has replaced.
-        own = {row.claim.name for row in ledger.of_pod(sandbox.pod_uid)}
+        own_claims = {row.claim.name for row in ledger.of_pod(sandbox.pod_uid)}
         rows = (row for row in ledger.allocations() if row.claim.namespace == sandbox.pod_namespace)
-        return (row for row in rows if row.claim.name not in own and row.serves_pods)
+        return (row for row in rows if row.claim.name not in own_claims and row.serves_pods)
 
     def start(self, running: RunningSandbox) -> None:
         """Start a lookup, unless its result cannot matter."""
@@ -68,7 +70,10 @@ class PodLookup:
             self._lookups[running.sandbox.id] = asyncio.create_task(self._retry(running, first)), first
 
     def pending(self, sandbox: Sandbox) -> list[asyncio.Task[bool]]:
-        """Return the first attempt while the pod must wait for it. None waits for retries: most have no device."""
+        """Return the lookup's first attempt while the pod must wait for it.
+
+        No pod waits for the retries, because most pods have no device.
+        """
         lookup = self._lookups.get(sandbox.id)
         return [lookup[1]] if lookup and not lookup[1].done() and self.may_be_consumer(sandbox) else []
 
@@ -85,16 +90,19 @@ class PodLookup:
                 done = await self._attempt(running, "DEBUG")
 
     async def _attempt(self, running: RunningSandbox, level: str) -> bool:
+        """Look the pod's claims up, and return whether the API server answered. A failure is logged at ``level``."""
         context, sandbox = self._context, running.sandbox
         try:
             names, answered = await context.node_claims.of_pod(sandbox), True
         except DragomanError as error:
             logger.bind(pod=sandbox.label).log(level, "cannot read the claims of {}, will retry: {}", sandbox, error)
             names, answered = None, False
+
         if names is None:
             with suppress(Unavailable):
                 devices = await context.pod_resources.devices_of(sandbox.pod_namespace, sandbox.pod_name)
                 names = {device.claim_name for device in devices}
+
         self._add(running, names or ())
         return answered
 

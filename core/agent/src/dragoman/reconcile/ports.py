@@ -1,4 +1,7 @@
-"""What the reconcile loop needs from outside. The real implementations and the tests' fakes satisfy these."""
+"""The interfaces through which the reconcile loop reaches the API server, the kubelet, the kernel and CDI files.
+
+The real implementations are in ``dragoman.kube``, ``dragoman.kubelet`` and ``dragoman.linux``. Tests use fakes.
+"""
 
 from __future__ import annotations
 
@@ -122,7 +125,10 @@ class Links(Protocol):
 
 
 class CdiFiles(Protocol):
-    """The CDI specs of this driver. All changes are atomic and idempotent, and may raise ``DragomanError``."""
+    """The CDI specs of this driver. All changes are atomic and idempotent, and may raise ``DragomanError``.
+
+    A device's *guard* is a spec that exists only while its link is in the pod, so containers cannot start without it.
+    """
 
     def device_id(self, key: AllocationKey) -> str:
         """Return the CDI id of a device."""
@@ -148,7 +154,7 @@ class CdiFiles(Protocol):
     async def open_mappable_guard(
         self, key: AllocationKey, netns: Netns, pid: int | None, edits: ContainerEdits | None = None
     ) -> None:
-        """Do the same for a pod with a user namespace. ``pid`` is its sandbox's, or None while that is unknown."""
+        """Write the guard's spec for a pod with a user namespace. ``pid`` is its sandbox's, or None while unknown."""
 
     async def close_guard(self, key: AllocationKey) -> None:
         """Remove the guard's spec."""

@@ -36,7 +36,7 @@ REASON = "the ledger was lost, or a part of it, and is being rebuilt"
 
 
 class LedgerRebuild:
-    """``reason`` says why the rebuild has not finished, and is "" once it has."""
+    """The background task that restores the rows of a lost ledger."""
 
     def __init__(self, context: EngineContext, sandboxes: SandboxService, recovery: NodeRecovery) -> None:
         self._context = context
@@ -45,6 +45,7 @@ class LedgerRebuild:
         self._problems = LogOnce(logger.error)
         self._progress = Changes()
         self.reason = REASON if context.ledger.rebuilt else ""
+        """Why the rebuild has not finished, or "" once it has."""
 
     async def done(self) -> None:
         """Wait until the rebuild has finished."""
@@ -71,6 +72,7 @@ class LedgerRebuild:
                 logger.warning("the runtime has not listed its sandboxes; the ledger is rebuilt without them")
         finally:
             listed.cancel()
+
         while self.reason:
             try:
                 with caller_retries():
@@ -84,31 +86,37 @@ class LedgerRebuild:
     async def _rebuild(self) -> None:
         context = self._context
         if context.ledger.rebuilt:
-            read = await context.node_claims.of_node()
-            await self._restore(read.claims)
-            if read.unreadable:
-                raise Unavailable("; ".join(read.unreadable))
+            node_claims = await context.node_claims.of_node()
+            await self._restore(node_claims.claims)
+            if node_claims.unreadable:
+                raise Unavailable("; ".join(node_claims.unreadable))
             context.ledger.finish_rebuild()
+
         for running in context.sandboxes.running.values():
             self._sandboxes.lookup.start(running)
         await self._recovery.recover()
+
         self.reason = ""
         self._progress.notify()
         logger.info("the ledger is rebuilt")
 
     async def _restore(self, claims: Sequence[Claim]) -> None:
+        """Write the rows of those claims that the ledger does not know."""
         context, ledger = self._context, self._context.ledger
         node = Node(
             driver=context.driver, pool=context.pool, boot_id=ledger.boot_id, find=context.find, kind=context.kind
         )
-        found = [rebuild_claim(claim, node) for claim in claims if not ledger.knows(claim.uid)]
-        self._problems.update([f"cannot be restored: {problem}" for claim in found for problem in claim.problems])
-        devices = [each for claim in found for each in claim.devices if ledger.allocation(each.row.key) is None]
-        attachments = [attachment for each in devices if (attachment := await self._locate(each))]
+        rebuilt = [rebuild_claim(claim, node) for claim in claims if not ledger.knows(claim.uid)]
+        self._problems.update([f"cannot be restored: {problem}" for claim in rebuilt for problem in claim.problems])
+
+        devices = [device for claim in rebuilt for device in claim.devices if ledger.allocation(device.row.key) is None]
+        attachments = [attachment for device in devices if (attachment := await self._locate(device))]
         # Only an attachment's status names its boot, so stored device nodes may be those of an earlier one.
         rows = [
-            replace(each.row, failure=NOT_RECOVERED) if each.row.device_nodes_only else each.row for each in devices
+            replace(device.row, failure=NOT_RECOVERED) if device.row.device_nodes_only else device.row
+            for device in devices
         ]
+
         ledger.restore(rows, attachments)
         context.on_rows_changed()
         self._progress.notify()
@@ -120,6 +128,7 @@ class LedgerRebuild:
         row, last = device.row, device.attachment
         if row.prepared is None or not isinstance(row.target, Link):
             return last if row.target else None
+
         for candidate in filter(None, (last, *self._candidates(row))):
             try:
                 inside = await self._context.links.find_inside(row.target, candidate.netns)
@@ -136,13 +145,14 @@ class LedgerRebuild:
                     pod_labels=running.sandbox.labels if running and candidate.link_plans else {},
                     attached=replace(attached, state=(last.attached if last and last.attached else row.prepared).state),
                 )
+
         return last if last and (last.snapshot or last.link_plans or row.created_in_pod) else None
 
     def _candidates(self, row: AllocationRow) -> Iterator[AttachmentRow]:
         """Yield attachments to the pods that the claim is reserved for. Any other pod could forge the link's tag."""
-        pods = {consumer.uid for consumer in row.reserved_for}
-        group = any(consumer.resource != "pods" for consumer in row.reserved_for)
+        pod_uids = {consumer.uid for consumer in row.reserved_for}
+        is_for_group = any(consumer.resource != "pods" for consumer in row.reserved_for)
         for sandbox in self._sandboxes.running():
-            entitled = sandbox.pod_uid in pods or (group and sandbox.pod_namespace == row.claim.namespace)
+            entitled = sandbox.pod_uid in pod_uids or (is_for_group and sandbox.pod_namespace == row.claim.namespace)
             if entitled and sandbox.netns_path and (netns := self._context.links.find_netns(sandbox.netns_path)):
                 yield AttachmentRow.of(row.key, sandbox, netns)

@@ -1,4 +1,8 @@
-"""The first pass: plugins see all their records, then every claim is reconciled."""
+"""Recovers the node's prepared devices when the agent starts, for example after a crash or a reboot.
+
+First the address providers and the managers get all their records from the ledger, so that they can find or recreate
+their devices. Then every claim is reconciled, and leftover files are removed. A manager that fails is retried.
+"""
 
 from __future__ import annotations
 
@@ -26,13 +30,17 @@ BOOT_KEY = "boot of the prepared devices"
 
 
 class NodeRecovery:
-    """Runs at start, after a ledger rebuild, and for a manager that was recreated. Never raises for one device."""
+    """Runs the recovery: at start, after a ledger rebuild, and for a manager that was recreated.
+
+    It never raises because of one device.
+    """
 
     def __init__(self, context: EngineContext, workers: Workers, verifier: Verifier) -> None:
         self._verifier = verifier
         self._context = context
         self._workers = workers
         self._failed: dict[str, DragomanError] = {}
+        """Why a manager's last recovery failed, by its type."""
         self._retries = WorkQueue(self._retry, context.clock, workers=4, max_backoff=LAST_RETRY)
 
     @property
@@ -46,11 +54,14 @@ class NodeRecovery:
         self._workers.draining = False
         self._workers.publish_lost()
         self._distrust_earlier_boot()
+
         records = [context.record(row) for row in context.owning_rows() if "addressFrom" in row.parameters]
         await context.hooks.addresses.recover(records, complete=not ledger.rebuilt)
         for info in context.hooks.managers():
             await self._recover_devices(info.type)
+
         await self._reconcile(ledger.allocations())
+
         await self.prune_files()
         context.hooks.link_plugins.request_sweeps()
         if context.hooks.link_plugins.loaded():
@@ -97,6 +108,7 @@ class NodeRecovery:
             logger.error("cannot record that the node has rebooted: {}", error)
 
     async def _reconcile(self, rows: Iterable[AllocationRow]) -> None:
+        """Reconcile the claims of these rows in batches, without trusting anything that was observed before."""
         uids = list(dict.fromkeys(row.claim.uid for row in rows))
         for start in range(0, len(uids), BATCH):
             for uid in (batch := uids[start : start + BATCH]):
@@ -114,11 +126,14 @@ class NodeRecovery:
             ]
             if ledger.rebuilt and not rows:
                 return
+
             records = [context.with_siblings(row, context.record(row, ledger.attachment(row.key))) for row in rows]
             try:
                 answers = await context.hooks.recover_devices(type_, records, complete=not ledger.rebuilt)
                 pairs = zip(rows, answers, strict=True)
-                ledger.put_allocations([await allocation_steps.recovered(context, row, each) for row, each in pairs])
+                ledger.put_allocations(
+                    [await allocation_steps.recovered(context, row, answer) for row, answer in pairs]
+                )
                 await ledger.flush()
             except DragomanError as error:
                 if str(self._failed.get(type_, "")) != str(error):
@@ -129,4 +144,5 @@ class NodeRecovery:
                 self._failed[type_] = error
             else:
                 self._failed.pop(type_, None)
+
         await self._verifier.verify_recovered(type_)

@@ -1,4 +1,8 @@
-"""Reports the result of a pass: log, pod events, claim status and device health. Each change is reported once."""
+"""Reports how a claim's devices are doing: in the log, as pod events, in the claim's status and as device health.
+
+A claim's worker calls its ``Reporter`` at the end of each reconcile pass, and at once for a lost or changed device.
+The reporter remembers what it has reported, so each change is reported once.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,7 @@ def _with_advice(problem: Problem) -> str:
 
 
 def _title(row: AllocationRow) -> str:
-    """The device of a Multus network has a generated name, which its user has never seen."""
+    """Return the device's name for messages. A Multus network's device has a generated one that its user never saw."""
     match row.parameters:
         case {"reportAs": {"name": str(network)}} if row.interface:
             return f"{row.interface} of network {network}"
@@ -44,14 +48,18 @@ class Reporter:
         self._uid = uid
         self._health_changed = health_changed
         self._lost: dict[AllocationKey, str] = {}
+        """Why each lost device is lost."""
         self._drifted: Mapping[AllocationKey, tuple[str, ...]] = {}
+        """The devices that need a repair, each with the link plugins that have work to do on it."""
         self._logged: set[str] = set()
         self._status: tuple[object, ...] = ()
+        """The inputs of the status that was last queued."""
         self.problems: dict[AllocationKey, str] = {}
         """Why a device is not where it should be."""
         self.waiting: dict[str, str] = {}
         """Why a sandbox lacks devices of the claim, by sandbox id."""
         self.unhealthy: dict[str, str] = {}
+        """Why a device is unhealthy, by its name."""
         self.warnings: dict[AllocationKey, Sequence[Problem]] = {}
         """What managers find wrong with devices that work."""
         self._announced: dict[AllocationKey, Sequence[Problem]] = {}
@@ -80,7 +88,7 @@ class Reporter:
         self._warn(row, "DeviceDrifted", f"link plugin {plugin} found a change ({difference}); repairing it")
 
     def verified(self, row: AllocationRow, problems: Sequence[Problem]) -> None:
-        """Take the problems that the device's manager finds now, and report those that are new."""
+        """Store the problems that the device's manager finds now, and report those that are new."""
         before = self.warnings.get(row.key, ())
         for problem in problems:
             if problem not in before:
@@ -104,12 +112,16 @@ class Reporter:
         ledger = self._context.ledger
         rows = ledger.of_claim(self._uid)
         self._log(rows, failed)
-        failed = {step: each for step, each in failed.items() if step.action not in (Action.REFUSE, Action.PREPARE)}
+
+        failed = {
+            step: failure for step, failure in failed.items() if step.action not in (Action.REFUSE, Action.PREPARE)
+        }
         absent = {row.key for row in rows if sandbox is not None and not is_available(row, ledger.attached(row.key))}
         self._drifted = drifted
         self._lost = {key: reason for key, reason in self._lost.items() if key in absent or key in gone}
         self.problems = {row.key: problem for row in rows if (problem := self._problem(row, failed))}
         self.warnings = {row.key: self.warnings.get(row.key, ()) for row in rows if row.serves_pods}
+
         for row in rows:
             self._announce_warnings(row)
         self._report_waiting(rows, sandbox, summarize(self._blocking_failures(rows, absent, failed)))
@@ -148,6 +160,7 @@ class Reporter:
         self._logged = set(messages)
 
     def _report_waiting(self, rows: Sequence[AllocationRow], chosen: Sandbox | None, problem: str) -> None:
+        """Note why each sandbox that uses the claim lacks its devices, and send an event when that changes."""
         before, self.waiting = self.waiting, {}
         for user in self._context.sandboxes.users(rows):
             sandbox, reason = user.sandbox, problem
@@ -163,6 +176,7 @@ class Reporter:
                     self._emit(sandbox, "DeviceNotAttached", reason)
 
     def _publish(self, rows: Sequence[AllocationRow]) -> None:
+        """Pass on the devices' health and queue a write of the claim's status, each only if it has changed."""
         # What one pod does to its share must not taint the device for all others, unless the manager confirms it.
         faulty = {*self._lost, *self._drifted}
         lost = [row for row in rows if row.failure or (row.key in faulty and not row.key.share_id)]
@@ -170,7 +184,8 @@ class Reporter:
         if unhealthy != self.unhealthy:
             self.unhealthy = unhealthy
             self._health_changed()
-        attached = [each for row in rows if (each := self._context.ledger.attached(row.key))]
+
+        attached = [attachment for row in rows if (attachment := self._context.ledger.attached(row.key))]
         before, self._status = self._status, (rows, attached, dict(self.problems), self._drifted)
         if before != self._status and are_prepared(rows):
             urgent = attached or self.problems or not all(row.target for row in rows)

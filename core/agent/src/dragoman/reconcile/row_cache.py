@@ -1,4 +1,4 @@
-"""Values that are computed from ledger rows, for checks that repeat every few seconds and mostly find no change."""
+"""Caches values that are computed from ledger rows, for checks that repeat every few seconds and rarely see changes."""
 
 from __future__ import annotations
 
@@ -13,13 +13,17 @@ T = TypeVar("T")
 
 
 class RowCache(Generic[T]):
-    """``compute`` may read the rows and attachments of its row's claim, and returns None for a row to leave out."""
+    """One computed value for each allocation row, kept until the row's claim changes in the ledger.
+
+    ``compute`` may read the rows and attachments of its row's claim, and returns None for a row to leave out.
+    """
 
     def __init__(self, ledger: Ledger, compute: Callable[[AllocationRow], T | None]) -> None:
         self._ledger = ledger
         self._compute = compute
         self._revision = -1
         self._by_claim: dict[str, tuple[object, list[T]]] = {}
+        """By claim UID: the rows and attachments that the values were computed from, and the values."""
         self._values: list[T] = []
 
     def values(self) -> Sequence[T]:
@@ -32,11 +36,12 @@ class RowCache(Generic[T]):
         ledger, by_claim = self._ledger, {}
         for uid, group in groupby(ledger.allocations(), lambda row: row.key.claim_uid):
             rows = list(group)
-            known, values = self._by_claim.get(uid, (None, []))
-            if known is None or known != self._inputs(rows):
+            cached_inputs, values = self._by_claim.get(uid, (None, []))
+            if cached_inputs is None or cached_inputs != self._inputs(rows):
                 values = [value for row in rows if row.serves_pods and (value := self._compute(row)) is not None]
             if values:
                 by_claim[uid] = self._inputs(rows), values
+
         self._by_claim, self._revision = by_claim, ledger.revision
         self._values = [value for _, values in by_claim.values() for value in values]
 

@@ -1,4 +1,9 @@
-"""The runtime's calls for new sandboxes, and how long a pod's report to the API server may delay them."""
+"""Answers the container runtime early when the API server is slow.
+
+The runtime starts no other pod while the agent handles its call for a new sandbox. Plugins may report the pod to the
+API server before its containers start (the hook ``report_pod``). If that report is slow, the call is *released*: the
+runtime gets its answer, the work goes on, and only this pod's containers wait.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +21,7 @@ ContainerBlockers = Callable[[Sandbox, float], Awaitable[Sequence[str]]]
 
 
 class RuntimeCalls:
-    """The calls that have not been answered yet."""
+    """The runtime's calls for new sandboxes that have not been answered yet."""
 
     def __init__(self) -> None:
         self._released: dict[str, asyncio.Event] = {}
@@ -36,6 +41,7 @@ class RuntimeCalls:
         released = self._released.get(sandbox.id)
         if released is None or not await blockers(sandbox, 0):
             return
+
         if self._last_report_was_slow:
             released.set()
         # Also after a release, to notice that reports are quick again.

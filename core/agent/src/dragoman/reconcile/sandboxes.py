@@ -1,4 +1,8 @@
-"""The runtime's events. Each updates the table of sandboxes, requests passes and waits within its budget."""
+"""Handles the container runtime's events, which arrive over NRI: pod sandboxes start and stop, containers are created.
+
+Each event updates the table of running sandboxes, requests reconcile passes for the pod's claims, and waits for them.
+The runtime does not wait long, so an event has a *budget* of seconds after which it is answered regardless.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +32,10 @@ RESYNC_DELAY, RESYNC_ATTEMPTS = 10.0, 2
 
 
 class SandboxService:
-    """No method raises. What exceeds a budget continues, and the guards hold the containers back meanwhile."""
+    """Turns the runtime's events into reconcile passes. No method raises.
+
+    Work that exceeds a budget continues, and the CDI guards hold the containers back meanwhile.
+    """
 
     def __init__(self, context: EngineContext, workers: Workers) -> None:
         self._context = context
@@ -37,14 +44,16 @@ class SandboxService:
         self._listed = Wakeup()
         self.lookup = PodLookup(context, self._claims_found)
         self.synchronized = asyncio.Event()
+        """Set once the runtime has listed its sandboxes."""
 
     async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
-        """Take the runtime's list of running sandboxes."""
+        """Update the table from the runtime's list of running sandboxes, and reconcile the claims that it concerns."""
         table, attachments = self._table, self._context.ledger.attachments()
-        uids = [each.key.allocation.claim_uid for each in attachments]
+        uids = [attachment.key.allocation.claim_uid for attachment in attachments]
         for id_ in table.running.keys() - {sandbox.id for sandbox in sandboxes}:
             if not self._holds_devices(id_):  # otherwise it started after the list was made
                 uids += self._forget(table.running[id_].sandbox)
+
         for sandbox in sandboxes:
             running = self._add(sandbox)
             running.runtime_waits = False
@@ -52,11 +61,13 @@ class SandboxService:
                 running.has_containers = True
                 self._warn_if_started(sandbox)
             uids += self._claims(sandbox)
+
         # The runtime may have emptied the CDI folder, or refused containers while it was disconnected.
         for uid in uids if table.complete else ():
             observer = self._workers[uid].observer
             observer.invalidate_files()
             observer.invalidate_guards()
+
         table.complete = True
         self._workers.request(uids)
         self.synchronized.set()
@@ -67,11 +78,13 @@ class SandboxService:
         deadline = self._context.clock.monotonic() + budget
         running = self._add(sandbox)
         running.started, running.runtime_waits = next(self._table.starts), True
+
         with self._context.runtime_calls.open(sandbox) as released:
             in_time = await self._wait(self._workers.request(self._claims(sandbox)), deadline, released)
             if self.lookup.may_be_consumer(sandbox):
                 await self._wait(self.lookup.pending(sandbox), deadline, released)
                 in_time = await self._wait(self._passes(sandbox), deadline, released)
+
         if not in_time and not released.is_set():
             logger.bind(pod=sandbox.label).warning("{}: still attaching after {:.1f} s", sandbox, budget)
         running.runtime_waits = False
@@ -91,12 +104,14 @@ class SandboxService:
             self._workers.request(self._claims(sandbox))
         if running := self._table.running.get(sandbox.id):
             self.lookup.add_referenced(running, container)
+
         waits = f"container {container.name} of {sandbox} waits for"
         deadline = self._context.clock.monotonic() + LOOKUP_TIMEOUT
         if not await self._wait(self.lookup.pending(sandbox), deadline):
             return f"{waits} the API server to list the pod's claims"
         if stale := await self._stale_nodes(sandbox, deadline):
             return f"{waits} {stale}"
+
         ledger = self._context.ledger
         inside = {
             each.key.allocation for each in ledger.attachments_in(sandbox.id) if ledger.attached(each.key.allocation)
@@ -105,13 +120,14 @@ class SandboxService:
             return f"{waits} {', '.join(missing)}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
         if blockers := await self._context.container_blockers(sandbox, deadline - self._context.clock.monotonic()):
             return f"{waits} {blockers[0]}"
+
         if running:
             running.has_containers = True
         return None
 
     def running(self) -> Sequence[Sandbox]:
         """List the sandboxes that are known to run."""
-        return [each.sandbox for each in self._table.running.values()]
+        return [running.sandbox for running in self._table.running.values()]
 
     def waiting(self) -> dict[str, str]:
         """Return why sandboxes lack devices, by sandbox id."""
@@ -119,7 +135,7 @@ class SandboxService:
         for worker in self._workers.values():
             for id_, reason in worker.reporter.waiting.items():
                 reasons.setdefault(id_, []).append(reason)
-        return {id_: "; ".join(each) for id_, each in reasons.items()}
+        return {id_: "; ".join(sandbox_reasons) for id_, sandbox_reasons in reasons.items()}
 
     async def resync_missed(self) -> None:
         """Ask for a new list while a claim that was prepared before the last one has no sandbox; until cancelled.
@@ -145,10 +161,11 @@ class SandboxService:
             for row in rows:
                 self._workers[row.claim.uid].observer.mark_suspect(row.key)
             await self._wait(self._workers.request(row.claim.uid for row in rows if not row.failure), deadline)
+
         for row in rows:
-            now = self._context.ledger.allocation(row.key) or row
-            if now.failure or now.prepared != row.prepared:
-                return f"{row.key.device}: {now.failure or 'it has just been restored with other device nodes'}"
+            current = self._context.ledger.allocation(row.key) or row
+            if current.failure or current.prepared != row.prepared:
+                return f"{row.key.device}: {current.failure or 'it has just been restored with other device nodes'}"
         return ""
 
     def _claims_found(self, sandbox: Sandbox) -> None:
@@ -158,7 +175,7 @@ class SandboxService:
 
     def _warn_if_started(self, sandbox: Sandbox) -> None:
         """Report the devices that a pod with containers has not received. A lost one has been reported as such."""
-        inside = {each.key.allocation for each in self._context.ledger.attachments_in(sandbox.id)}
+        inside = {attachment.key.allocation for attachment in self._context.ledger.attachments_in(sandbox.id)}
         missing = [row for row in self._needed(sandbox) if row.key not in inside and not row.failure]
         if missing:
             message = (
@@ -187,7 +204,10 @@ class SandboxService:
         return replace(sandbox, netns_path=attachments[0].netns_path) if attachments else sandbox
 
     def _invalidate_mappable_guards(self, sandbox: Sandbox) -> None:
-        """These guards name the sandbox's process, which recovery did not know when it wrote them."""
+        """Have the guards of a pod with a user namespace written again.
+
+        They name the sandbox's process, which recovery did not know when it wrote them.
+        """
         for attachment in self._context.ledger.attachments_in(sandbox.id):
             with suppress(DeviceError):  # the worker asks again, and reports it
                 if not self._context.links.has_user_namespace(attachment.netns):
@@ -195,6 +215,7 @@ class SandboxService:
             self._workers[attachment.key.allocation.claim_uid].observer.invalidate_guards()
 
     def _forget(self, sandbox: Sandbox) -> list[str]:
+        """Remove a stopped sandbox from the table, and return the UIDs of its claims."""
         uids = self._claims(sandbox)
         self._table.running.pop(sandbox.id, None)
         self.lookup.cancel(sandbox)
@@ -203,9 +224,12 @@ class SandboxService:
         return uids
 
     def _holds_devices(self, sandbox_id: str) -> bool:
+        """Return whether a namespace with devices of this sandbox still exists. In doubt, assume that it does."""
         attachments = self._context.ledger.attachments_in(sandbox_id)
         with suppress(DeviceError):
-            return any(self._context.links.find_netns(each.netns_path) == each.netns for each in attachments)
+            return any(
+                self._context.links.find_netns(attachment.netns_path) == attachment.netns for attachment in attachments
+            )
         return True
 
     def rows(self, sandbox: Sandbox) -> list[AllocationRow]:
@@ -235,6 +259,7 @@ class SandboxService:
         """Return whether the work finishes before the deadline and the event. It keeps running either way."""
         if all(task.done() for task in work):
             return True
+
         clock = self._context.clock
         ends: list[asyncio.Future[Any]] = [asyncio.ensure_future(clock.sleep(deadline - clock.monotonic()))]
         ends += [asyncio.ensure_future(unless.wait())] if unless else []

@@ -26,7 +26,10 @@ async def mute(context: EngineContext, row: AllocationRow, attachment: Attachmen
 
 
 class StandbyLinks:
-    """Unmutes the links that have taken over. Nothing is stored, so each agent does that once for each link."""
+    """Unmutes standby links once they have taken over their addresses.
+
+    Nothing is stored, so each agent does that once for each link.
+    """
 
     def __init__(self, context: EngineContext) -> None:
         self._context = context
@@ -34,10 +37,13 @@ class StandbyLinks:
         self._failing: set[AllocationKey] = set()
 
     async def update(self) -> None:
-        """Ask the providers about the links that may still be muted."""
+        """Ask the address providers about the links that may still be muted, and unmute those that are active now."""
         context, ledger = self._context, self._context.ledger
-        self._unmuted = {key: each for key, each in self._unmuted.items() if ledger.attached(key) is each}
+        self._unmuted = {
+            key: attachment for key, attachment in self._unmuted.items() if ledger.attached(key) is attachment
+        }
         self._failing = set(filter(ledger.attached, self._failing))
+
         for row in list(filter(_shares_addresses, ledger.allocations())):
             if row.key in self._unmuted or (attachment := ledger.attached(row.key)) is None:
                 continue

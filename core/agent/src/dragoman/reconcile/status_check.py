@@ -22,14 +22,16 @@ _DELAY: Final = 5.0
 
 
 class StatusCheck:
-    """Compares what ``status`` has written with the claims. ``on_changed`` gets the UID of each that differs."""
+    """Compares the claims in the API server with what the status queue has written, and repeats lost writes."""
 
     def __init__(self, status: StatusQueue, claims: ClaimSource, clock: Clock) -> None:
         self.on_changed: Callable[[str], None] = lambda _: None
+        """Gets the UID of each claim that differs."""
         self._status = status
         self._claims = claims
         self._queue = WorkQueue(self._attempt, clock, workers=1)
         self._since = math.inf
+        """The earliest monotonic time after which etcd may have been restored; infinite while no check is due."""
 
     def request(self, since: float) -> None:
         """Check soon, because etcd may have been restored after that monotonic time."""
@@ -42,6 +44,7 @@ class StatusCheck:
         await self._queue.run()
 
     async def _attempt(self, _key: str) -> bool:
+        """Run one check, and return whether all claims that matter could be read."""
         since, self._since = self._since, math.inf
         is_complete = True
         for write in sorted(self._status.written.values(), key=lambda write: write.revision, reverse=True):
@@ -52,6 +55,7 @@ class StatusCheck:
             except DragomanError:
                 self._since, is_complete = min(self._since, since), False
                 continue
+
             if claim.resource_version != str(write.revision):
                 self._status.repeat(claim.uid)
                 self.on_changed(claim.uid)

@@ -1,4 +1,7 @@
-"""Writes claim status off the hot path. The latest status of a claim wins, and failed writes are retried."""
+"""Writes the devices' status to their ResourceClaims in the background, so that no pod waits for the API server.
+
+The latest status of a claim wins, and failed writes are retried.
+"""
 
 from __future__ import annotations
 
@@ -21,19 +24,25 @@ UNATTACHED_DELAY = 5.0
 WORKERS = 6
 
 Build = Callable[[], Awaitable[ClaimStatus | None]]
+"""Builds a claim's status at the time of the write, or returns None if there is nothing to write."""
 
 
 class Write(NamedTuple):
-    """A successful write. ``revision``: the claim's resourceVersion after it. ``time`` is monotonic."""
+    """A successful write of a claim's status."""
 
     claim: ClaimRef
     revision: int
+    """The claim's resourceVersion after the write."""
     time: float
+    """When it happened, on the monotonic clock."""
     build: Build
 
 
 class StatusQueue:
-    """One slot per claim. A status that the API server drops is kept for a later server version."""
+    """The status writes that are due, at most one for each claim.
+
+    A status that the API server drops is kept for a later server version.
+    """
 
     def __init__(self, sink: ClaimStatusSink, clock: Clock) -> None:
         self.written: dict[str, Write] = {}
@@ -44,8 +53,10 @@ class StatusQueue:
         self._pending: dict[str, tuple[Build]] = {}
         """Each in a tuple, whose identity shows whether the claim was reported again during a write."""
         self._dropped: dict[str, Build] = {}
+        """The statuses that the API server did not keep."""
         self._errors: dict[str, str] = {}
         self._server_generation = 0
+        """Counts the calls of ``retry_now``, to notice one that came during a write."""
 
     @property
     def pending(self) -> int:
@@ -71,8 +82,8 @@ class StatusQueue:
     def forget(self, claim_uid: str) -> None:
         """Write nothing more for a claim."""
         self._queue.discard(claim_uid)
-        for each in (self._pending, self._dropped, self._errors, self.written):
-            each.pop(claim_uid, None)
+        for by_claim in (self._pending, self._dropped, self._errors, self.written):
+            by_claim.pop(claim_uid, None)
 
     def retry_now(self) -> None:
         """Retry everything, because the API server is back or was upgraded."""
@@ -86,8 +97,10 @@ class StatusQueue:
         await self._queue.run()
 
     async def _write(self, uid: str) -> bool:
+        """Write one claim's status. Return False if the work queue is to retry it."""
         if (slot := self._pending.get(uid)) is None:
             return True
+
         try:
             await self._send(uid, slot)
         except Unavailable as error:
@@ -102,6 +115,7 @@ class StatusQueue:
                 self._errors[uid] = Failure(error).reason
         else:
             self._errors.pop(uid, None)
+
         if self._pending.get(uid) is slot:
             del self._pending[uid]
         return True

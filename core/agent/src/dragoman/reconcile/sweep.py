@@ -1,4 +1,4 @@
-"""The periodic sweep, for what no event announces: orphaned claims and missed kernel events."""
+"""Periodically reconciles every claim, to catch what no event announces: orphaned claims and missed kernel events."""
 
 from __future__ import annotations
 
@@ -19,7 +19,10 @@ MIN_INTERVAL, MAX_INTERVAL = 1.0, 300.0
 
 
 class Sweeper:
-    """A claim is an orphan once its allocation, sandboxes and the kubelet's entry are gone for ``grace`` seconds."""
+    """Runs the sweeps and frees orphaned claims.
+
+    A claim is an orphan once its allocation, its sandboxes and the kubelet's entry are gone for ``grace`` seconds.
+    """
 
     def __init__(self, context: EngineContext, workers: Workers, grace: float) -> None:
         self._context = context
@@ -37,15 +40,18 @@ class Sweeper:
         """Reconcile every idle claim, and free the orphans; ``at_once`` without the grace time."""
         ledger, clock = self._context.ledger, self._context.clock
         self._context.hooks.link_plugins.request_sweeps()
+
         before, self._orphaned_since = self._orphaned_since, {}
         for claim in dict.fromkeys(row.claim for row in ledger.allocations()):
             worker = self._workers[claim.uid]
             if worker.passes:
                 continue
+
             worker.observer.invalidate_links()
             rows = (await asyncio.shield(worker.request())).rows
             if not await self._is_orphan(rows) or worker.passes or tuple(ledger.of_claim(claim.uid)) != rows:
                 continue
+
             since = self._orphaned_since[claim.uid] = before.get(claim.uid, clock.monotonic())
             if at_once or clock.monotonic() - since >= self._grace:
                 outcome = await asyncio.shield(self._workers[claim.uid].request(Request(Goal.FREE_IF_UNUSED)))
@@ -72,6 +78,6 @@ class Sweeper:
         wanted = row.claim.name, row.key.driver, row.key.device
         for consumer in row.reserved_for:
             devices = await self._context.pod_resources.devices_of(row.claim.namespace, consumer.name)
-            if any((each.claim_name, each.driver, each.device) == wanted for each in devices):
+            if any((device.claim_name, device.driver, device.device) == wanted for device in devices):
                 return True
         return False

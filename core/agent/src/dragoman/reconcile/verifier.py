@@ -1,4 +1,7 @@
-"""Asks managers and link plugins whether the devices still match the ledger. The workers act on what changed."""
+"""Asks managers and link plugins every few seconds whether the prepared devices still match the ledger.
+
+A device that seems lost or changed is marked as *suspect*. Its claim's worker then checks it again and repairs it.
+"""
 
 from __future__ import annotations
 
@@ -25,13 +28,18 @@ AFTER_FAILURE = 9.0
 
 
 class _Subject(NamedTuple):
+    """A device that its manager has to verify."""
+
     row: AllocationRow
     attachment: AttachmentRow | None
     record: Record
 
 
 class Verifier:
-    """Takes no claim's lock, so a result may be out of date: it only warns, and marks devices as suspect."""
+    """Runs the periodic verification.
+
+    It takes no claim's lock, so a result may be out of date: it only warns, and marks devices as suspect.
+    """
 
     def __init__(self, context: EngineContext, workers: Workers) -> None:
         self._context = context
@@ -53,6 +61,7 @@ class Verifier:
             while True:
                 await self.wakeup.wait(self._context.clock, INTERVAL)
                 self._workers.request(self._without_namespace())
+
                 # Each manager has its own rounds, so that a slow one does not delay the others.
                 for info in self._context.hooks.managers():
                     if info.type not in rounds or rounds[info.type].done():
@@ -66,10 +75,12 @@ class Verifier:
     def _without_namespace(self) -> Iterator[str]:
         """Yield the claims whose namespace only the agent keeps alive, because the runtime's event was lost."""
         links = self._context.links
-        for each in self._context.ledger.attachments():
+        for attachment in self._context.ledger.attachments():
             with suppress(DeviceError):
-                if links.find_netns(each.netns_path) != each.netns and links.held_namespaces.find(each.key.allocation):
-                    yield each.key.allocation.claim_uid
+                if links.find_netns(attachment.netns_path) != attachment.netns and links.held_namespaces.find(
+                    attachment.key.allocation
+                ):
+                    yield attachment.key.allocation.claim_uid
 
     async def _round(self, manager: str) -> None:
         self._workers.request(await self.verify(manager))
@@ -78,10 +89,11 @@ class Verifier:
         results = await asyncio.gather(
             link_steps.sweep(self._context, plugin), self._verify_links(plugin), return_exceptions=True
         )
-        errors = [each for each in results if each is not None]
+        errors = [result for result in results if result is not None]
         for error in errors:
             if not isinstance(error, DragomanError):
                 raise error
+
         if errors:
             self.link_errors[plugin.type] = "; ".join(map(str, errors))
             await self._context.clock.sleep(AFTER_FAILURE)
@@ -102,7 +114,7 @@ class Verifier:
                 worker.request()
 
     async def verify_recovered(self, manager: str) -> None:
-        """Cover what ``recover_devices`` cannot see: the devices that are in a pod, or on their way in or out."""
+        """Verify what ``recover_devices`` cannot see: the devices that are in a pod, or on their way in or out."""
         ledger = self._context.ledger
         for attachment in ledger.attachments():
             if attachment.state is not AttachmentState.ATTACHED:
@@ -119,11 +131,13 @@ class Verifier:
             self._subjects[manager] = RowCache(context.ledger, partial(self._subject, manager))
         if not (subjects := self._subjects[manager].values()):
             return []
+
         try:
-            results = await context.hooks.verify_devices(manager, [each.record for each in subjects])
+            results = await context.hooks.verify_devices(manager, [subject.record for subject in subjects])
         except DragomanError:
             self._failed_at[manager] = now
             return []
+
         uids = []
         for (row, attachment, _), result in zip(subjects, results, strict=True):
             if context.ledger.allocation(row.key) is None:

@@ -1,4 +1,9 @@
-"""The loop: one worker per claim observes, decides and runs one step, until no step is left."""
+"""The reconcile loop itself: each claim has a worker that brings its devices to the desired state.
+
+In one *pass*, the worker observes the claim, has ``decide`` choose a step, and runs that step, until none is left.
+Then it reports the result. A pass with failed steps is repeated with backoff. The passes of one claim run one at a
+time, and those of different claims run concurrently.
+"""
 
 from __future__ import annotations
 
@@ -29,11 +34,13 @@ REPORT_TIMEOUT = 2.0
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """Asks for one pass. ``claim`` comes with ``Goal.PREPARE``; ``manual`` also frees rows whose plugin is missing."""
+    """A request for one pass."""
 
     goal: Goal = Goal.KEEP
     claim: Claim | None = None
+    """The claim as the API server has it. It comes with ``Goal.PREPARE``."""
     manual: bool = False
+    """Whether to free rows even if their plugin is missing."""
 
 
 @dataclass(slots=True)
@@ -60,9 +67,12 @@ class Worker:
         self._pool = pool
         self._lock = asyncio.Lock()
         self._joinable: tuple[Request, asyncio.Task[Outcome]] | None = None
+        """The last request and its task, which an equal request joins."""
         self._backoff = Backoff(FIRST_RETRY, LAST_RETRY)
         self.retry: asyncio.Task[None] | None = None
+        """The timer that repeats a failed pass."""
         self.passes: dict[asyncio.Task[Outcome], Goal] = {}
+        """The running pass and the queued ones, each with its goal."""
         self.observer = Observer(context, uid)
         self.reporter = Reporter(context, uid, pool.publish_lost)
 
@@ -86,6 +96,7 @@ class Worker:
             del self.passes[task]
             if not self.passes:
                 self._joinable = None
+
         if not self.passes and not outcome.rows:
             del self._pool[self._uid]
         return outcome
@@ -103,6 +114,7 @@ class Worker:
                 outcome.done.add(step)
             except Exception as error:  # noqa: BLE001 - a bug in one step must not end the retries
                 outcome.failed[step] = Failure(error, step.device.device if step.device else "")
+
         outcome.rows, outcome.files = tuple(context.ledger.of_claim(self._uid)), self.observer.files
         gone = {device.key for device in state.devices if device.presence is Presence.GUEST_LINK_GONE}
         self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drifted, gone)
@@ -111,8 +123,11 @@ class Worker:
     async def _claim_step(self, action: Action, state: ClaimState, request: Request, outcome: Outcome) -> None:
         context, ledger = self._context, self._context.ledger
         rows = ledger.of_claim(self._uid)
-        used = {device.key for device in state.devices if device.in_use}
-        in_use = [DeviceUse(row.key.device, each) for row in rows if row.key in used for each in context.users(row)]
+        used_keys = {device.key for device in state.devices if device.in_use}
+        in_use = [
+            DeviceUse(row.key.device, sandbox) for row in rows if row.key in used_keys for sandbox in context.users(row)
+        ]
+
         match action:
             case Action.REFUSE:
                 raise ClaimInUse(rows[0].claim, in_use, reallocated=request.goal is Goal.PREPARE)
@@ -141,6 +156,7 @@ class Worker:
         context, observer = self._context, self.observer
         row, attachment = context.ledger.allocation(key), context.ledger.attachment(key)
         assert row is not None
+
         match action, attachment:
             case Action.ATTACH, _:
                 await self._attach(row, attachment, outcome)
@@ -164,11 +180,13 @@ class Worker:
                 observer.record_guard(key, is_open=False)
 
     async def _open_guard(self, key: AllocationKey, attachment: AttachmentRow | None) -> None:
+        """Let the device's containers start, once nothing else holds the pod back."""
         context = self._context
         assert attachment is not None
         await context.runtime_calls.release_if_slow(attachment.sandbox, context.container_blockers)
         if blockers := await context.container_blockers(attachment.sandbox, REPORT_TIMEOUT):
             raise AttachPending(f"{attachment.sandbox} waits for {blockers[0]}")
+
         running = context.sandboxes.running.get(attachment.key.sandbox_id)
         edits = self.observer.guard_edits(key)
         if context.links.has_user_namespace(attachment.netns):
@@ -177,19 +195,22 @@ class Worker:
         else:
             await context.cdi.open_guard(key, attachment.netns, edits)
         self.observer.record_guard(key, is_open=True)
+
         if running is not None and not running.runtime_waits:
             context.on_late_attach([key.device])
 
     async def _attach(self, row: AllocationRow, pending: AttachmentRow | None, outcome: Outcome) -> None:
+        """Attach a device, or continue its ``pending`` attachment."""
         observer = self.observer
         assert observer.sandbox is not None
         # Set first, so that a link event during the step invalidates it.
         observer.record_link(row.key, Presence.PRESENT)
         observer.record_pending(row.key, pending=False)
-        checked = any(step.action is Action.ATTACH for step in outcome.done)
+        names_checked = any(step.action is Action.ATTACH for step in outcome.done)
+
         try:
             if pending is None:
-                await attachment_steps.attach(self._context, row, observer.sandbox, check_names=not checked)
+                await attachment_steps.attach(self._context, row, observer.sandbox, check_names=not names_checked)
             else:
                 await attachment_steps.finish_attach(self._context, row, pending)
         except AttachPending:
@@ -211,6 +232,7 @@ class Worker:
                 self.observer.mark_suspect(other.key)
 
     async def _verify(self, row: AllocationRow, attachment: AttachmentRow) -> None:
+        """Look for an attached link in its pod, and report it if it is gone."""
         observer = self.observer
         observer.record_link(row.key, Presence.PRESENT)
         try:
@@ -220,6 +242,7 @@ class Worker:
             raise
         if presence is Presence.PRESENT:
             return
+
         observer.record_link(row.key, presence)
         reason = f"interface {attachment.interface} disappeared from {attachment.sandbox}"
         if presence is Presence.GUEST_LINK_GONE:
@@ -228,6 +251,7 @@ class Worker:
             self.reporter.lost(row, reason)
 
     async def _check(self, key: AllocationKey) -> None:
+        """Have the manager and the link plugins verify a device, and record and report what they find."""
         observer, row = self.observer, self._context.ledger.allocation(key)
         assert row is not None
         observer.record_check_started(key)
@@ -243,6 +267,7 @@ class Worker:
             self.reporter.lost(row, result.lost)
         elif drift and drift != known:
             self.reporter.drifted(row, "; ".join(drift))
+
         if result.attached is not None:
             observer.invalidate_files()
         if not result.lost:
@@ -263,12 +288,14 @@ class Worker:
             self.observer.invalidate_guards(row.key)  # writing the files opens it
 
     async def _repair(self, row: AllocationRow) -> None:
+        """Have the manager and the link plugins undo a device's drift. Raises ``DeviceError`` if some remains."""
         observer = self.observer
         try:
             if row.key in observer.drift:
                 await self._restore(row)
         finally:
             await link_steps.repair(self._context, row, observer.link_drift(row.key))
+
         await self._check(row.key)
         if drift := observer.drift.get(row.key):
             raise DeviceError(f"{'; '.join(drift)}; correct that {drift_place(row)}, or recreate the pod")
@@ -278,9 +305,12 @@ class Worker:
     def _schedule_retry(self, outcome: Outcome) -> None:
         if self.retry is not None:
             self.retry.cancel()
+
         if outcome.failed and outcome.rows and not self._pool.draining:
-            pending = {step.device for step, each in outcome.failed.items() if isinstance(each.error, AttachPending)}
-            if not all(isinstance(each.error, AttachPending) for each in outcome.failed.values()):
+            pending = {
+                step.device for step, failure in outcome.failed.items() if isinstance(failure.error, AttachPending)
+            }
+            if not all(isinstance(failure.error, AttachPending) for failure in outcome.failed.values()):
                 # A link that waits for a broken sibling must not cancel its backoff: each attempt resets the hardware.
                 pending -= {row.key for row in outcome.rows if row.created_in_pod}
             self.retry = asyncio.create_task(self._retry_later(pending=bool(pending)))
@@ -309,13 +339,13 @@ class Workers(dict[str, Worker]):
         return [self[uid].request() for uid in dict.fromkeys(uids)]
 
     def publish_lost(self) -> None:
-        """Pass the lost devices of all claims on."""
+        """Pass the lost devices of all claims to the context's ``on_lost``."""
         self._context.on_lost(
-            {name: why for worker in self.values() for name, why in worker.reporter.unhealthy.items()}
+            {name: reason for worker in self.values() for name, reason in worker.reporter.unhealthy.items()}
         )
 
     async def drain(self) -> None:
-        """Stop retrying and wait for the passes that are queued. The next agent finishes what is left."""
+        """Stop retrying and wait for the passes that are queued. After a handover, the next agent finishes the rest."""
         self.draining = True
         for worker in self.values():
             if worker.retry is not None:
