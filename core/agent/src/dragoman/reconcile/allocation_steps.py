@@ -66,9 +66,9 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
 
 async def _check_config(context: EngineContext, planned: Planned, siblings: Sequence[Allocation]) -> None:
     manager, allocation = planned.known.kind.type, planned.allocation
-    if not allocation.admin_access and (
-        error := await context.hooks.check_config(manager, allocation.device, allocation, siblings)
-    ):
+    if allocation.admin_access:
+        return
+    if error := await context.hooks.check_config(manager, allocation.device, allocation, siblings):
         raise UnusableClaim(
             f"the parameters of request {allocation.request} do not fit device {planned.key.device} "
             f"({manager}): {error}"
@@ -92,14 +92,23 @@ async def _assign_addresses(context: EngineContext, row: AllocationRow) -> Alloc
     """Return the row with the addresses that its provider assigns, if its parameters ask for any."""
     if "addressFrom" not in row.parameters:
         return row
-    name, uid = next(((each.name, each.uid) for each in row.reserved_for if each.resource == "pods"), ("", ""))
-    allocation, own_mac = context.record(row).allocation, context.hooks.manager(row.manager).own_mac
-    rows, host = context.owning_rows(), context.links.host_addresses
-    in_use = [address for each in rows for address in unleased_addresses(each, context.ledger.attachment(each.key))]
-    gateways = [hop for each in rows for route in each.parameters.get("routes", ()) if (hop := route.get("gateway"))]
+
+    pods = ((consumer.name, consumer.uid) for consumer in row.reserved_for if consumer.resource == "pods")
+    pod_name, pod_uid = next(pods, ("", ""))
+    allocation = context.record(row).allocation
+    own_mac = context.hooks.manager(row.manager).own_mac
+
+    in_use: list[str] = []
+    gateways = []
+    for other in context.owning_rows():
+        in_use += unleased_addresses(other, context.ledger.attachment(other.key))
+        gateways += [route["gateway"] for route in other.parameters.get("routes", ()) if route.get("gateway")]
+
+    host_addresses = context.links.host_addresses
     assigned = await context.hooks.addresses.assign(
-        allocation, in_use, gateways=gateways, host_addresses=host, pod_name=name, pod_uid=uid
+        allocation, in_use, gateways=gateways, host_addresses=host_addresses, pod_name=pod_name, pod_uid=pod_uid
     )
+
     if assigned and not (own_mac and own_mac(allocation)):
         assigned = replace(assigned, mac=None)
     elif assigned and assigned.mac:  # free_device must know it after a crash, or a VF could keep it

@@ -94,7 +94,8 @@ class ClaimService:
         rows = ledger.of_claim(name) or [row for row in ledger.allocations() if row.claim.path == name]
         if not rows:
             return Released()
-        if len(uids := sorted({row.claim.uid for row in rows})) > 1:
+        uids = sorted({row.claim.uid for row in rows})
+        if len(uids) > 1:
             raise AmbiguousClaim(
                 f"claim {name} is prepared under {len(uids)} UIDs on this node; name one: {', '.join(uids)}"
             )

@@ -93,10 +93,13 @@ class EngineContext:
 
     def redundant_link(self, row: AllocationRow) -> AttachmentRow | None:
         """Return the attachment of a link that works without this device, because another of its ports is there."""
-        rows, attached = self.ledger.of_claim(row.claim.uid), self.ledger.attached
-        for link in (each for each in rows if each.serves_pods and each.has_redundant_port(row)):
-            others = (each for each in rows if each.key != row.key and link.has_redundant_port(each))
-            if (attachment := attached(link.key)) and any(attached(each.key) for each in others):
+        rows = self.ledger.of_claim(row.claim.uid)
+        for link in rows:
+            if not (link.serves_pods and link.has_redundant_port(row)):
+                continue
+            other_ports = (port for port in rows if port.key != row.key and link.has_redundant_port(port))
+            attachment = self.ledger.attached(link.key)
+            if attachment and any(self.ledger.attached(port.key) for port in other_ports):
                 return attachment
         return None
 

@@ -91,9 +91,11 @@ class CurrentEngine:
 
     def retry_now(self) -> None:
         """Verify the devices and skip the back-off of lost ones, because the inventory has changed."""
-        if self._engine is not None and not (workers := self._engine.workers).draining:
-            self._engine.verifier.wakeup.set()
-            workers.request(uid for uid, worker in workers.items() if worker.retry and worker.reporter.unhealthy)
+        if self._engine is None or self._engine.workers.draining:
+            return
+        self._engine.verifier.wakeup.set()
+        workers = self._engine.workers
+        workers.request(uid for uid, worker in workers.items() if worker.retry and worker.reporter.unhealthy)
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
         """Prepare a batch."""

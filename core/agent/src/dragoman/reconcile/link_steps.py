@@ -39,11 +39,9 @@ NOT_APPLIED = "it has not run for this link yet"
 
 async def check_config(context: EngineContext, planned: Planned) -> None:
     """Have the plugins check a device's parameters. Raises ``UnusableClaim`` or ``PluginMissing``."""
-    hooks, allocation, named = (
-        context.hooks.link_plugins,
-        planned.allocation,
-        link_plugins.named(planned.parameters_json),
-    )
+    hooks = context.hooks.link_plugins
+    allocation = planned.allocation
+    named = link_plugins.named(planned.parameters_json)
     if allocation.admin_access or (allocation.device.effective_link_source is LinkSource.NONE and not named):
         return
 
@@ -59,11 +57,12 @@ async def check_config(context: EngineContext, planned: Planned) -> None:
 
 async def admit(context: EngineContext, row: AllocationRow) -> None:
     """Refuse a device that has turned out not to suit the link plugins. Raises ``UnusableClaim`` or ``DeviceError``."""
-    optional = {each.type for each in context.hooks.link_plugins.loaded().values() if not each.needs_link}
-    if (named := link_plugins.named(row.parameters).keys() - optional) and not isinstance(row.target, Link):
+    optional = {plugin.type for plugin in context.hooks.link_plugins.loaded().values() if not plugin.needs_link}
+    need_link = link_plugins.named(row.parameters).keys() - optional
+    if need_link and not isinstance(row.target, Link):
         raise UnusableClaim(
-            f"request {row.key.request} names link plugin {min(named)}, but device {row.key.device} puts no link into "
-            f"the pod; remove {link_plugins.KEY}, or list the other requests in that entry of config"
+            f"request {row.key.request} names link plugin {min(need_link)}, but device {row.key.device} puts no link "
+            f"into the pod; remove {link_plugins.KEY}, or list the other requests in that entry of config"
         )
     if not row.admin_access:
         await context.hooks.link_plugins.admit(lambda: AdmitDevice(record=context.record(row), manager=row.manager))
@@ -162,7 +161,8 @@ def subject(context: EngineContext, plugin: LinkPlugin, row: AllocationRow) -> S
     """Return a device's link if it is attached, and the plugin has acted on it or is meant to."""
     if (attachment := context.ledger.attached(row.key)) is None:
         return None
-    if (entry := attachment.link_plan(plugin.type)) and not entry.pending:
+    entry = attachment.link_plan(plugin.type)
+    if entry and not entry.pending:
         return Subject(row, attachment, view(context, plugin, row, attachment))
     is_meant = plugin.all_links or plugin.type in link_plugins.named(row.parameters)
     return Subject(row, attachment, None) if is_meant and isinstance(row.target, Link) else None
@@ -231,8 +231,13 @@ async def sweep(context: EngineContext, plugin: LinkPlugin) -> None:
     ledger = context.ledger
 
     def links() -> list[Attachment]:
-        own = (each for each in ledger.attachments() if each.link_plan(plugin.type))
-        return [view(context, plugin, row, each) for each in own if (row := ledger.allocation(each.key.allocation))]
+        views = []
+        for attachment in ledger.attachments():
+            if not attachment.link_plan(plugin.type):
+                continue
+            if row := ledger.allocation(attachment.key.allocation):
+                views.append(view(context, plugin, row, attachment))
+        return views
 
     if not ledger.rebuilt and context.hooks.addresses.complete:
         await context.hooks.link_plugins.sweep(plugin, links)

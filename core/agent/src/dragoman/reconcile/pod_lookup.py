@@ -74,8 +74,10 @@ class PodLookup:
 
         No pod waits for the retries, because most pods have no device.
         """
-        lookup = self._lookups.get(sandbox.id)
-        return [lookup[1]] if lookup and not lookup[1].done() and self.may_be_consumer(sandbox) else []
+        if sandbox.id not in self._lookups:
+            return []
+        _, first_attempt = self._lookups[sandbox.id]
+        return [first_attempt] if not first_attempt.done() and self.may_be_consumer(sandbox) else []
 
     def cancel(self, sandbox: Sandbox) -> None:
         """End the lookup of a sandbox, if any."""
@@ -107,9 +109,7 @@ class PodLookup:
         return answered
 
     def _add(self, running: RunningSandbox, names: Collection[str]) -> None:
-        if (
-            uids := {row.claim.uid for row in self.candidates(running.sandbox) if row.claim.name in names}
-            - running.claims
-        ):
-            running.claims |= uids
+        named_uids = {row.claim.uid for row in self.candidates(running.sandbox) if row.claim.name in names}
+        if new_uids := named_uids - running.claims:
+            running.claims |= new_uids
             self._found(running.sandbox)

@@ -78,7 +78,8 @@ class LedgerRebuild:
                 with caller_retries():
                     await self._rebuild()
             except DragomanError as error:
-                if self.reason != (reason := f"{REASON}: {error}"):
+                reason = f"{REASON}: {error}"
+                if self.reason != reason:
                     logger.error("{}", reason)
                 self.reason = reason
                 await clock.sleep(jittered(backoff.next()))

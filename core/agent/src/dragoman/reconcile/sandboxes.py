@@ -113,10 +113,9 @@ class SandboxService:
             return f"{waits} {stale}"
 
         ledger = self._context.ledger
-        inside = {
-            each.key.allocation for each in ledger.attachments_in(sandbox.id) if ledger.attached(each.key.allocation)
-        }
-        if missing := sorted(row.key.device for row in self._needed(sandbox) if row.key not in inside):
+        inside = (attachment.key.allocation for attachment in ledger.attachments_in(sandbox.id))
+        attached = {key for key in inside if ledger.attached(key)}
+        if missing := sorted(row.key.device for row in self._needed(sandbox) if row.key not in attached):
             return f"{waits} {', '.join(missing)}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
         if blockers := await self._context.container_blockers(sandbox, deadline - self._context.clock.monotonic()):
             return f"{waits} {blockers[0]}"
@@ -178,8 +177,9 @@ class SandboxService:
         inside = {attachment.key.allocation for attachment in self._context.ledger.attachments_in(sandbox.id)}
         missing = [row for row in self._needed(sandbox) if row.key not in inside and not row.failure]
         if missing:
+            devices = ", ".join(f"device {row.key.device} of {row.claim}" for row in missing)
             message = (
-                f"containers have started without {', '.join(f'device {r.key.device} of {r.claim}' for r in missing)}, "
+                f"containers have started without {devices}, "
                 "while the agent or the API server was unavailable; it is attached as soon as possible. Restart the "
                 "pod if its programs need the device from their start"
             )
@@ -247,7 +247,9 @@ class SandboxService:
         return link is not None and link.sandbox.id == sandbox.id
 
     def _claims(self, sandbox: Sandbox) -> list[str]:
-        attached = [each.key.allocation.claim_uid for each in self._context.ledger.attachments_in(sandbox.id)]
+        """Return the UIDs of the claims that have, or should have, devices in the sandbox."""
+        attachments = self._context.ledger.attachments_in(sandbox.id)
+        attached = [attachment.key.allocation.claim_uid for attachment in attachments]
         return [*attached, *(row.claim.uid for row in self.rows(sandbox))]
 
     def _passes(self, sandbox: Sandbox) -> list[asyncio.Task[Any]]:

@@ -122,14 +122,15 @@ class StatusQueue:
 
     async def _send(self, uid: str, slot: tuple[Build]) -> None:
         generation = self._server_generation
+        (build,) = slot
         try:
-            if (status := await slot[0]()) is not None:
+            if (status := await build()) is not None:
                 revision = await self._sink.write(status)
                 self.written.pop(uid, None)
                 if revision and status.devices and uid in self._pending:
-                    self.written[uid] = Write(status.claim, revision, self._clock.monotonic(), slot[0])
+                    self.written[uid] = Write(status.claim, revision, self._clock.monotonic(), build)
         except NotKept:
             if self._pending.get(uid) is slot:
-                self._dropped[uid] = slot[0]
+                self._dropped[uid] = build
                 if generation != self._server_generation:
-                    self.report(uid, slot[0], after=0.0)
+                    self.report(uid, build, after=0.0)

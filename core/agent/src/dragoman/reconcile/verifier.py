@@ -76,11 +76,10 @@ class Verifier:
         """Yield the claims whose namespace only the agent keeps alive, because the runtime's event was lost."""
         links = self._context.links
         for attachment in self._context.ledger.attachments():
+            key = attachment.key.allocation
             with suppress(DeviceError):
-                if links.find_netns(attachment.netns_path) != attachment.netns and links.held_namespaces.find(
-                    attachment.key.allocation
-                ):
-                    yield attachment.key.allocation.claim_uid
+                if links.find_netns(attachment.netns_path) != attachment.netns and links.held_namespaces.find(key):
+                    yield key.claim_uid
 
     async def _round(self, manager: str) -> None:
         self._workers.request(await self.verify(manager))
@@ -105,11 +104,14 @@ class Verifier:
         if plugin.type not in self._links:
             self._links[plugin.type] = RowCache(ledger, partial(link_steps.subject, self._context, plugin))
         links = self._links[plugin.type].values()
-        for (row, *_), found in zip(links, await link_steps.differences(self._context, plugin, links), strict=True):
+
+        differences = await link_steps.differences(self._context, plugin, links)
+        for link, difference in zip(links, differences, strict=True):
+            row = link.row
             if ledger.allocation(row.key) is None:
                 continue
             worker = self._workers[row.claim.uid]
-            if found != worker.observer.link_drift(row.key).get(plugin.type, ""):
+            if difference != worker.observer.link_drift(row.key).get(plugin.type, ""):
                 worker.observer.mark_suspect(row.key)
                 worker.request()
 

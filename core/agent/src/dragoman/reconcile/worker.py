@@ -260,12 +260,14 @@ class Worker:
         except DragomanError:
             await self._check_link(row)  # what a link plugin guards must not depend on the manager
             raise
-        known, drift = observer.drift.get(key, ()), () if result.lost else result.drift
+
+        known_drift = observer.drift.get(key, ())
+        drift = () if result.lost else result.drift
         observer.record_drift(key, drift)
         if result.lost:
             observer.record_link(key, Presence.LINK_GONE)
             self.reporter.lost(row, result.lost)
-        elif drift and drift != known:
+        elif drift and drift != known_drift:
             self.reporter.drifted(row, "; ".join(drift))
 
         if result.attached is not None:
@@ -274,10 +276,11 @@ class Worker:
             await self._check_link(row)
 
     async def _check_link(self, row: AllocationRow) -> None:
-        known, found = self.observer.link_drift(row.key), await link_steps.verify(self._context, row)
-        self.observer.record_link_drift(row.key, found)
-        for type_, difference in found.items():
-            if difference not in (known.get(type_), link_steps.NOT_APPLIED):
+        known_drift = self.observer.link_drift(row.key)
+        drift = await link_steps.verify(self._context, row)
+        self.observer.record_link_drift(row.key, drift)
+        for type_, difference in drift.items():
+            if difference not in (known_drift.get(type_), link_steps.NOT_APPLIED):
                 self.reporter.link_drifted(row, type_, difference)
 
     async def _restore(self, row: AllocationRow) -> None:
@@ -299,8 +302,9 @@ class Worker:
         await self._check(row.key)
         if drift := observer.drift.get(row.key):
             raise DeviceError(f"{'; '.join(drift)}; correct that {drift_place(row)}, or recreate the pod")
-        if left := "; ".join(f"link plugin {type_}: {each}" for type_, each in observer.link_drift(row.key).items()):
-            raise DeviceError(f"{left}; the plugin cannot repair that, so recreate the pod")
+        link_drift = observer.link_drift(row.key)
+        if remaining := "; ".join(f"link plugin {type_}: {difference}" for type_, difference in link_drift.items()):
+            raise DeviceError(f"{remaining}; the plugin cannot repair that, so recreate the pod")
 
     def _schedule_retry(self, outcome: Outcome) -> None:
         if self.retry is not None:
