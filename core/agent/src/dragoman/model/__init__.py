@@ -1,1 +1,5 @@
-"""Pure rules: claims to plans, ledger states, devices to pools to slices, names. No I/O, no clock."""
+"""The agent's records and the rules that work on them. Nothing here does I/O or reads a clock.
+
+``claims`` has a ResourceClaim and its parameters, ``allocations`` what the node does and stores for a claim,
+``devices`` which of the node's devices are published, and ``slices`` how they fit into ResourceSlices.
+"""

@@ -1,4 +1,8 @@
-"""The facts behind a message, on their way from a plugin or a check to statuses and the NodeReport."""
+"""Machine-readable facts that accompany a problem's message, such as its reason and the links that it concerns.
+
+They travel from a plugin or a check to the agent's status and the NodeReport, so that commands such as
+``dragoman explain`` need not parse the message.
+"""
 
 from __future__ import annotations
 
@@ -36,10 +40,10 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
         """Return the facts of a cause, bounded and without secrets."""
         return cls(
             reason=cause.reason,
-            links=tuple(each[:_MAX_NAME] for each in cause.links[:_MAX_NAMES]),
-            entries=tuple(each[:_MAX_NAME] for each in cause.entries[:_MAX_NAMES]),
-            pod_uids=tuple(each[:_MAX_NAME] for each in cause.pod_uids[:_MAX_PODS]),
-            addresses=tuple(each[:_MAX_NAME] for each in cause.addresses[:_MAX_NAMES]),
+            links=tuple(link[:_MAX_NAME] for link in cause.links[:_MAX_NAMES]),
+            entries=tuple(entry[:_MAX_NAME] for entry in cause.entries[:_MAX_NAMES]),
+            pod_uids=tuple(uid[:_MAX_NAME] for uid in cause.pod_uids[:_MAX_PODS]),
+            addresses=tuple(address[:_MAX_NAME] for address in cause.addresses[:_MAX_NAMES]),
             evidence=redact_text(cause.evidence, secrets)[:_MAX_TEXT],
             advice=redact_text(cause.advice, secrets)[:_MAX_TEXT],
         )
@@ -59,7 +63,7 @@ def note_on_cut(cause: Problem) -> str:
 
 OptionalFacts = Facts | msgspec.UnsetType
 NO_FACTS: Final = msgspec.UNSET
-"""It is false, and left out of JSON."""
+"""Stands for missing facts. It is false, and left out of JSON."""
 
 
 class Explanation(NamedTuple):
@@ -76,8 +80,8 @@ def current_cause(device: Device) -> Problem | None:
 
 def text_only_warnings(listing: Inventory) -> tuple[str, ...]:
     """Return the warnings that have no cause."""
-    explained = {each.message for each in listing.causes}
-    return tuple(each for each in listing.warnings if each not in explained)
+    explained = {cause.message for cause in listing.causes}
+    return tuple(warning for warning in listing.warnings if warning not in explained)
 
 
 def warnings_of(listing: Inventory) -> list[Explanation]:

@@ -22,11 +22,13 @@ def check_embedded(settings: object, path: str, installed: Sequence[Descriptor])
         if type_ not in owners:
             unchecked.append(ConfigWarning(place, f"is not checked: the link plugin {type_} is not installed here"))
             continue
+
         written = schema.encode(value) if dataclasses.is_dataclass(value) else value
         try:
             schema.decode(owners[type_].parameters, written, place)
         except InvalidConfig as error:
             faults += error.faults
+
     if faults:
         raise InvalidConfig(faults)
     return unchecked
@@ -35,7 +37,7 @@ def check_embedded(settings: object, path: str, installed: Sequence[Descriptor])
 def _marked_fields(
     value: object, steps: Sequence[schema.Segment]
 ) -> Iterator[tuple[Sequence[schema.Segment], str, object]]:
-    """Yield the path, the owner's type and the value of each one that is set."""
+    """Yield the path, the owner's type and the value of each field that names a link plugin and is set."""
     if dataclasses.is_dataclass(value):
         for field in dataclasses.fields(value):
             inner, below = getattr(value, field.name, None), [*steps, json_key(field.name)]

@@ -34,7 +34,7 @@ class ClaimInUse(DragomanError):
     """Freeing the claim would take devices from a running pod."""
 
     def __init__(self, claim: ClaimRef, uses: Sequence[DeviceUse], *, reallocated: bool) -> None:
-        where = ", ".join(f"device {each.device} is attached to {each.sandbox}" for each in uses)
+        where = ", ".join(f"device {use.device} is attached to {use.sandbox}" for use in uses)
         super().__init__(
             f"{claim} is recorded with other devices than it has now, and {where}; delete that pod first"
             if reallocated

@@ -19,17 +19,16 @@ PLUGIN_PART: Final = "pluginConfigs"
 
 @dataclass(frozen=True, slots=True)
 class Installed:
-    """The descriptors that could be imported.
-
-    ``by_name`` has the canonical name of every entry point and distribution, also of those that are blocked or broken.
-    ``broken`` has the cause for each plugin whose settings key is unknown because it could not be imported.
-    ``declared`` are the names that the chart's values give to third parties, which need not be installed here.
-    """
+    """The installed plugins, as far as their descriptors tell."""
 
     descriptors: Sequence[Descriptor] = ()
+    """The descriptors that could be imported."""
     by_name: Mapping[str, Sequence[Descriptor]] = field(default_factory=dict)
+    """By the canonical name of every entry point and distribution, also of those that are blocked or broken."""
     broken: Sequence[str] = ()
+    """The cause for each plugin whose settings key is unknown because it could not be imported."""
     declared: frozenset[str] = frozenset()
+    """The names that the chart's values give to third parties, which need not be installed here."""
 
     @property
     def availability(self) -> str:
@@ -38,7 +37,7 @@ class Installed:
 
     def named(self, names: Iterable[str]) -> list[Descriptor]:
         """Return the descriptors of these entry points or distributions."""
-        return [each for name in names for each in self.by_name.get(canonicalize_name(name), ())]
+        return [descriptor for name in names for descriptor in self.by_name.get(canonicalize_name(name), ())]
 
 
 def section_part(descriptor: Descriptor) -> str:
@@ -54,6 +53,6 @@ def is_unconfigured(section: object) -> bool:
 def section_schemas(installed: Sequence[Descriptor]) -> dict[str, dict[str, Schema]]:
     """Return the plugins' settings classes, by ``deviceManagerConfigs`` or ``pluginConfigs`` and settings key."""
     schemas: dict[str, dict[str, Schema]] = {MANAGER_PART: {}, PLUGIN_PART: {}}
-    for each in installed:
-        schemas[section_part(each)].setdefault(each.settings_key, each.settings)
+    for descriptor in installed:
+        schemas[section_part(descriptor)].setdefault(descriptor.settings_key, descriptor.settings)
     return schemas

@@ -9,19 +9,17 @@ from dragoman.model.causes import NO_FACTS, OptionalFacts
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Problem:
-    """One finding of ``dragoman status``.
-
-    ``reason`` is a CamelCase constant: it becomes a metric label and an event reason, so it never holds a name.
-    ``claim`` is the UID for a problem of one claim, whose events go to its pods and not to the Node.
-    ``facts`` are those of its cause.
-    """
+    """One finding of ``dragoman status``."""
 
     reason: str
+    """A CamelCase constant. It becomes a metric label and an event reason, so it never holds a name."""
     message: str
     advice: str = ""
     blocks_readiness: bool = False
     claim: str = ""
+    """The claim's UID, for a problem of one claim. Its events go to the claim's pods and not to the Node."""
     facts: OptionalFacts = NO_FACTS
+    """The facts of its cause."""
 
     def __str__(self) -> str:
         return f"{self.message}; {self.advice}" if self.advice else self.message

@@ -31,6 +31,7 @@ def decode_section(cls: Schema, section: object, path: str) -> tuple[bool, Any]:
         section = dict(section)
         enabled = BOOLEAN.normalise(section.pop(RESERVED_KEY, True))
     faults = [] if isinstance(enabled, bool) else [Fault(f"{path}.{RESERVED_KEY}", "must be true or false")]
+
     try:
         settings = decode(cls, section, path)
     except InvalidConfig as error:

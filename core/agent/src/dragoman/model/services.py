@@ -1,4 +1,8 @@
-"""The calls of the kubelet and the runtime, which a passive agent forwards to the active one."""
+"""The interfaces through which the agent serves the kubelet's and the container runtime's calls.
+
+During an upgrade, two agents run on a node. The *active* one holds the node lock and serves these calls itself. The
+*passive* one implements the same interfaces by forwarding the calls to it.
+"""
 
 from __future__ import annotations
 

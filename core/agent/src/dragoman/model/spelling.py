@@ -18,8 +18,13 @@ def near_miss(name: str, known: Iterable[str]) -> str | None:
     candidates = sorted(known)
     if name in candidates or name == "bridged":  # a word in its own right, and older than the manager bridge
         return None
-    errors = {each: _typing_errors(letters(name), letters(each)) for each in candidates}
-    close = [each for each in candidates if errors[each] <= _allowed_errors(each) or _same_domain(name, each)]
+
+    errors = {candidate: _typing_errors(letters(name), letters(candidate)) for candidate in candidates}
+    close = [
+        candidate
+        for candidate in candidates
+        if errors[candidate] <= _allowed_errors(candidate) or _same_domain(name, candidate)
+    ]
     return min(close, key=errors.__getitem__, default=None)
 
 
@@ -48,6 +53,7 @@ def _typing_errors(left: str, right: str, limit: int = 3) -> int:
         left, right = left[1:], right[1:]
     if not (left and right and limit):
         return min(len(left) + len(right), limit)
+
     rests = [(left[1:], right), (left, right[1:]), (left[1:], right[1:])]
     if left[:2] == right[1::-1]:
         rests.append((left[2:], right[2:]))

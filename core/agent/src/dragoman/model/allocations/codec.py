@@ -1,4 +1,4 @@
-"""The row codec: rows as JSON documents and back, without loss. The ledger and claim status both store these.
+"""Converts the ledger's rows to JSON documents and back, without loss. The ledger and claim status store these.
 
 Most of a row is what msgspec reads from its annotations. It cannot tell apart the members of a few unions once they
 are JSON; those fields have a form of their own here, looked up by their annotation, so that a field added to a row
@@ -60,6 +60,8 @@ def load(type_: type[T], document: bytes | JsonObject, **kept: Any) -> T:
 
 
 class _Form(NamedTuple):
+    """How one type of field is written to JSON and read back."""
+
     encode: Callable[[Any], Any]
     decode: Callable[[Any], Any]
 

@@ -1,4 +1,7 @@
-"""What metadata files, CDI specs and claim status say about a prepared device."""
+"""Builds the descriptions of a prepared device from its ledger rows: its metadata, CDI edits and claim status entry.
+
+``reconcile.describe`` collects the plugins' contributions and writes the results.
+"""
 
 from __future__ import annotations
 
@@ -28,17 +31,18 @@ _MAX_WARNINGS, _MAX_TEXT = 4, 400
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Findings:
-    """What is wrong with a device. ``lost``: it was in its pod before. ``drifted``: its repair has failed.
-
-    ``link_plugins`` are those whose work is not in force on its link. ``warnings`` are what its manager finds
-    wrong although it works.
-    """
+    """What is wrong with a device, for its entry in the claim's status."""
 
     problem: str = ""
+    """Why the device is not where it should be."""
     lost: bool = False
+    """It was in its pod before."""
     drifted: bool = False
+    """Its settings were changed, and the repair has failed."""
     link_plugins: tuple[str, ...] = ()
+    """The link plugins whose work is not in force on its link."""
     warnings: Sequence[Problem] = ()
+    """What its manager finds wrong although it works."""
 
 
 def metadata_claim(row: AllocationRow) -> MetadataClaim:
@@ -94,7 +98,7 @@ def is_available(row: AllocationRow, attachment: AttachmentRow | None) -> bool:
 def device_status(
     row: AllocationRow, attachment: AttachmentRow | None, metadata: Metadata, boot_id: str, findings: Findings
 ) -> DeviceStatus:
-    """Return the status entry."""
+    """Return the device's entry in its claim's ``status.devices``."""
     conditions = [_ready(row, findings)]
     if not row.admin_access:
         conditions.append(_network_ready(row, attachment, findings))
@@ -112,10 +116,10 @@ def device_status(
 
 
 def _warnings(findings: Findings) -> JsonObject:
-    """These are data, because the commands of every release take a false condition for a failure."""
+    """Return the warnings as data. As conditions, the commands of every release would take them for failures."""
     listed = [
-        {"reason": each.reason, "message": each.message[:_MAX_TEXT], "advice": each.advice[:_MAX_TEXT]}
-        for each in findings.warnings[:_MAX_WARNINGS]
+        {"reason": warning.reason, "message": warning.message[:_MAX_TEXT], "advice": warning.advice[:_MAX_TEXT]}
+        for warning in findings.warnings[:_MAX_WARNINGS]
     ]
     return {"warnings": listed} if listed else {}
 

@@ -1,6 +1,7 @@
-"""Ledger rows as ``status.devices[].data`` of their claim, from which a lost ledger is rebuilt.
+"""Stores a copy of each device's ledger rows in its claim's status, so that a lost ledger can be rebuilt.
 
-An entry is the row codec's document under its published key names, without what the claim itself says.
+This copy, the *envelope*, is the value of ``status.devices[].data``. It is the JSON document from ``codec`` under its
+published key names, without what the claim itself says.
 Unknown keys are ignored; another ``apiVersion`` is refused. All other readers use the kit's ``StatusData``.
 """
 
@@ -83,12 +84,14 @@ class UnknownVersion(BadEnvelope):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Envelope:
-    """The rows that an entry was written for. ``cut`` names the dispensable parts that it lost."""
+    """A decoded status entry: the rows that it was written for."""
 
     row: AllocationRow
     attachment: AttachmentRow | None = None
     boot_id: str = ""
+    """The node's boot in which the device was attached."""
     cut: frozenset[str] = frozenset()
+    """The dispensable parts that were dropped because the entry was too large."""
 
 
 def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id: str = "") -> JsonObject:
@@ -100,10 +103,12 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
     data |= {key: value for key, value in _to_entry(document, _ROW_IF_SET).items() if value not in (None, False)}
     data |= _if_set(_to_entry(device, _UNPUBLISHED))
     data["advertised"] = _if_set({"attributes": attributes, **_without_empty(_to_entry(device, _ADVERTISED))})
+
     if prepared := document["prepared"]:
         data |= {"device": prepared["state"], "target": _flat_target(prepared["target"])}
     if row.key.share_id:
         data |= {"shareID": row.key.share_id, "consumedCapacity": document["consumed_capacity"]}
+
     if attachment is not None:
         fields = _to_entry(msgspec.json.decode(codec.dump(attachment, without=("snapshot",))), _ATTACHMENT)
         data["attachment"] = {"bootID": boot_id, "sandbox": attachment.key.sandbox_id, **fields}
@@ -123,8 +128,8 @@ def decode(data: object, claim: Claim, result: AllocationResult, position: int) 
     try:
         return _decode(_of(data, JsonObject), claim, result, position)
     except (msgspec.ValidationError, KeyError, TypeError, ValueError) as error:
-        why = f"{error} is missing" if isinstance(error, KeyError) else error
-        raise BadEnvelope(f"the status entry of device {device} is malformed: {why}") from error
+        reason = f"{error} is missing" if isinstance(error, KeyError) else error
+        raise BadEnvelope(f"the status entry of device {device} is malformed: {reason}") from error
 
 
 def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: int) -> Envelope:
@@ -137,6 +142,7 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
     cut = frozenset(_of(data.get(CUT, []), list[str]))
     if lost := cut.difference(DISPENSABLE):
         raise BadEnvelope(f"the status entry of device {device} was too large and lost {', '.join(sorted(lost))}")
+
     prepared = {"state": data["device"], "target": _nested_target(_of(data["target"], JsonObject | None))}
     row = codec.load(
         AllocationRow,
@@ -155,6 +161,7 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
         pod_claim_name=claim.pod_claim_name,
         device=_device(data, device),
     )
+
     if (stored := _of(data.get("attachment"), JsonObject | None)) is None:
         return Envelope(row=row, cut=cut)
     attachment = codec.load(
@@ -182,14 +189,17 @@ def _device(data: JsonObject, name: str) -> Device:
 
 
 def _of(value: object, type_: Any) -> Any:
+    """Return the value if it has this type. Raises ``msgspec.ValidationError``."""
     return msgspec.convert(value, type_)
 
 
 def _to_entry(document: JsonObject, keys: Mapping[str, str]) -> JsonObject:
+    """Rename a document's fields to the entry's keys."""
     return {key: document[name] for name, key in keys.items()}
 
 
 def _from_entry(entry: JsonObject, keys: Mapping[str, str], *required: str) -> JsonObject:
+    """Rename an entry's keys to the document's fields. Raises ``KeyError`` if a ``required`` key is missing."""
     return {name: entry[key] for name, key in keys.items() if key in entry or key in required}
 
 

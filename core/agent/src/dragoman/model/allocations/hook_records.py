@@ -1,4 +1,7 @@
-"""Turns ledger rows into the records that hooks get."""
+"""Turns ledger rows into the ``Record`` and ``Attachment`` objects that plugins get in their hooks.
+
+Plugins get copies, so nothing that they change in place reaches the ledger or another claim.
+"""
 
 from __future__ import annotations
 

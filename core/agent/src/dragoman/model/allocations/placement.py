@@ -1,4 +1,7 @@
-"""The sandboxes that run, and which of them gets a claim's devices."""
+"""Tracks the node's running pod sandboxes, and chooses the one that gets a claim's devices.
+
+A link can be in only one sandbox, but several pods may share a claim, and a pod may briefly have two sandboxes.
+"""
 
 from __future__ import annotations
 
@@ -18,18 +21,22 @@ class RunningSandbox:
     started: int = 0
     """Its place in the order of starts; 0 if it was found running."""
     runtime_waits: bool = False
+    """The runtime's call for this new sandbox has not been answered yet."""
     has_containers: bool = False
     claims: set[str] = field(default_factory=set)
     """UIDs of the claims that its pod names, beyond those that the ledger has reserved for it."""
 
 
 class SandboxTable:
-    """The running sandboxes by id, in order of arrival. ``complete`` once the runtime has listed them."""
+    """The sandboxes that the runtime has reported and not stopped."""
 
     def __init__(self) -> None:
         self.running: dict[str, RunningSandbox] = {}
+        """By sandbox id, in order of arrival."""
         self.complete = False
+        """Whether the runtime has listed all its sandboxes."""
         self.starts = itertools.count(1)
+        """Supplies the numbers for ``RunningSandbox.started``."""
 
     def clear(self) -> None:
         """Forget everything until the runtime's next list."""
@@ -40,8 +47,12 @@ class SandboxTable:
         """Return the sandboxes that need the devices in these rows of one claim."""
         if not any(row.serves_pods for row in rows):
             return []
-        uid, pods = rows[0].claim.uid, {consumer.uid for consumer in rows[0].reserved_for}
-        return [each for each in self.running.values() if each.sandbox.pod_uid in pods or uid in each.claims]
+        claim_uid, pod_uids = rows[0].claim.uid, {consumer.uid for consumer in rows[0].reserved_for}
+        return [
+            running
+            for running in self.running.values()
+            if running.sandbox.pod_uid in pod_uids or claim_uid in running.claims
+        ]
 
 
 @dataclass(slots=True, kw_only=True)
@@ -50,11 +61,15 @@ class Candidate:
 
     sandbox: Sandbox
     visible: bool = True
+    """The agent can open its network namespace."""
     started: int = 0
+    """Its place in the order of starts; 0 if it was found running."""
     has_devices: bool = False
+    """Devices of the claim are attached to it."""
     chosen: bool = False
     """It was the previous choice."""
     leaving: bool = False
+    """A device is being detached from it."""
 
 
 def choose_sandbox(candidates: Sequence[Candidate]) -> Sandbox | None:

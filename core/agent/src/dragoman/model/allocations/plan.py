@@ -1,4 +1,4 @@
-"""Plan a claim: its devices on this node, their managers and their parameters.
+"""Plans the prepare of a claim: finds its devices on this node, their managers and their effective parameters.
 
 Nothing here touches the node; everything that can be refused without looking at hardware is refused here.
 """
@@ -44,8 +44,11 @@ class Known:
 
     device: Device
     kind: Kind
+    """The type of its manager, and the parameters that it takes."""
     distribution: str
+    """The Python distribution of its manager."""
     version: str
+    """The version of that distribution."""
     logical_pool: str | None = None
 
 
@@ -55,12 +58,15 @@ class Planned:
 
     key: AllocationKey
     position: int
+    """Its index among this driver's results in the claim's allocation."""
     known: Known
     allocation: Allocation
+    """The allocation as hooks get it, with the decoded parameters."""
     parameters_json: JsonObject
+    """The effective parameters as the ledger stores them."""
 
     def row(self, claim: Claim, plan: JsonObject) -> AllocationRow:
-        """Return the PREPARING row."""
+        """Return the device's first ledger row, in the state PREPARING. ``plan`` is from its manager."""
         return AllocationRow(
             key=self.key,
             claim=claim.ref,
@@ -170,6 +176,7 @@ def _plan(
             )
         except InvalidConfig as error:
             raise _named(error, claim, result) from None
+
     allocation = Allocation(
         claim_uid=claim.uid,
         claim_namespace=claim.namespace,
@@ -205,7 +212,7 @@ def with_numbered_names(rows: Sequence[AllocationRow], beside: Sequence[Allocati
 
 
 def _names_a_new_link(row: AllocationRow) -> bool:
-    """Devices without a link of their own may all name one that the pod has."""
+    """Return whether ``podIfName`` is for a new link. Devices without a link may all name one that the pod has."""
     name = row.parameters.get("podIfName") or ""
     return link_names.NUMBER in name or (bool(name) and row.device.effective_link_source is not LinkSource.NONE)
 

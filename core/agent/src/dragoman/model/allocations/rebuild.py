@@ -1,4 +1,7 @@
-"""Rebuild the rows of a lost ledger from claims."""
+"""Rebuilds the rows of a lost ledger from the copies in the claims' status (see ``envelope``).
+
+This is the part without I/O. ``reconcile.rebuild`` reads the claims and looks for the links in their pods.
+"""
 
 from __future__ import annotations
 
@@ -32,13 +35,15 @@ class RebuiltClaim:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Node:
-    """The node whose ledger was lost. ``find`` finds a device that is seen now, ``kind`` what a manager takes."""
+    """The node whose ledger was lost."""
 
     driver: str
     pool: str
     boot_id: str
     find: Callable[[str], Known | None]
+    """Looks up a device that the node has now, by its name."""
     kind: Callable[[str], Kind | None]
+    """Returns the parameters that a manager takes, or None if it is not loaded."""
 
 
 def own_entries(claim: Claim, driver: str) -> Sequence[StatusEntry]:
@@ -52,8 +57,8 @@ def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
     A device without an entry is left out: either it was never prepared, or the agent died before it wrote the status.
     """
     devices, problems = [], []
-    ours = claim.results_of(node.driver)
-    for position, result in enumerate(ours):
+    results = claim.results_of(node.driver)
+    for position, result in enumerate(results):
         if result.pool != node.pool:
             continue
         entry = _entry(claim, result)
@@ -66,8 +71,9 @@ def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
             devices.append(_rebuild_device(claim, result, position, entry, node))
         except BadEnvelope as error:
             problems.append(f"{claim.ref}: {error}")
-    rows = with_numbered_names([each.row for each in devices], ())
-    devices = [replace(each, row=row) for each, row in zip(devices, rows, strict=True)]
+
+    rows = with_numbered_names([device.row for device in devices], ())
+    devices = [replace(device, row=row) for device, row in zip(devices, rows, strict=True)]
     return RebuiltClaim(devices=tuple(devices), problems=tuple(problems))
 
 
@@ -82,12 +88,15 @@ def _rebuild_device(
 ) -> RebuiltDevice:
     stored = envelope.decode(entry.data, claim, result, position)
     row = stored.row
+
+    # Parts that were cut from a large entry are approximated from the claim and the inventory.
     if "config" in stored.cut:
         row = replace(row, parameters=_parameters(claim, result, node.kind(row.manager)))
         if row.parameters.get("podIfName") and stored.attachment and stored.attachment.interface:  # it may be numbered
             row = replace(row, parameters=row.parameters | {"podIfName": stored.attachment.interface})
     if "advertised" in stored.cut:
         row = replace(row, device=_device(row.device, node.find(result.device)))
+
     if result.admin_access:  # nothing is set up for it, and the entry may be that of a result that holds the device
         return RebuiltDevice(row=replace(row, parameters={}, plan={}, prepared=Prepared(), addresses=None))
     return RebuiltDevice(row=row, attachment=_attachment(stored, node.boot_id))

@@ -1,4 +1,7 @@
-"""The rows of the ledger. They are self-sufficient: unprepare and recovery need nothing else."""
+"""The rows of the ledger: an ``AllocationRow`` for each prepared device, and an ``AttachmentRow`` while it is in a pod.
+
+The rows are self-sufficient: unprepare and recovery need nothing else, not even the API server.
+"""
 
 from __future__ import annotations
 
@@ -45,35 +48,43 @@ class AllocationKey(msgspec.Struct, frozen=True, kw_only=True, order=True):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AllocationRow:
-    """An allocation that this node prepared, or is preparing or freeing.
-
-    ``manager`` is the manager's type, ``distribution`` and ``plugin_version`` the distribution that wrote the state.
-    ``device`` is the advertised device at prepare time, ``parameters`` the effective parameters as JSON.
-    ``position`` orders the rows of a claim as the allocation does. ``failure`` is why the device is lost or,
-    in a FREEING row, why it is not free yet. ``single_spec``: the kubelet was given the guard's CDI id in place of the
-    device's and the metadata's. The kubelet stores the ids, so this is decided once, for all rows of a claim.
-    """
+    """An allocated device that this node has prepared, or is preparing or freeing."""
 
     key: AllocationKey
     claim: ClaimRef
     position: int
+    """Orders the rows of a claim as the allocation does."""
     state: AllocationState
     manager: str
+    """The type of the device's manager."""
     distribution: str
+    """The Python distribution that wrote the manager's state."""
     plugin_version: str
+    """The version of that distribution."""
     device: Device
+    """The device as it was advertised at prepare time."""
     parameters: JsonObject = field(default_factory=dict)
+    """The effective parameters."""
     consumed_capacity: Mapping[str, str] = field(default_factory=dict)
     admin_access: bool = False
     logical_pool: str | None = None
     reserved_for: tuple[Consumer, ...] = ()
     pod_claim_name: str | None = None
+    """The claim's name in the pod spec, if it was generated from a template."""
     plan: JsonObject = field(default_factory=dict)
+    """The manager's result of ``plan_device``."""
     prepared: Prepared | None = None
+    """The manager's state and what to attach; None until ``setup_device`` has returned."""
     addresses: AssignedAddresses | None = None
+    """What the address provider has assigned."""
     failure: str = ""
+    """Why the device is lost or, in a FREEING row, why it is not free yet."""
     device_class: str = ""
     single_spec: bool = False
+    """The kubelet was given the guard's CDI id in place of the device's and the metadata's.
+
+    The kubelet stores the ids, so this is decided once, for all rows of a claim.
+    """
 
     @property
     def target(self) -> Target:
@@ -111,7 +122,7 @@ class AllocationRow:
         return self.pod_claim_name is None or any(consumer.resource != "pods" for consumer in self.reserved_for)
 
     def has_redundant_port(self, other: AllocationRow) -> bool:
-        """Return whether another device of the claim is one of those of which this link needs only one."""
+        """Return whether another device of the claim is a redundant port of this link, which needs only one of them."""
         ports = self.target.redundant_ports if isinstance(self.target, Link) else ()
         return other.key.request in ports or base_request(other.key.request) in ports
 
@@ -131,20 +142,18 @@ class AttachmentKey(msgspec.Struct, frozen=True, kw_only=True, order=True):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinkPlan:
-    """A link plugin that acts on an attachment. ``pending``: it came after the attach, and has not finished."""
+    """A link plugin that acts on an attachment."""
 
     type: str
     plan: JsonObject = field(default_factory=dict)
+    """The plugin's result of ``plan_link``."""
     pending: bool = False
+    """The plugin came after the attach, and its steps have not finished."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttachmentRow:
-    """An allocation in a sandbox, or on its way in or out.
-
-    ``snapshot`` is the host side of the link before the move (None for a device that is not moved).
-    ``link_plans`` are in the order in which the plugins run. ``pod_labels`` are stored only for them.
-    """
+    """An allocated device in a pod sandbox, or on its way in or out."""
 
     key: AttachmentKey
     state: AttachmentState
@@ -154,10 +163,15 @@ class AttachmentRow:
     netns_path: str
     netns_cookie: str
     snapshot: JsonObject | None = None
+    """The host side of the link before the move, or None for a device that is not moved."""
     attached: Attached | None = None
+    """What the pod sees; None until ``attach_device`` has returned."""
     failure: str = ""
+    """Why the last detach failed."""
     link_plans: tuple[LinkPlan, ...] = ()
+    """The link plugins, in the order in which they run."""
     pod_labels: Mapping[str, str] = field(default_factory=dict)
+    """Stored only for the link plugins."""
 
     @classmethod
     def of(
@@ -177,7 +191,7 @@ class AttachmentRow:
 
     def link_plan(self, type_: str) -> LinkPlan | None:
         """Return the entry of one link plugin."""
-        return next((each for each in self.link_plans if each.type == type_), None)
+        return next((entry for entry in self.link_plans if entry.type == type_), None)
 
     @property
     def sandbox(self) -> Sandbox:

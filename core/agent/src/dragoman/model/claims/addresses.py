@@ -15,12 +15,13 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
     """
     if assigned is None:
         return parameters
+
     written = {(route.network, route.table) for route in map(Route.normalised, parameters.routes)}
     # As with CNI's plugins, the first of equal routes counts, and the kernel's route to a subnet precedes them all.
     subnets = [
-        ip_interface(each).network
-        for each in assigned.addresses
-        if assigned.routes and not rules.interface_address(each)
+        ip_interface(address).network
+        for address in assigned.addresses
+        if assigned.routes and not rules.interface_address(address)
     ]
     taken: set[object] = {(subnet, None, None) for subnet in subnets if subnet.num_addresses > 1}
     routes = []
@@ -28,6 +29,7 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
         if (key := (normal.network, normal.table, normal.metric)) not in taken and key[:2] not in written:
             taken.add(key)
             routes.append(route)
+
     merged = replace(
         parameters,
         addresses=tuple(dict.fromkeys((*assigned.addresses, *parameters.addresses))),

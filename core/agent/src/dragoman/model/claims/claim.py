@@ -1,4 +1,4 @@
-"""The parts of a ResourceClaim that a node driver needs, apart from any API version."""
+"""The parts of a ResourceClaim that the agent needs, independent of any API version, and its answers to the kubelet."""
 
 from __future__ import annotations
 
@@ -45,22 +45,22 @@ class AllocationResult:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpaqueConfig:
-    """One opaque entry of ``status.allocation.devices.config``; ``source`` is ``FromClass`` or ``FromClaim``.
-
-    ``requests`` empty means all requests; entries name a request or ``request/subrequest``.
-    """
+    """One opaque entry of ``status.allocation.devices.config``, which holds parameters for a driver."""
 
     source: str
+    """``FromClass`` or ``FromClaim``."""
     driver: str
     parameters: Mapping[str, Any]
     requests: tuple[str, ...] = ()
+    """The requests that it is for, each as ``request`` or ``request/subrequest``. Empty means all."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Consumer:
-    """One entry of ``status.reservedFor``: ``resource`` is ``pods`` or, with workload claims, ``podgroups``."""
+    """One entry of ``status.reservedFor``: a user of the claim."""
 
     resource: str
+    """``pods`` or, with workload claims, ``podgroups``."""
     name: str
     uid: str
     api_group: str = ""
@@ -68,23 +68,25 @@ class Consumer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Condition:
-    """A condition; ``status`` is ``True``, ``False`` or ``Unknown``. The sink keeps or sets ``lastTransitionTime``."""
+    """A condition of a device in the claim's status. The code that writes it keeps or sets ``lastTransitionTime``."""
 
     type: str
     status: str
+    """``True``, ``False`` or ``Unknown``."""
     reason: str
     message: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StatusEntry:
-    """One entry of ``status.devices``; ``data`` is what its driver wrote, unchecked, or None."""
+    """One entry of ``status.devices``, as it was read."""
 
     driver: str
     pool: str
     device: str
     share_id: str | None = None
     data: Any = None
+    """What its driver wrote, unchecked, or None."""
     conditions: tuple[Condition, ...] = ()
     interface: str | None = None
 
@@ -92,32 +94,35 @@ class StatusEntry:
     def is_attached(self) -> bool:
         """Whether its conditions say that the device is in a pod."""
         return ("NetworkReady", "True", "Attached") in {
-            (each.type, each.status, each.reason) for each in self.conditions
+            (condition.type, condition.status, condition.reason) for condition in self.conditions
         }
 
     @property
     def failure(self) -> str:
         """Why the device is not where it should be, or "". One that no pod needs at the moment has not failed."""
-        failed = (each for each in self.conditions if each.status == "False" and each.reason != "NotAttached")
-        return next((each.message or each.reason for each in failed), "")
+        failed = (
+            condition
+            for condition in self.conditions
+            if condition.status == "False" and condition.reason != "NotAttached"
+        )
+        return next((condition.message or condition.reason for condition in failed), "")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Claim:
-    """A claim read from the API server. ``results`` is None while it is not allocated; it holds all drivers' results.
-
-    ``pod_claim_name`` is the annotation ``resource.kubernetes.io/pod-claim-name`` as it stands: user input, unchecked.
-    ``entries`` holds all drivers' entries of ``status.devices``.
-    """
+    """A ResourceClaim that was read from the API server."""
 
     uid: str
     namespace: str
     name: str
     results: tuple[AllocationResult, ...] | None
+    """The allocated devices of all drivers, or None while the claim is not allocated."""
     config: tuple[OpaqueConfig, ...] = ()
     reserved_for: tuple[Consumer, ...] = ()
     entries: tuple[StatusEntry, ...] = ()
+    """All drivers' entries of ``status.devices``."""
     pod_claim_name: str | None = None
+    """The annotation ``resource.kubernetes.io/pod-claim-name`` as it stands: user input, unchecked."""
     resource_version: str = ""
     generation: int = 0
 
@@ -128,26 +133,28 @@ class Claim:
 
     def results_of(self, driver: str) -> list[AllocationResult]:
         """Return its devices of one driver."""
-        return [each for each in self.results or () if each.driver == driver]
+        return [result for result in self.results or () if result.driver == driver]
 
     def entries_of(self, driver: str) -> list[StatusEntry]:
         """Return what one driver reports."""
-        return [each for each in self.entries if each.driver == driver]
+        return [entry for entry in self.entries if entry.driver == driver]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeClaimsRead:
-    """The claims of a node's pods. ``unreadable``: a sentence for each that exists and could not be read."""
+    """The result of reading the claims of a node's pods."""
 
     claims: tuple[Claim, ...] = ()
     unreadable: tuple[str, ...] = ()
+    """A message for each claim that exists and could not be read."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PreparedDevice:
-    """One device of the answer to prepare. ``requests`` are base names, without sub-request."""
+    """One device in the answer to the kubelet's prepare call."""
 
     requests: tuple[str, ...]
+    """Base names, without sub-request."""
     pool: str
     device: str
     cdi_device_ids: tuple[str, ...]
@@ -156,7 +163,7 @@ class PreparedDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PrepareAnswer:
-    """Answer for one claim: devices, or an error text (then no devices)."""
+    """The answer to the kubelet's prepare call for one claim: either devices or an error text."""
 
     devices: tuple[PreparedDevice, ...] = ()
     error: str = ""
@@ -164,7 +171,7 @@ class PrepareAnswer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PodDevice:
-    """A device of a pod as the kubelet's pod-resources socket shows it; ``share_id`` is "" without a share."""
+    """A device of a pod, as the kubelet's pod-resources socket shows it."""
 
     claim_namespace: str
     claim_name: str
@@ -172,6 +179,7 @@ class PodDevice:
     pool: str
     device: str
     share_id: str = ""
+    """Empty for a device that is not shared."""
 
 
 def base_request(request: str) -> str:

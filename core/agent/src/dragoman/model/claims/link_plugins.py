@@ -1,4 +1,4 @@
-"""The parameter ``linkPlugins``: an object with the parameters of each link plugin that a device needs."""
+"""Reads and validates the parameter ``linkPlugins``, which holds the parameters of each link plugin by its name."""
 
 from __future__ import annotations
 
@@ -18,30 +18,31 @@ KEY = "linkPlugins"
 def named(parameters: Mapping[str, Any]) -> dict[str, Any]:
     """Return the parameters of each plugin that a device's parameters name. ``null`` takes a class's entry away."""
     entries = parameters.get(KEY)
-    return {name: each for name, each in entries.items() if each is not None} if isinstance(entries, dict) else {}
+    return {name: values for name, values in entries.items() if values is not None} if isinstance(entries, dict) else {}
 
 
 def schema_of(plugins: Iterable[LinkPlugin]) -> Schema:
-    """Return a class whose only parameter is ``linkPlugins``, so that it is read and ruled like any other."""
-    return _schema(tuple(sorted((each.type, each.parameters) for each in plugins)))
+    """Return a class whose only parameter is ``linkPlugins``, so that decoding and class rules treat it like others."""
+    return _schema(tuple(sorted((plugin.type, plugin.parameters) for plugin in plugins)))
 
 
 @cache
 def _schema(plugins: tuple[tuple[str, Any], ...]) -> Schema:
     fields = [(name, parameters | None, field(default=None)) for name, parameters in plugins]
     entries: Any = make_dataclass("LinkPlugins", fields, frozen=True, kw_only=True)
-    only = ("link_plugins", entries | None, field(default=None))
-    return make_dataclass("LinkPluginParameters", [only], frozen=True, kw_only=True)
+    only_field = ("link_plugins", entries | None, field(default=None))
+    return make_dataclass("LinkPluginParameters", [only_field], frozen=True, kw_only=True)
 
 
 def errors(parameters: Mapping[str, Any], plugins: Iterable[LinkPlugin]) -> list[Fault]:
     """Return what is wrong with ``linkPlugins`` if ``plugins`` are the installed ones."""
-    installed, value = {each.type: each for each in plugins}, parameters.get(KEY)
+    installed, value = {plugin.type: plugin for plugin in plugins}, parameters.get(KEY)
     faults = [
         Fault(schema.below(KEY, name), _missing(name, installed)) for name in named(parameters).keys() - installed
     ]
+
     if isinstance(value, dict):
-        value = {name: each for name, each in value.items() if name in installed}
+        value = {name: values for name, values in value.items() if name in installed}
     try:
         schema.decode(schema_of(installed.values()), {KEY: value})
     except InvalidConfig as error:

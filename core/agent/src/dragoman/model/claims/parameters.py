@@ -1,6 +1,7 @@
-"""Opaque parameters: what a device gets from the entries of its class and claim, and which keys its kind takes.
+"""Computes a device's effective parameters from the opaque config entries of its DeviceClass and its claim.
 
-The merged parameters are normalised, checked against the class's policy, and decoded.
+The entries are merged, normalised, checked against the class's rules (see ``policy``), and decoded. ``effective`` does
+all of that. Which keys a device takes depends on its manager, and is described by a ``Kind``.
 """
 
 from __future__ import annotations
@@ -32,11 +33,14 @@ COMMON_KEYS = frozenset(schema.keys(Parameters)) - {"own"}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kind:
-    """What parameters a kind of device takes: JSON names of common ones, and the class of those it adds."""
+    """The parameters that one manager's devices take."""
 
     type: str
+    """The manager's type."""
     applies: frozenset[str]
+    """The JSON names of the common parameters that apply."""
     own: Schema | None = None
+    """The class of the parameters that the manager adds."""
 
     @classmethod
     def of(cls, type_: str, applies: frozenset[str], own: Schema | None, *, in_place: bool) -> Kind:
@@ -77,6 +81,7 @@ def _merge(of_class: Sequence[JsonObject], of_claim: Sequence[JsonObject], own: 
     for entry in of_claim:
         if keys := policy.CLASS_KEYS.difference(own) & entry.keys():
             raise InvalidConfig(Fault(key, "belongs to the parameters of a device class") for key in sorted(keys))
+
     rules = policy.KEYS.difference(own)
     return {key: value for key, value in merge_parameters([*of_class, *of_claim]).items() if key not in rules}
 
@@ -100,34 +105,37 @@ def effective(
     Without ``class_known``, a class or a claim is checked alone: the policy must be valid, but is not enforced.
     ``namespace`` is the claim's, if it is known. Raises ``InvalidConfig`` with every fault and its path.
     """
-    plugins = [each for each in installed if isinstance(each, LinkPlugin)]
-    of_plugins, own_keys = link_plugins.schema_of(plugins), schema.keys(kind.own) if kind.own else ()
-    schemas = [*_schemas(kind, *others, *(each for each in installed if isinstance(each, Kind))), of_plugins]
+    plugins = [item for item in installed if isinstance(item, LinkPlugin)]
+    plugin_schema, own_keys = link_plugins.schema_of(plugins), schema.keys(kind.own) if kind.own else ()
+    schemas = [*_schemas(kind, *others, *(item for item in installed if isinstance(item, Kind))), plugin_schema]
+
     of_class, of_claim = _select(configs, driver, request)
     merged = _normalise(_merge(of_class, of_claim, own_keys), schemas)
-    known = kind.keys.union(*(other.keys for other in others))
-    faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known)]
+    known_keys = kind.keys.union(*(other.keys for other in others))
+    faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known_keys)]
     faults += link_plugins.errors(merged, plugins) if link_plugins.KEY in kind.applies else []
+
     try:
         policies = policy.parse(of_class, schemas, policy.KEYS.difference(own_keys))
         faults += policy.namespace_violations(policies, namespace) if namespace else []
         if class_known:
             defaults = _normalise(_merge(of_class, (), own_keys), schemas)
-            faults += policy.violations(policies, defaults, merged, kind.own, of_plugins)
-            locked = [each.type for each in plugins if each.locked and link_plugins.KEY in kind.applies]
+            faults += policy.violations(policies, defaults, merged, kind.own, plugin_schema)
+            locked = [plugin.type for plugin in plugins if plugin.locked and link_plugins.KEY in kind.applies]
             changes = policy.link_plugin_violations(policies, defaults, merged, locked)
-            faults += [each for each in changes if each not in faults]
+            faults += [fault for fault in changes if fault not in faults]
     except InvalidConfig as error:
         faults += error.faults
-    own = {key: value for key, value in merged.items() if key in kind.keys}
+
+    values = {key: value for key, value in merged.items() if key in kind.keys}
     try:
         # A manager without the parameter dhcp may be older than it and assign addresses by itself.
-        parameters = decode(own, kind.own, complete=class_known and "dhcp" in kind.applies)
+        parameters = decode(values, kind.own, complete=class_known and "dhcp" in kind.applies)
     except InvalidConfig as error:
         raise InvalidConfig([*faults, *error.faults]) from None
     if faults:
         raise InvalidConfig(faults)
-    return own, parameters
+    return values, parameters
 
 
 def applicable(merged: JsonObject, kind: Kind | None) -> JsonObject:
@@ -138,7 +146,7 @@ def applicable(merged: JsonObject, kind: Kind | None) -> JsonObject:
 
 def _schemas(kind: Kind, *others: Kind) -> list[Schema]:
     """Return the classes that define parameters. Of those that have a key, the first decides how it is read."""
-    return [each for each in (kind.own, Parameters, *(other.own for other in others)) if each]
+    return [class_ for class_ in (kind.own, Parameters, *(other.own for other in others)) if class_]
 
 
 def _normalise(values: JsonObject, schemas: Sequence[Schema]) -> JsonObject:
@@ -159,12 +167,15 @@ def decode(values: JsonObject, own: Schema | None, *, complete: bool = False) ->
     extra = _decode(own, rest, faults) if own else None
     if own is None:
         faults += [Fault(key, "is not a parameter of this kind of device") for key in sorted(rest)]
+
     if parameters is not None:
         faults += check_parameters(parameters, complete=complete)
     else:
+        # Some values could not be read. Check the others anyway, so that the error lists every fault.
         failed = {key_of(fault) for fault in faults}
         readable = {key: value for key, value in common.items() if key not in failed}
         faults += check_values(_decode(Parameters, readable, []) or Parameters())
+
     if faults or parameters is None:
         raise InvalidConfig(faults)
     return replace(parameters, own=extra)
@@ -176,6 +187,7 @@ def key_of(fault: Fault) -> str:
 
 
 def _split(values: JsonObject, own: Schema | None) -> tuple[JsonObject, JsonObject]:
+    """Split the values into the common parameters and the rest."""
     # A manager's own parameter wins: the common one of that name may be newer than the manager.
     keys = COMMON_KEYS.difference(schema.keys(own)) if own else COMMON_KEYS
     common = {key: value for key, value in values.items() if key in keys}

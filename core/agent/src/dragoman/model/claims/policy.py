@@ -1,4 +1,4 @@
-"""What a DeviceClass lets a claim ask for: the class parameters ``locked``, ``allowed`` and ``namespaces``.
+"""Enforces what a DeviceClass lets a claim ask for: the class parameters ``locked``, ``allowed`` and ``namespaces``.
 
 Rules are checked on the merged parameters, against the class's own. So a claim cannot get around a rule with ``null``
 or by replacing the enclosing object. A rule names a parameter by a dotted path, which steps through lists.
@@ -105,8 +105,8 @@ class Policy:
 
 def parse(entries: Iterable[Mapping[str, Any]], schemas: Sequence[type], keys: Collection[str] = KEYS) -> list[Policy]:
     """Read the rules in a class's entries; ``schemas`` define the parameters. Raises ``InvalidConfig``."""
-    found = [{key: entry[key] for key in keys if key in entry} for entry in entries]
-    policies = [schema.decode(Policy, _normalise_rules(rules, schemas)) for rules in found if rules]
+    rule_sets = [{key: entry[key] for key in keys if key in entry} for entry in entries]
+    policies = [schema.decode(Policy, _normalise_rules(rules, schemas)) for rules in rule_sets if rules]
     if faults := [fault for policy in policies for fault in _mistakes(policy, schemas)]:
         raise InvalidConfig(faults)
     return policies
@@ -114,7 +114,7 @@ def parse(entries: Iterable[Mapping[str, Any]], schemas: Sequence[type], keys: C
 
 def schema_for(key: str, schemas: Sequence[type]) -> type:
     """Return the first class that has this parameter, which decides how it is read."""
-    return next((each for each in schemas if key in schema.field_types(each)), Parameters)
+    return next((cls for cls in schemas if key in schema.field_types(cls)), Parameters)
 
 
 def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, *own: type | None) -> list[Fault]:
@@ -128,9 +128,12 @@ def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObj
 
 
 def _by_meaning(parameters: JsonObject) -> JsonObject:
-    """The normal form of a route depends on several of its values. Invalid routes are left for validation."""
+    """Return the parameters with each route in its normal form, which depends on several of its values.
+
+    Invalid routes are left for validation.
+    """
     try:
-        routes = [schema.encode(schema.decode(Route, each).normalised()) for each in parameters["routes"]]
+        routes = [schema.encode(schema.decode(Route, route).normalised()) for route in parameters["routes"]]
     except (KeyError, TypeError, InvalidConfig):
         return parameters
     return parameters | {"routes": routes}
@@ -145,12 +148,15 @@ def _violations(
     if _leaves_routes_open(limits, locked):
         # Such a claim can divert all traffic anyway. A class that named these parameters would fail on older agents.
         allowed.update(_MOVE_DEFAULT)
+
     changed = list(_changes(of_class, merged)) if policies else []
     faults = [Fault(name, _LOCKED) for name in sorted(locked) if _values(merged, name) != _values(of_class, name)]
     unruled = [name for name in changed if not _covered(name, allowed | locked)]
     faults += [Fault(name, reason) for name in unruled if (reason := _implied_lock(name, allowed | locked))]
+
     for name, limit in limits:
         faults += _outside(name, limit, _values(of_class, name), _values(merged, name))
+
     for name, reserved in _class_only([*own, Parameters], merged):
         faults += [
             Fault(path, f"can be {json.dumps(value)} only if the device class sets it or lists {name} under allowed")
@@ -162,6 +168,7 @@ def _violations(
 
 
 def _leaves_routes_open(limits: Sequence[tuple[str, Limit]], locked: Iterable[str]) -> bool:
+    """Return whether the class explicitly allows any routes, without a limit or a lock on a part of them."""
     of_routes = [(name, limit) for name, limit in limits if _covered(name, ["routes"])]
     is_locked = any(_covered(name, ["routes"]) for name in locked)
     return bool(of_routes) and not is_locked and all(rule == ("routes", Limit()) for rule in of_routes)
@@ -177,6 +184,7 @@ def link_plugin_violations(
         if type_ not in link_plugins.named(merged):
             faults.append(Fault(entry, "is demanded by the device class and cannot be removed by the claim"))
             continue
+
         # A rule for linkPlugins as a whole is meant for other plugins.
         allowed = [name for policy in policies for name in policy.allowed if _covered(name, [entry])]
         changed = (name for name in _changes(of_class, merged) if _covered(name, [entry]))
@@ -186,7 +194,7 @@ def link_plugin_violations(
 
 def namespace_violations(policies: Sequence[Policy], namespace: str) -> list[Fault]:
     """Return an error if the class does not serve claims of this namespace."""
-    refused = any(each.namespaces is not None and namespace not in each.namespaces for each in policies)
+    refused = any(policy.namespaces is not None and namespace not in policy.namespaces for policy in policies)
     return [Fault("", f"namespace {namespace} is not among the namespaces of the device class")] if refused else []
 
 
@@ -200,11 +208,14 @@ def _normalise_rules(rules: JsonObject, schemas: Sequence[type]) -> JsonObject:
 def _normalise_limit(name: str, limit: Any, schemas: Sequence[type]) -> Any:
     if not isinstance(limit, dict):
         return limit
+
     normalise = functools.partial(_normalise_item, schema_for(name.partition(".")[0], schemas), name)
     normal = limit | {key: normalise(limit[key]) for key in ("min", "max") if key in limit}
     if isinstance(values := limit.get("values"), list):
         # For addresses, a class may list hosts without a prefix length.
-        normal["values"] = [normalise(IP_ADDRESS.normalise(each) if name == "addresses" else each) for each in values]
+        normal["values"] = [
+            normalise(IP_ADDRESS.normalise(value) if name == "addresses" else value) for value in values
+        ]
         if name == "routes.destination" and "default" in normal["values"]:
             normal["values"] += ["0.0.0.0/0", "::/0"]
     return normal
@@ -221,6 +232,7 @@ def _normalise_item(cls: type, name: str, value: Any) -> Any:
 
 
 def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
+    """Return why a parameter without a rule of its own is locked by a rule for another one, or None."""
     if EVERYTHING in ruled:
         return _LOCKED
     for group in [("routes", "rules", name)] if name in _DERIVE_ROUTES else _ALTERNATIVES:
@@ -231,10 +243,12 @@ def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
 
 
 def _outside(name: str, limit: Limit, of_class: JsonObject, merged: JsonObject) -> Iterator[Fault]:
+    """Yield how a parameter's values break its limit. Values that the class itself sets are always allowed."""
     if not merged and limit.required:
         yield Fault(name, "is required by the device class")
     elif not merged and of_class and not limit.admits(None):
         yield Fault(name, f"cannot be unset: the device class allows {limit}")
+
     for path, value in merged.items():
         # The prefix length of an interface address describes the link, which may be wider than the tenant's range.
         host = str(value).partition("/")[0] if name == "addresses" else value
@@ -274,31 +288,34 @@ def _changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
         # That the class names a link plugin is a setting of its own, whichever parameters the plugin has.
         kept = link_plugins.named(before).keys() & link_plugins.named(parameters)
         bare: list[JsonObject] = [{link_plugins.KEY: {name: {}}} for name in kept]
-        return {leaf for each in (parameters, *bare) for leaf in leaves(each, "", ())}
+        return {leaf for values in (parameters, *bare) for leaf in leaves(values, "", ())}
 
     yield from sorted({name for name, _, _ in settings(before) ^ settings(after)})
 
 
 def _covered(name: str, rules: Iterable[str]) -> bool:
+    """Return whether a dotted name is one of the rules' names, or lies below one."""
     return any(name == rule or name.startswith(f"{rule}.") for rule in rules)
 
 
 def _mistakes(policy: Policy, schemas: Sequence[type]) -> Iterator[Fault]:
+    """Yield the errors in the class's rules themselves."""
     for index, name in enumerate(policy.locked):
-        if name != EVERYTHING and isinstance(found := _resolve(name, schemas), str):
-            yield Fault(f"locked[{index}]", found)
+        if name != EVERYTHING and isinstance(resolved := _resolve(name, schemas), str):
+            yield Fault(f"locked[{index}]", resolved)
+
     for name, limit in policy.allowed.items():
-        path, found = schema.dotted(["allowed", name]), _resolve(name, schemas)
-        if isinstance(found, str):
-            yield Fault(path, found)
+        path, resolved = schema.dotted(["allowed", name]), _resolve(name, schemas)
+        if isinstance(resolved, str):
+            yield Fault(path, resolved)
         elif _covered(name, policy.locked):
             yield Fault(path, "is also in locked: remove one of the two")
-        elif limit.has_range and not {int, float, Any} & set(found):
+        elif limit.has_range and not {int, float, Any} & set(resolved):
             yield Fault(path, f"min and max need a number, which {name} is not: use values")
-        elif limit.within is not None and not {str, Any} & set(found):
+        elif limit.within is not None and not {str, Any} & set(resolved):
             yield Fault(path, f"within needs an address, which {name} is not")
-        elif set(found) <= {bool, int, str, type(None)}:
-            wrong = [value for value in limit.values or () if type(value) not in found]
+        elif set(resolved) <= {bool, int, str, type(None)}:
+            wrong = [value for value in limit.values or () if type(value) not in resolved]
             yield from (Fault(f"{path}.values", f"{json.dumps(value)} has the wrong type") for value in wrong)
 
 
@@ -308,9 +325,10 @@ def _resolve(name: str, schemas: Sequence[type]) -> list[Any] | str:
     for key in name.split("."):
         children = [child for hint in hints for child in schema.types_at(hint, [key])]
         if not children or key in {"", "own", EVERYTHING}:
-            known = sorted({each for hint in hints for each in schema.keys(hint)} - {"own"})
+            known = sorted({known_key for hint in hints for known_key in schema.keys(hint)} - {"own"})
             return f"{name!r} names no parameter: {key!r} {schema.unknown_key(key, known)}"
         hints = [item for child in children for item in _items(child)]
+
     parent, _, leaf = name.partition(".")
     if leaf and parent in _SYSCTLS and (mistake := check_sysctl_name(_SYSCTLS[parent], leaf)):
         return f"{name!r} names no parameter: {leaf!r} {mistake}"

@@ -10,13 +10,14 @@ from dragoman_hookspecs import Attached
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sandbox:
-    """A pod sandbox. ``netns_path`` is None for a pod in the host's network, or when the namespace is gone."""
+    """A pod sandbox: the runtime's environment for one pod."""
 
     id: str
     pod_uid: str
     pod_namespace: str
     pod_name: str
     netns_path: str | None
+    """The path of its network namespace. None for a pod in the host's network, or when the namespace is gone."""
     ips: tuple[str, ...] = ()
     runtime_handler: str = ""
     labels: Mapping[str, str] = field(default_factory=dict, compare=False)
@@ -44,18 +45,20 @@ class DeviceUse:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinkInPod:
-    """An attached link as its pod has it now. ``seen`` is None if it is gone."""
+    """An attached link as its pod has it now."""
 
     seen: Attached | None = None
+    """What the pod sees of the link, or None if it is gone."""
     taken_by_guest: bool = False
     """A virtual machine has its MAC and addresses, and would not take it again if it were restored."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Container:
-    """A container that the runtime is about to create. ``mounts`` are paths inside it."""
+    """A container that the runtime is about to create."""
 
     id: str
     sandbox_id: str
     name: str
     mounts: tuple[str, ...] = ()
+    """The paths inside the container at which something is mounted."""

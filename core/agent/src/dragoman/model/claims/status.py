@@ -1,4 +1,4 @@
-"""What is reported of a prepared device in ``status.devices`` of its claim, and as an event."""
+"""What the agent writes to Kubernetes about prepared devices: entries of a claim's ``status.devices``, and events."""
 
 from __future__ import annotations
 
@@ -32,9 +32,10 @@ class ClaimStatus:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Subject:
-    """What an event is about: ``kind`` is ``Pod`` or ``ResourceClaim``."""
+    """The object that an event is about."""
 
     kind: str
+    """Such as ``Pod`` or ``ResourceClaim``."""
     namespace: str
     name: str
     uid: str
@@ -42,12 +43,14 @@ class Subject:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Event:
-    """A Kubernetes event; ``reason`` is CamelCase, ``warning`` tells Warning from Normal."""
+    """A Kubernetes event."""
 
     subject: Subject
     reason: str
+    """A constant in CamelCase."""
     message: str
     warning: bool = True
+    """Whether its type is Warning, and not Normal."""
     annotations: tuple[tuple[str, str], ...] = ()
 
     @classmethod

@@ -1,4 +1,6 @@
-"""The host-link rule, the same for every manager: when devices are published, prepared and attached.
+"""The host-link rule, which keeps pods from taking links that the node or another device needs.
+
+It is the same for every manager, and applies when devices are published, prepared and attached.
 
 A device *takes* the host link that it moves into a pod and those in ``takes_over``. It *needs* the links in
 ``depends_on`` and ``takes_over``, and everything these are built on. No device may take a link that the host uses, and
@@ -16,30 +18,28 @@ from dragoman_kit.causes import link_outage
 
 
 class HostLink(NamedTuple):
-    """A link on the host. ``built_on`` names its ports, or the link that it is stacked on.
-
-    ``carrier_losses`` is the kernel's count.
-    """
+    """A link on the host."""
 
     name: str
     identity: str = ""
     up: bool = True
     carrier: bool = True
     built_on: tuple[str, ...] = ()
+    """The names of its ports, or of the link that it is stacked on."""
     carrier_losses: int = 0
+    """The kernel's count of how often it has lost its carrier."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Topology:
-    """The host's links by name and alternative name.
-
-    ``host_use`` says why the host uses a link. No device may take one of ``uplinks``; the other links in ``host_use``
-    go only to a device that was selected by name.
-    """
+    """The host's links, and which of them the host itself uses."""
 
     links: Mapping[str, HostLink] = field(default_factory=dict)
+    """By name and alternative name."""
     uplinks: frozenset[str] = frozenset()
+    """The links that no device may take."""
     host_use: Mapping[str, str] = field(default_factory=dict)
+    """Why the host uses a link. One that is no uplink goes only to a device that was selected by name."""
 
     def primary_name(self, name: str) -> str:
         """Resolve an alternative name."""
@@ -47,21 +47,22 @@ class Topology:
 
     def with_lower(self, names: Iterable[str]) -> set[str]:
         """Return these links and everything that they are built on."""
-        found: set[str] = set()
+        reached: set[str] = set()
         todo = [self.primary_name(name) for name in names]
         while todo:
-            if (name := todo.pop()) not in found:
-                found.add(name)
+            if (name := todo.pop()) not in reached:
+                reached.add(name)
                 todo += self.links[name].built_on if name in self.links else ()
-        return found
+        return reached
 
 
 class Rival(NamedTuple):
-    """Another ``device`` that takes a ``link``, or else needs it."""
+    """Another device that competes for a host link."""
 
     device: str
     link: str
     takes: bool
+    """Whether that device takes the link. Otherwise it needs it."""
 
     def sentence(self, title: str) -> str:
         """Return why this excludes a device. ``title`` stands for the rival."""
@@ -89,8 +90,8 @@ class LinkUsage:
 
     def conflict(self, device: Device) -> str:
         """Return why the device cannot be used now, or ""."""
-        if of_host := host_conflict(device, self._topology):
-            return of_host
+        if host_reason := host_conflict(device, self._topology):
+            return host_reason
         if rival := self.rival(device):
             return rival.sentence(f"device {rival.device}") + ("" if rival.takes else ", which is in use")
         return ""
@@ -140,16 +141,16 @@ def dependency_problem(device: Device, topology: Topology) -> Problem | None:
             dead = _dead_ports(link, topology) or [link]
             return link_outage(
                 f"host link {name} has no carrier",
-                down=[each.name for each in dead if not each.up],
-                no_carrier=[each.name for each in dead if each.up],
+                down=[port.name for port in dead if not port.up],
+                no_carrier=[port.name for port in dead if port.up],
             )
     return None
 
 
 def _dead_ports(link: HostLink, topology: Topology) -> list[HostLink]:
-    """A VLAN or a bond has no cable, so return the lowest links below it that do not work."""
+    """Return the lowest links below this one that do not work. A VLAN or a bond has no cable of its own."""
     below = (topology.links.get(name) for name in sorted(topology.with_lower(link.built_on)))
-    return [each for each in below if each and not each.built_on and not (each.up and each.carrier)]
+    return [lower for lower in below if lower and not lower.built_on and not (lower.up and lower.carrier)]
 
 
 def as_prepared(device: Device, target: Target) -> Device:
@@ -180,7 +181,10 @@ def taken(device: Device) -> tuple[str, ...]:
 
 
 def dependencies(device: Device) -> tuple[str, ...]:
-    """Return ``depends_on``. Managers and ledgers of API 0.1.0 lack it, but name the parent for pool filters."""
+    """Return the links that the device depends on.
+
+    Managers and ledgers of API 0.1.0 lack ``depends_on``, but name the parent for pool filters.
+    """
     values = (device.filter_values.get(key) for key in ("parentIfNames", "pfNames"))
     return device.depends_on or tuple(name for name in values if isinstance(name, str) and name != moved_link(device))
 

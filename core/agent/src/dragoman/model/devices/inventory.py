@@ -1,4 +1,8 @@
-"""Merges the managers' device lists with the devices in the ledger, and decides which must be withheld."""
+"""Merges the managers' device lists with the devices in the ledger, and decides which must be withheld.
+
+The ledger is needed because a manager may not see a device while it is in a pod. A device is withheld if another
+manager has its name or its hardware, or if the rule in ``host_links`` forbids its use.
+"""
 
 from __future__ import annotations
 
@@ -13,34 +17,34 @@ from dragoman_hookspecs import CounterSet, Device, Inventory, LinkSource, Proble
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeDevice:
-    """A device of this node.
-
-    ``withheld``: why it must not be published, whatever the pools say. ``seen``: False if only the ledger knows it,
-    because it is in a pod or its manager is not running. ``link_problem``: what is wrong with a link it depends on.
-    """
+    """A device of this node."""
 
     device: Device
     manager: str
     withheld: str = ""
+    """Why it must not be published, whatever the pools say."""
     seen: bool = True
+    """False if only the ledger knows it, because it is in a pod or its manager is not running."""
     link_problem: Problem | None = None
+    """What is wrong with a link that it depends on."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MergedInventory:
-    """All devices of this node, sorted by name. Names are unique among those that are not withheld.
-
-    ``counter_sets`` and ``partition_types`` (names of attributes) are by manager type. ``links`` are the host links
-    that devices move or depend on, and ``held`` the names of the devices that claims hold, of which ``shared`` are
-    those that further claims could get a share of.
-    """
+    """All devices of this node."""
 
     devices: tuple[NodeDevice, ...] = ()
+    """Sorted by name. Names are unique among those that are not withheld."""
     counter_sets: Mapping[str, Sequence[CounterSet]] = field(default_factory=dict)
+    """By manager type."""
     partition_types: Mapping[str, str] = field(default_factory=dict)
+    """The name of the attribute that holds a device's partition type, by manager type."""
     links: Mapping[str, HostLink] = field(default_factory=dict)
+    """The host links that devices move or depend on."""
     held: frozenset[str] = frozenset()
+    """The names of the devices that claims hold."""
     shared: frozenset[str] = frozenset()
+    """The held devices that further claims could get a share of."""
 
 
 def listing_error(listing: Inventory) -> str:
@@ -61,7 +65,7 @@ def merge(lists: Mapping[str, Inventory], rows: Iterable[AllocationRow], topolog
     held = _held(rows)
     devices = _resolve_owners(lists, held)
     # The latest scan counts too: it has the new name of a parent that was renamed after prepare.
-    in_use = [each for listing in lists.values() for each in listing.devices if each.name in held]
+    in_use = [device for listing in lists.values() for device in listing.devices if device.name in held]
     usage = LinkUsage([*in_use, *(row.device for row in held.values())], topology) if topology else None
 
     def checked(item: NodeDevice) -> NodeDevice:
@@ -84,7 +88,10 @@ def merge_one(name: str, lists: Mapping[str, Inventory], rows: Iterable[Allocati
     def is_related(device: Device) -> bool:
         return device.name == name or device.identity in identities or device.link in links
 
-    related = {key: replace(each, devices=tuple(filter(is_related, each.devices))) for key, each in lists.items()}
+    related = {
+        manager: replace(listing, devices=tuple(filter(is_related, listing.devices)))
+        for manager, listing in lists.items()
+    }
     devices = _resolve_owners(related, _held(row for row in rows if is_related(row.device)))
     return _assemble(lists, (item for item in devices if item.device.name == name))
 
@@ -92,29 +99,34 @@ def merge_one(name: str, lists: Mapping[str, Inventory], rows: Iterable[Allocati
 def _assemble(lists: Mapping[str, Inventory], devices: Iterable[NodeDevice]) -> MergedInventory:
     return MergedInventory(
         devices=tuple(sorted(devices, key=lambda item: (item.device.name, bool(item.withheld)))),
-        counter_sets={manager: each.counter_sets for manager, each in lists.items() if each.counter_sets},
-        partition_types={manager: name for manager, each in lists.items() if (name := each.partition_type_attribute)},
+        counter_sets={manager: listing.counter_sets for manager, listing in lists.items() if listing.counter_sets},
+        partition_types={
+            manager: name for manager, listing in lists.items() if (name := listing.partition_type_attribute)
+        },
     )
 
 
 def _resolve_owners(lists: Mapping[str, Inventory], held: Mapping[str, AllocationRow]) -> Iterator[NodeDevice]:
     """Give each name and piece of hardware to the manager that holds it, else to the first that lists it."""
-    found: dict[str, NodeDevice] = {}
+    by_name: dict[str, NodeDevice] = {}
     for manager, listing in lists.items():
         for device in listing.devices:
-            owner = found.get(device.name) or held.get(device.name)
-            if owner and (owner.manager != manager or device.name in found):
+            owner = by_name.get(device.name) or held.get(device.name)
+            if owner and (owner.manager != manager or device.name in by_name):
                 yield NodeDevice(device=device, manager=manager, withheld=_name_collision(owner.manager, manager))
             else:
-                found[device.name] = NodeDevice(device=device, manager=manager)
+                by_name[device.name] = NodeDevice(device=device, manager=manager)
+
+    # Held devices come first, so that they keep their hardware.
     owners: dict[tuple[str, str], NodeDevice] = {}
     for name, row in held.items():
-        listed = found.pop(name, None)
+        listed = by_name.pop(name, None)
         item = _as_held(listed, row, lists.get(row.manager))
         # Once the link is in a pod, another link may get its name.
         owners |= dict.fromkeys(_hardware(row.device, moved_link(listed.device) if listed else None), item)
         yield item
-    for item in found.values():
+
+    for item in by_name.values():
         rivals = (owners.setdefault(key, item) for key in _hardware(item.device, moved_link(item.device)))
         if rival := next((other for other in rivals if other.manager != item.manager), None):
             reason = f"manager {rival.manager} offers the same hardware as {rival.device.name}; select it in only one"
@@ -124,6 +136,7 @@ def _resolve_owners(lists: Mapping[str, Inventory], held: Mapping[str, Allocatio
 
 
 def _hardware(device: Device, link: str | None) -> Iterator[tuple[str, str]]:
+    """Yield the keys by which two devices are recognised as the same hardware."""
     if device.effective_link_source is not LinkSource.CREATED and not device.allow_multiple_allocations:
         yield "identity", device.identity
     if link:
@@ -147,10 +160,11 @@ def _as_held(listed: NodeDevice | None, row: AllocationRow, listing: Inventory |
     """Keep a device as it was recorded: while it is in a pod, its manager sees less of it or nothing."""
     if listed and row.key.share_id:
         return listed
+
     live, unhealthy = (listed.device, listed.device.unhealthy) if listed else (row.device, "")
     # The API rejects a device that consumes from a counter set which is no longer published.
-    sets = {each.name for each in listing.counter_sets} if listing else set()
-    counters = tuple(each for each in row.device.counters if each.counter_set in sets)
+    published_sets = {counter_set.name for counter_set in listing.counter_sets} if listing else set()
+    counters = tuple(consumed for consumed in row.device.counters if consumed.counter_set in published_sets)
     device = _with(
         row.device,
         counters=counters,

@@ -45,13 +45,14 @@ class PoolAttribute:
 
     def resolve(self, labels: Mapping[str, str]) -> AttributeValue | None:
         """Return the value, or None if the label is missing. Raises ``ValueError`` if it is not of the type."""
-        given = self.value if self.from_node_label is None else labels.get(self.from_node_label)
-        if given is None:
+        written = self.value if self.from_node_label is None else labels.get(self.from_node_label)
+        if written is None:
             return None
-        type_ = self.type or _TYPE_OF[type(given)]
-        value = _parse(str(given).lower() if isinstance(given, bool) else str(given), type_)
+
+        type_ = self.type or _TYPE_OF[type(written)]
+        value = _parse(str(written).lower() if isinstance(written, bool) else str(written), type_)
         if value is None:
-            raise ValueError(f"must be {_EXPECTED[type_]}, is {given!r}")
+            raise ValueError(f"must be {_EXPECTED[type_]}, is {written!r}")
         return value
 
 
@@ -84,6 +85,7 @@ def with_pool_attributes(
             continue
         if value is None:
             continue
+
         if bare in attributes or f"{driver}/{bare}" in attributes:
             warn(f"attribute {name}", "the pool's value is ignored: the device has an attribute of this name")
         elif _is_full(attributes, len(device.capacity)):

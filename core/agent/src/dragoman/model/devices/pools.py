@@ -1,4 +1,7 @@
-"""Logical pools: which devices are published, and under which value of the attribute ``pool``."""
+"""Device pools, also called logical pools: the setting ``pools``, and the assignment of each device to one of them.
+
+If any pool is configured, only devices that match one are published. Its name becomes their attribute ``pool``.
+"""
 
 from __future__ import annotations
 
@@ -64,15 +67,14 @@ class PoolConfig:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Assignment:
-    """What the pools say of one device.
-
-    ``pool`` is the pool's name, None where no pool is configured. ``refusal`` says why the device is not
-    advertised ("" where it is). ``ambiguity`` is to be reported once: the device matches several pools.
-    """
+    """The result of assigning one device to a pool."""
 
     pool: str | None = None
+    """The pool's name, or None if no pool is configured."""
     refusal: str = ""
+    """Why the device is not advertised, or "" if it is."""
     ambiguity: str = ""
+    """A message, to be reported once, if the device matches several pools."""
 
 
 def matches(pool_filter: PoolFilter | None, device: Device, manager: str) -> bool:
@@ -99,24 +101,26 @@ def assign(
 
     The recorded pool outlives settings changes, so that a running pod's metadata stays true.
     """
-    found = sorted(pool.name for pool in pools if matches(pool.filter, device, manager))
+    matching = sorted(pool.name for pool in pools if matches(pool.filter, device, manager))
     if len(pinned) > 1:
         names = ", ".join(sorted(name or "(none)" for name in pinned))
         return Assignment(refusal=f"its allocations name different pools: {names}")
     if pinned:
-        return Assignment(pool=next(iter(pinned)), ambiguity=_ambiguity(found))
+        return Assignment(pool=next(iter(pinned)), ambiguity=_ambiguity(matching))
+
     if not pools:
         return Assignment()
-    if not found:
+    if not matching:
         return Assignment(refusal="no pool matches it")
-    return Assignment(pool=found[0], ambiguity=_ambiguity(found))
+    return Assignment(pool=matching[0], ambiguity=_ambiguity(matching))
 
 
 def _asked(pool_filter: PoolFilter) -> Iterable[tuple[str, tuple[str, ...]]]:
-    for each in fields(pool_filter):
-        wanted: tuple[str, ...] = getattr(pool_filter, each.name)
+    """Yield the JSON key and the values of each field that the filter sets."""
+    for filter_field in fields(pool_filter):
+        wanted: tuple[str, ...] = getattr(pool_filter, filter_field.name)
         if wanted:
-            yield json_key(each.name), wanted
+            yield json_key(filter_field.name), wanted
 
 
 def _matches_field(key: str, value: FilterValue, wanted: Collection[str]) -> bool:

@@ -1,4 +1,8 @@
-"""Decides which devices are published and how, and why the others are not."""
+"""Decides which of the node's devices are published in ResourceSlices, and why the others are not.
+
+``publication`` takes the merged inventory. It assigns each device to its pool, adds the agent's and the pool's
+attributes, fits the device to the API's limits, and spreads the result over slices.
+"""
 
 from __future__ import annotations
 
@@ -31,13 +35,16 @@ class Intended(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Decision:
-    """The device as published, or as discovered if ``refusal`` says why it is not published."""
+    """Whether and how one device is published."""
 
     device: Device
+    """The device as published, or as discovered if it is not published."""
     manager: str
     pool: str | None = None
     refusal: str = ""
+    """Why it is not published, or "" if it is."""
     intended: Intended | None = None
+    """Set if the refusal is no problem."""
 
     @property
     def is_usable(self) -> bool:
@@ -102,10 +109,12 @@ def publication(
     cache = {} if cache is None else cache
     for name in cache.keys() - {item.device.name for item in merged.devices}:
         del cache[name]
+
     build = _Build(rules, merged, pinned or {}, taints or {})
     decisions = [build.decide(item, cache) for item in merged.devices]
     if amend:
         decisions = _amended(decisions, amend)
+
     placed = [build.place(decision) for decision in decisions if not decision.refusal]
     sets = [item for of_manager in build.sets.values() for item in of_manager.values()]
     pool = split(rules.node, placed, sets, Interleaving(rules.driver) if rules.interleave else None)
@@ -125,6 +134,8 @@ def _amended(decisions: Sequence[Decision], amend: Amend) -> list[Decision]:
 
 
 class _Build:
+    """The work on one publication, which collects its warnings."""
+
     def __init__(
         self,
         rules: Publishing,
@@ -140,14 +151,16 @@ class _Build:
         self.sets = self._counter_sets(merged)
         self._partition_types = {
             manager: name
-            for manager, given in sorted(merged.partition_types.items())
-            if (name := self._partition_type(manager, given))
+            for manager, attribute in sorted(merged.partition_types.items())
+            if (name := self._partition_type(manager, attribute))
         }
 
     def decide(self, item: NodeDevice, cache: DecisionCache) -> Decision:
+        """Return the decision for a device, from the cache if its inputs are unchanged."""
         name, earlier = item.device.name, len(self.warnings)
         of_manager = self.sets.get(item.manager), self._partition_types.get(item.manager)
         inputs = (item, self._rules, self._pinned.get(name), self._taints.get(name), of_manager)
+
         try:
             if name in self._shared and not item.withheld and not self._is_offered(item):
                 return self._refuse(item, DRAINING, Intended.DRAINING)
@@ -169,6 +182,7 @@ class _Build:
         device, rules, pools = item.device, self._rules, self._rules.pools_for(item)
         if item.withheld:
             return self._refuse(item, item.withheld)
+
         assignment = assign(device, item.manager, pools, self._pinned.get(device.name, frozenset()))
         if assignment.ambiguity:
             why = f"{assignment.ambiguity}; {assignment.pool or 'none'} is used"
@@ -176,13 +190,15 @@ class _Build:
         if assignment.refusal:
             is_held = bool(self._pinned.get(device.name))
             return self._refuse(item, assignment.refusal, None if is_held else Intended.NO_POOL)
-        pool = next((each for each in pools if each.name == assignment.pool), PoolConfig(name=""))
+
+        pool = next((config for config in pools if config.name == assignment.pool), PoolConfig(name=""))
         warn = partial(self._warn, device.name)
         attributes = with_core_attributes(
             own_attributes(device), manager=item.manager, pool=assignment.pool, driver=rules.driver, warn=warn
         )
         costs = {**device.node_allocatable, **pool.node_allocatable_resources}
         complete = replace(device, attributes=attributes, node_allocatable=costs)
+
         fitted = fit_device(
             with_pool_attributes(complete, pool.attributes, labels=rules.labels, driver=rules.driver, warn=warn),
             driver=rules.driver,
@@ -209,15 +225,15 @@ class _Build:
         return Placed(device=device)
 
     def _counter_sets(self, merged: MergedInventory) -> dict[str, dict[str, CounterSet]]:
-        found: dict[str, dict[str, CounterSet]] = {}
+        by_manager: dict[str, dict[str, CounterSet]] = {}
         for manager, sets in sorted(merged.counter_sets.items()):
-            taken = {name for of_manager in found.values() for name in of_manager}
+            taken = {name for of_manager in by_manager.values() for name in of_manager}
 
             def warn(what: str, why: str, manager: str = manager) -> None:
                 self._warn("", f"{what} of {manager}", why)
 
-            found[manager] = fit_counter_sets(sets, taken, warn)
-        return found
+            by_manager[manager] = fit_counter_sets(sets, taken, warn)
+        return by_manager
 
     def _partition_type(self, manager: str, given: str) -> str:
         name = given if "/" in given else f"{self._rules.driver}/{given}"
@@ -228,6 +244,7 @@ class _Build:
         return ""
 
     def _spellings(self, manager: str) -> tuple[str, ...]:
+        """Return the names under which a device may have its manager's partition type attribute."""
         name = self._partition_types.get(manager)
         if name is None:
             return ()

@@ -1,4 +1,4 @@
-"""Attribute values in the form of the API: an object with exactly one of int, bool, string, version or a list."""
+"""Converts attribute values to and from the API's JSON: an object with one of int, bool, string, version or a list."""
 
 from __future__ import annotations
 
@@ -17,13 +17,15 @@ def attribute_json(value: AttributeValue) -> JsonObject:
 
 
 def attribute_of_json(item: JsonObject) -> AttributeValue:
-    """Return the value again. Raises ``ValueError``, also where a member is of another type than its key says."""
+    """Reverse ``attribute_json``. Raises ``ValueError``, also if a member is of another type than its key says."""
     if not item:
         return ()
     ((kind, value),) = item.items()
     if kind in _TYPES:
         return cast("AttributeValue", _read(kind, value))
-    return cast("AttributeValue", tuple(_read(kind.removesuffix("s"), each) for each in msgspec.convert(value, list)))
+    return cast(
+        "AttributeValue", tuple(_read(kind.removesuffix("s"), member) for member in msgspec.convert(value, list))
+    )
 
 
 _TYPES: dict[str, type[bool | int | str]] = {"bool": bool, "int": int, "version": str, "string": str}
@@ -32,8 +34,8 @@ _TYPES: dict[str, type[bool | int | str]] = {"bool": bool, "int": int, "version"
 def _read(kind: str, value: Any) -> bool | int | str | Version:
     if kind not in _TYPES:
         raise ValueError(f"{kind} is not an attribute type")
-    read = msgspec.convert(value, _TYPES[kind])
-    return Version(str(read)) if kind == "version" else read
+    checked = msgspec.convert(value, _TYPES[kind])
+    return Version(str(checked)) if kind == "version" else checked
 
 
 def _kind(value: bool | int | str | Version) -> str:

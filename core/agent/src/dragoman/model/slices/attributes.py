@@ -1,4 +1,4 @@
-"""Attributes of a device as the API accepts them."""
+"""Adds the agent's own attributes to a device, and cuts or drops those that a ResourceSlice could not hold."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def with_core_attributes(
 
 
 def without_core_attributes(attributes: Mapping[str, AttributeValue], *, driver: str) -> dict[str, AttributeValue]:
-    """Leave out what core owns, in both spellings."""
+    """Return the attributes without those that the agent sets, with or without the driver's domain."""
     owned = {spelling for name in CORE_ATTRIBUTES for spelling in (name, f"{driver}/{name}")}
     return {name: value for name, value in attributes.items() if name not in owned}
 

@@ -1,4 +1,4 @@
-"""Capacities of a device and their request policies as the API accepts them."""
+"""Checks a device's capacities and their request policies as the API server would, and drops what it would refuse."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def amount(text: object) -> Quantity:
 
 
 def amount_error(text: object) -> str:
-    """Return why ``amount`` does not read it, or ""."""
+    """Return why ``amount`` refuses the text, or ""."""
     try:
         amount(text)
     except InvalidQuantity as error:
@@ -51,6 +51,7 @@ def fit_capacity(capacity: Mapping[str, Capacity], *, shareable: bool, room: int
                 raise Unfit(f"capacity {name}: {fault}; without it the device would be shared without limit")
             warn(f"capacity {name}", f"dropped: {fault}")
             continue
+
         kept[name] = item
         if item.policy is not None and (fault := _policy_error(amount(item.value), item.policy, shareable)):
             warn(f"capacity {name}", f"request policy dropped: {fault}")
@@ -72,6 +73,7 @@ def _policy_error(value: Quantity, policy: RequestPolicy, shareable: bool) -> st
         return "valid values and a range exclude each other"
     if (policy.valid_values or ranged) and policy.default is None:
         return "it needs a default"
+
     try:
         default = amount(policy.default or "0")
         if policy.valid_values:
@@ -85,7 +87,7 @@ def _values_error(value: Quantity, default: Quantity, values: Sequence[Quantity]
     if len(values) > VALID_VALUES:
         return f"it has more than {VALID_VALUES} valid values"
     # The API finds duplicates among the values as rounded up to whole numbers.
-    if sorted(set(values)) != values or len({one.units for one in values}) != len(values):
+    if sorted(set(values)) != values or len({quantity.units for quantity in values}) != len(values):
         return "the valid values do not ascend by whole numbers"
     if values[-1] > value:
         return "a valid value is larger than the capacity"
@@ -95,6 +97,7 @@ def _values_error(value: Quantity, default: Quantity, values: Sequence[Quantity]
 def _range_error(value: Quantity, default: Quantity, policy: RequestPolicy) -> str:
     if policy.minimum is None:
         return "a range needs a minimum"
+
     low = amount(policy.minimum)
     tops = [] if policy.maximum is None else [amount(policy.maximum)]
     steps = [] if policy.step is None else [amount(policy.step)]
@@ -108,14 +111,14 @@ def _range_error(value: Quantity, default: Quantity, policy: RequestPolicy) -> s
 
 def _is_too_fine(numbers: Sequence[Quantity]) -> bool:
     # With fractions switched on, the API calculates in thousandths where one of the numbers is a fraction.
-    fraction = any(one.nanos % 10**9 for one in numbers)
-    return fraction and any(Quantity.of_millis(one.millis) != one for one in numbers)
+    has_fraction = any(number.nanos % 10**9 for number in numbers)
+    return has_fraction and any(Quantity.of_millis(number.millis) != number for number in numbers)
 
 
 def _step_error(value: Quantity, low: Quantity, step: Quantity, stops: Sequence[Quantity]) -> str:
     if step.sign <= 0:
         return "the step is not positive"
-    if any(one.sign < 0 or one > _LARGEST for one in (low, step, *stops)):
+    if any(number.sign < 0 or number > _LARGEST for number in (low, step, *stops)):
         return "with a step every number lies between 0 and 2^63-1"
     if low + step > value:
         return "the capacity is smaller than minimum and one step"

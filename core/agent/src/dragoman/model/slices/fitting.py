@@ -38,9 +38,10 @@ def fit_device(
     first: Collection[str] = (),
     taint: Taint | None = None,
 ) -> Fitted:
-    """Make a device acceptable, its attributes being complete; ``sets`` are those its manager may consume from.
+    """Fit a device, which already has all its attributes, to the API's limits.
 
-    ``first`` names attributes that are kept before others; ``taint`` is that of its health.
+    ``sets`` are the counter sets that it may consume from. ``first`` names attributes that are kept before others.
+    ``taint`` is the one for its health.
     """
     warnings: list[SliceWarning] = []
 
@@ -59,16 +60,16 @@ def fit_device(
 
 def fit_counter_sets(sets: Iterable[CounterSet], taken: Collection[str], warn: Warn) -> dict[str, CounterSet]:
     """Return the counter sets that the API accepts, by name; ``taken`` are names that other managers have."""
-    good: dict[str, CounterSet] = {}
+    valid: dict[str, CounterSet] = {}
     for item in sets:
         fault = _counters_error(item.name, item.counters)
-        if item.name in taken or item.name in good:
+        if item.name in taken or item.name in valid:
             fault = "the name is used twice on this node"
         if fault:
             warn(f"counter set {item.name}", f"dropped, and with it every device that consumes from it: {fault}")
         else:
-            good[item.name] = item
-    return good
+            valid[item.name] = item
+    return valid
 
 
 def _fit(device: Device, driver: str, server: Server, first: Collection[str], warn: Warn) -> Device:
@@ -76,6 +77,7 @@ def _fit(device: Device, driver: str, server: Server, first: Collection[str], wa
         raise Unfit("the name is not a DNS label of at most 63 characters")
     if device.allow_multiple_allocations and not server.takes_shareable:
         raise Unfit(f"shareable devices need Kubernetes 1.{limits.SHAREABLE_SINCE}, this is 1.{server.minor}")
+
     room = limits.ENTRIES_PER_DEVICE - len(CORE_ATTRIBUTES)
     capacity = fit_capacity(device.capacity, shareable=device.allow_multiple_allocations, room=room, warn=warn)
     attributes = fit_attributes(
@@ -98,10 +100,12 @@ def _fit(device: Device, driver: str, server: Server, first: Collection[str], wa
 
 
 def _fit_conditions(device: Device, warn: Warn) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    given = (device.binding_conditions, device.binding_failure_conditions)
-    ready, failed = (tuple(dict.fromkeys(names)) for names in given)
-    if (ready, failed) != given:
+    """Return the binding conditions and the binding failure conditions without duplicates. Raises ``Unfit``."""
+    declared = (device.binding_conditions, device.binding_failure_conditions)
+    ready, failed = (tuple(dict.fromkeys(names)) for names in declared)
+    if (ready, failed) != declared:
         warn("binding conditions", "a name stood twice and was kept once")
+
     if bool(ready) != bool(failed):
         raise Unfit("binding conditions and binding failure conditions need each other")
     if max(len(ready), len(failed)) > limits.BINDING_CONDITIONS:
@@ -115,13 +119,14 @@ def _fit_conditions(device: Device, warn: Warn) -> tuple[tuple[str, ...], tuple[
 
 def _fit_taints(taints: Collection[Taint], own: Taint | None, warn: Warn) -> tuple[Taint, ...]:
     """Sort taints by severity and drop those over the limit. The health taint always stays."""
-    good = [_fit_taint(taint, warn) for taint in taints]
-    good.sort(key=lambda taint: _EFFECTS.index(taint.effect))
+    fitted = [_fit_taint(taint, warn) for taint in taints]
+    fitted.sort(key=lambda taint: _EFFECTS.index(taint.effect))
     if own is not None:
-        good.insert(0, own)
-    for taint in good[limits.TAINTS_PER_DEVICE :]:
+        fitted.insert(0, own)
+
+    for taint in fitted[limits.TAINTS_PER_DEVICE :]:
         warn(f"taint {taint.key}", f"dropped: a device has at most {limits.TAINTS_PER_DEVICE} taints")
-    return tuple(good[: limits.TAINTS_PER_DEVICE])
+    return tuple(fitted[: limits.TAINTS_PER_DEVICE])
 
 
 def _fit_taint(taint: Taint, warn: Warn) -> Taint:

@@ -51,13 +51,12 @@ class WarningKind(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True, order=True)
 class SliceWarning:
-    """Something was changed, dropped or left out so that the API accepts the rest.
-
-    ``device`` is "" where it concerns no single device; ``what`` names the field.
-    """
+    """A warning that something was changed, dropped or left out so that the API accepts the rest."""
 
     device: str = ""
+    """Empty if it concerns no single device."""
     what: str = ""
+    """The field that it concerns."""
     why: str
     kind: WarningKind = WarningKind.ADJUSTED
 
@@ -72,9 +71,10 @@ class SliceWarning:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server:
-    """What is known of the API server. ``minor`` None is a current one."""
+    """What is known of the API server."""
 
     minor: int | None = None
+    """Its minor version of Kubernetes. None stands for a current one."""
 
     @property
     def takes_lists(self) -> bool:

@@ -1,4 +1,4 @@
-"""Node-allocatable resources of a device as the API accepts them (Kubernetes 1.37)."""
+"""Checks a device's node-allocatable resources, its cost in CPU and memory, as Kubernetes 1.37's API server would."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ def fit_node_allocatable(
     resources: Mapping[str, NodeAllocatable], capacity: Collection[str], warn: Warn
 ) -> dict[str, NodeAllocatable]:
     """Return the entries that the API accepts, by resource name; ``capacity`` are the device's capacity names."""
-    good: dict[str, NodeAllocatable] = {}
+    valid: dict[str, NodeAllocatable] = {}
     for resource, entry in sorted(resources.items()):
         if fault := node_allocatable_error(resource, entry, capacity):
             warn(f"node-allocatable resource {resource}", f"dropped: {fault}")
         else:
-            good[resource] = entry
-    return good
+            valid[resource] = entry
+    return valid
 
 
 def node_allocatable_error(resource: str, entry: NodeAllocatable, capacity: Collection[str] | None) -> str:
@@ -50,7 +50,7 @@ def _mapping_error(mapping: NodeAllocatableMapping, capacity: Collection[str] | 
 
 
 def _overhead_error(overhead: NodeAllocatableOverhead) -> str:
-    given = [text for text in (overhead.per_pod, overhead.per_container) if text is not None]
-    if not given:
+    amounts = [text for text in (overhead.per_pod, overhead.per_container) if text is not None]
+    if not amounts:
         return "an overhead is for each pod or for each container"
-    return "an overhead cannot be negative" if any(amount(text).sign < 0 for text in given) else ""
+    return "an overhead cannot be negative" if any(amount(text).sign < 0 for text in amounts) else ""

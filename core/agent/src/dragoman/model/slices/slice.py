@@ -1,4 +1,4 @@
-"""ResourceSlices as this driver wants them, apart from any API version.
+"""Spreads the node's published devices over ResourceSlices, independent of any API version.
 
 Up to 64 devices share one slice. More are spread over several slices by a hash of their names, so a change of one
 device rewrites only one slice. All slices are rewritten when their number changes.
@@ -79,11 +79,13 @@ def _buckets(devices: Sequence[Device], interleaving: Interleaving | None) -> Se
     """Distribute devices by a hash of their names. In name order, one new device would shift every later slice."""
     if len(devices) <= _MAX_DEVICES:
         return [devices]
+
     # The hash 0 is in the first bucket for any number of buckets.
     hashes = [0 if interleaving and interleaving.goes_first(device) else _hash(device.name) for device in devices]
     count = 2
     while len(devices) > count * _AVERAGE_DEVICES or max(Counter(h % count for h in hashes).values()) > _MAX_DEVICES:
         count *= 2
+
     buckets: list[list[Device]] = [[] for _ in range(count)]
     for device, number in zip(devices, hashes, strict=True):
         buckets[number % count].append(device)
