@@ -70,5 +70,7 @@ def summarize(failures: Iterable[Failure]) -> str:
     """Return one message in which each reason appears once, after the devices that it concerns."""
     devices: dict[str, dict[str, None]] = {}
     for failure in failures:
-        devices.setdefault(failure.reason, {}).update({failure.device: None} if failure.device else {})
+        names = devices.setdefault(failure.reason, {})  # an ordered set
+        if failure.device:
+            names[failure.device] = None
     return "; ".join(f"device {', '.join(names)}: {reason}" if names else reason for reason, names in devices.items())

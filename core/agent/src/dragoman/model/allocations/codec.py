@@ -79,14 +79,16 @@ def _layout(type_: Any) -> tuple[type[msgspec.Struct], Mapping[str, _Form]]:
 def _to_json(value: Any, without: Container[str] = ()) -> dict[str, Any]:
     struct, forms = _layout(value.__class__)
     fields = {name: getattr(value, name) for name in struct.__struct_fields__ if name not in without}
-    return fields | {name: form.encode(fields[name]) for name, form in forms.items() if name in fields}
+    encoded = {name: form.encode(fields[name]) for name, form in forms.items() if name in fields}
+    return fields | encoded
 
 
 def _from_json(type_: Any, document: Any, **kept: Any) -> Any:
     struct, forms = _layout(type_)
     values = msgspec.structs.asdict(msgspec.convert(document, struct))
     fields = {name: item for name, item in values.items() if item is not msgspec.UNSET and name not in kept}
-    return type_(**fields | kept | {name: form.decode(fields[name]) for name, form in forms.items() if name in fields})
+    decoded = {name: form.decode(fields[name]) for name, form in forms.items() if name in fields}
+    return type_(**fields | kept | decoded)
 
 
 def _attribute_to_json(value: AttributeValue) -> Any:
@@ -134,18 +136,18 @@ def _target_of_json(item: Any) -> Target:
     return msgspec.convert(item["inPlace"], InPlace)
 
 
-def _each(form: Callable[[Any], Any]) -> Callable[[Mapping[str, Any]], dict[str, Any]]:
+def _for_values(form: Callable[[Any], Any]) -> Callable[[Mapping[str, Any]], dict[str, Any]]:
     return lambda items: {name: form(item) for name, item in items.items()}
 
 
-def _maybe(form: Callable[[Any], Any]) -> Callable[[Any], Any]:
+def _optional(form: Callable[[Any], Any]) -> Callable[[Any], Any]:
     return lambda item: None if item is None else form(item)
 
 
 _FORMS: Mapping[Any, _Form] = {
-    Mapping[str, AttributeValue]: _Form(_each(_attribute_to_json), _each(_attribute_of_json)),
-    Mapping[str, FilterValue]: _Form(_each(_filter_to_json), _each(_filter_of_json)),
+    Mapping[str, AttributeValue]: _Form(_for_values(_attribute_to_json), _for_values(_attribute_of_json)),
+    Mapping[str, FilterValue]: _Form(_for_values(_filter_to_json), _for_values(_filter_of_json)),
     Target: _Form(_target_to_json, _target_of_json),
     Device: _Form(_to_json, lambda item: _from_json(Device, item)),
-    Prepared | None: _Form(_maybe(_to_json), _maybe(lambda item: _from_json(Prepared, item))),
+    Prepared | None: _Form(_optional(_to_json), _optional(lambda item: _from_json(Prepared, item))),
 }

@@ -141,7 +141,13 @@ def _network_ready(row: AllocationRow, attachment: AttachmentRow | None, finding
     if attachment is not None and not findings.lost:
         message = f"attached to {attachment.sandbox}"
         return Condition(type="NetworkReady", status="True", reason="Attached", message=message)
-    reason = "LinkLost" if findings.lost else "AttachFailed" if problem else "NotAttached"
+
+    if findings.lost:
+        reason = "LinkLost"
+    elif problem:
+        reason = "AttachFailed"
+    else:
+        reason = "NotAttached"
     return Condition(type="NetworkReady", status="False", reason=reason, message=problem or "the device is in no pod")
 
 
@@ -149,7 +155,8 @@ def _network_data(row: AllocationRow, attachment: AttachmentRow | None, metadata
     """Return what the pod sees. Before the attach only the configured name is known."""
     if metadata.network_data is not None:
         return metadata.network_data
-    if attachment is not None and (seen := attachment.attached) is not None and seen.interface:
+    seen = attachment.attached if attachment is not None else None
+    if seen is not None and seen.interface:
         return NetworkData(interface_name=seen.interface, hardware_address=seen.mac, ips=seen.ips)
     name = row.interface if isinstance(row.target, InPlace) else row.parameters.get("podIfName")
     return NetworkData(interface_name=name) if name else None

@@ -52,7 +52,8 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
 
 def to_attachment(row: AllocationRow, attachment: AttachmentRow, record: Record, plugin: LinkPlugin) -> Attachment:
     """Return a link as one link plugin sees it."""
-    values, entry = link_plugins.named(row.parameters).get(plugin.type), attachment.link_plan(plugin.type)
+    values = link_plugins.named(row.parameters).get(plugin.type)
+    entry = attachment.link_plan(plugin.type)
     key = " ".join((*msgspec.structs.astuple(row.key), attachment.key.sandbox_id))
     return Attachment(
         id=hashlib.sha256(key.encode()).hexdigest()[:32],
@@ -79,7 +80,8 @@ def decode_own(values: JsonObject, own: Schema) -> Any:
 def _parameters(values: JsonObject, own: Schema | None) -> Parameters:
     decoded, mutable = _cached(msgspec.json.encode(values), cast("Hashable", own))
     # Other claims share the cached object, so what a plugin could change in place is copied.
-    return Parameters(**decoded | {name: {} if decoded[name] == {} else deepcopy(decoded[name]) for name in mutable})
+    copies = {name: {} if decoded[name] == {} else deepcopy(decoded[name]) for name in mutable}
+    return Parameters(**decoded | copies)
 
 
 @lru_cache(maxsize=128)

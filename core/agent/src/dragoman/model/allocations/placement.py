@@ -80,8 +80,13 @@ def choose_sandbox(candidates: Sequence[Candidate]) -> Sandbox | None:
     """
     if not candidates:
         return None
-    pod = max(candidates, key=lambda each: (each.has_devices, each.visible, each.chosen)).sandbox.pod_uid
-    of_pod = (each for each in candidates if each.sandbox.pod_uid == pod)
-    return max(
-        of_pod, key=lambda each: (each.visible, each.started, each.has_devices, not each.leaving, each.chosen)
-    ).sandbox
+
+    def pod_rank(candidate: Candidate) -> tuple[int, ...]:
+        return candidate.has_devices, candidate.visible, candidate.chosen
+
+    def sandbox_rank(candidate: Candidate) -> tuple[int, ...]:
+        return candidate.visible, candidate.started, candidate.has_devices, not candidate.leaving, candidate.chosen
+
+    pod_uid = max(candidates, key=pod_rank).sandbox.pod_uid
+    of_pod = (candidate for candidate in candidates if candidate.sandbox.pod_uid == pod_uid)
+    return max(of_pod, key=sandbox_rank).sandbox

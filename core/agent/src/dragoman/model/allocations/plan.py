@@ -127,20 +127,15 @@ def plan_claim(
         raise UnusableClaim(
             f"annotation resource.kubernetes.io/pod-claim-name of {claim.ref} is {claim.pod_claim_name!r}: {message}"
         )
+
     results = own_results(claim, driver)
-    known = [_find(claim, result, pool, find) for result in results]
-    kinds = [each.kind for each in known]
-    return [
-        _plan(
-            claim,
-            position,
-            result,
-            each,
-            [kind for kind in kinds if kind.type != each.kind.type],
-            installed,
-        )
-        for position, (result, each) in enumerate(zip(results, known, strict=True))
-    ]
+    devices = [_find(claim, result, pool, find) for result in results]
+
+    planned = []
+    for position, (result, known) in enumerate(zip(results, devices, strict=True)):
+        other_kinds = [other.kind for other in devices if other.kind.type != known.kind.type]
+        planned.append(_plan(claim, position, result, known, other_kinds, installed))
+    return planned
 
 
 def _find(claim: Claim, result: AllocationResult, pool: str, find: Callable[[str], Known | None]) -> Known:

@@ -110,10 +110,9 @@ def _parameters(claim: Claim, result: AllocationResult, kind: Kind | None) -> Js
 
 
 def _device(stored: Device, known: Known | None) -> Device:
-    device = stored
-    if known is None or known.device.identity != device.identity:
-        return device
-    return replace(known.device, link=device.link, link_source=device.link_source, private=device.private)
+    if known is None or known.device.identity != stored.identity:
+        return stored
+    return replace(known.device, link=stored.link, link_source=stored.link_source, private=stored.private)
 
 
 def _attachment(stored: Envelope, boot_id: str) -> AttachmentRow | None:
@@ -122,8 +121,6 @@ def _attachment(stored: Envelope, boot_id: str) -> AttachmentRow | None:
     if attachment is None or stored.boot_id != boot_id:
         return None
     snapshot = attachment.snapshot
-    return (
-        None
-        if isinstance(target, Link) and snapshot is not None and snapshot.get("identity") != target.identity
-        else attachment
-    )
+    if isinstance(target, Link) and snapshot is not None and snapshot.get("identity") != target.identity:
+        return None
+    return attachment

@@ -222,7 +222,10 @@ def are_prepared(rows: Sequence[AllocationRow]) -> bool:
 
 def unleased_addresses(row: AllocationRow, attachment: AttachmentRow | None) -> set[str]:
     """Return a device's addresses that are not in its provider's answer, and those that its link has on the host."""
-    seen = attachment.attached.ips if attachment and attachment.attached else ()
+    in_pod = attachment.attached.ips if attachment and attachment.attached else ()
     on_host = (attachment.snapshot or {}).get("addresses", ()) if attachment else ()
-    found = {*row.parameters.get("addresses", ()), *seen, *(each.get("local") or each["address"] for each in on_host)}
-    return found.difference(row.addresses.addresses if row.addresses else ())
+
+    addresses = set(row.parameters.get("addresses", ()))
+    addresses.update(in_pod)
+    addresses.update(entry.get("local") or entry["address"] for entry in on_host)
+    return addresses.difference(row.addresses.addresses if row.addresses else ())

@@ -25,8 +25,10 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
     ]
     taken: set[object] = {(subnet, None, None) for subnet in subnets if subnet.num_addresses > 1}
     routes = []
-    for route, normal in ((each, each.normalised()) for each in assigned.routes):
-        if (key := (normal.network, normal.table, normal.metric)) not in taken and key[:2] not in written:
+    for route in assigned.routes:
+        normal = route.normalised()
+        key = (normal.network, normal.table, normal.metric)
+        if key not in taken and (normal.network, normal.table) not in written:
             taken.add(key)
             routes.append(route)
 

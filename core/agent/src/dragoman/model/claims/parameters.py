@@ -55,8 +55,15 @@ class Kind:
 
 
 def _select(configs: Sequence[OpaqueConfig], driver: str, request: str) -> tuple[list[JsonObject], list[JsonObject]]:
-    opaques = ((each, {"driver": each.driver, "parameters": dict(each.parameters)}) for each in configs)
-    entries = ({"source": each.source, "requests": each.requests, "opaque": opaque} for each, opaque in opaques)
+    """Return the parameters that reach a request: those of the class's entries, and those of the claim's."""
+    entries = (
+        {
+            "source": config.source,
+            "requests": config.requests,
+            "opaque": {"driver": config.driver, "parameters": dict(config.parameters)},
+        }
+        for config in configs
+    )
     return select_parameters(entries, driver, request)
 
 

@@ -200,7 +200,8 @@ def namespace_violations(policies: Sequence[Policy], namespace: str) -> list[Fau
 
 def _normalise_rules(rules: JsonObject, schemas: Sequence[type]) -> JsonObject:
     """Read the values in each limit as their parameter is read. What is malformed is left for validation."""
-    if not isinstance(allowed := rules.get("allowed"), dict):
+    allowed = rules.get("allowed")
+    if not isinstance(allowed, dict):
         return rules
     return rules | {"allowed": {name: _normalise_limit(name, limit, schemas) for name, limit in allowed.items()}}
 
@@ -235,8 +236,12 @@ def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
     """Return why a parameter without a rule of its own is locked by a rule for another one, or None."""
     if EVERYTHING in ruled:
         return _LOCKED
-    for group in [("routes", "rules", name)] if name in _DERIVE_ROUTES else _ALTERNATIVES:
-        rules = sorted(rule for rule in ruled if _covered(rule, group) or any(_covered(each, [rule]) for each in group))
+
+    groups = [("routes", "rules", name)] if name in _DERIVE_ROUTES else _ALTERNATIVES
+    for group in groups:
+        rules = sorted(
+            rule for rule in ruled if _covered(rule, group) or any(_covered(member, [rule]) for member in group)
+        )
         if rules and _covered(name, group):
             return f"is locked because the device class restricts {rules[0]}; the class can list it under allowed"
     return None
@@ -349,13 +354,15 @@ def _class_only(hints: Iterable[Any], merged: JsonObject, parent: str = "") -> I
     nested: dict[str, list[Any]] = defaultdict(list)
     classes: Iterable[Any] = dict.fromkeys(filter(dataclasses.is_dataclass, hints))
     for cls in classes:
-        for each in dataclasses.fields(cls):
-            key = json_key(each.name)
+        for class_field in dataclasses.fields(cls):
+            key = json_key(class_field.name)
+            name = schema.below(parent, key)
             # A manager's own parameter hides the common one of that name.
-            if _values(merged, name := schema.below(parent, key)) and (parent or name not in nested):
-                if CLASS_ONLY in each.metadata:
-                    yield name, [_normalise_item(cls, key, value) for value in each.metadata[CLASS_ONLY]]
+            if _values(merged, name) and (parent or name not in nested):
+                if CLASS_ONLY in class_field.metadata:
+                    yield name, [_normalise_item(cls, key, value) for value in class_field.metadata[CLASS_ONLY]]
                 nested[name] += [item for hint in schema.types_at(cls, [key]) for item in _items(hint)]
+
     for name, inner in nested.items():
         yield from _class_only(inner, merged, name)
 

@@ -132,5 +132,5 @@ def _matches_field(key: str, value: FilterValue, wanted: Collection[str]) -> boo
     return not offered.isdisjoint(wanted)
 
 
-def _ambiguity(found: Sequence[str]) -> str:
-    return f"it matches several pools: {', '.join(found)}" if len(found) > 1 else ""
+def _ambiguity(pool_names: Sequence[str]) -> str:
+    return f"it matches several pools: {', '.join(pool_names)}" if len(pool_names) > 1 else ""

@@ -10,6 +10,7 @@ import enum
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
+from typing import NamedTuple
 
 from dragoman.model.devices.inventory import MergedInventory, NodeDevice
 from dragoman.model.devices.pool_attributes import own_attributes, with_pool_attributes
@@ -89,8 +90,15 @@ class Unneeded:
 Amend = Callable[[Mapping[str, Device]], Mapping[str, Device | Unneeded]]
 """Given all devices that are about to be published, by name, returns replacements for some."""
 
-DecisionCache = dict[str, tuple[object, Decision, Sequence[SliceWarning]]]
-"""By device name: the inputs of the last decision, the decision and its warnings."""
+
+class _CachedDecision(NamedTuple):
+    inputs: object
+    decision: Decision
+    warnings: Sequence[SliceWarning]
+
+
+DecisionCache = dict[str, _CachedDecision]
+"""The last decision for each device, by its name."""
 
 
 def publication(
@@ -164,12 +172,12 @@ class _Build:
         try:
             if name in self._shared and not item.withheld and not self._is_offered(item):
                 return self._refuse(item, DRAINING, Intended.DRAINING)
-            if name in cache and cache[name][0] == inputs:
-                self.warnings += cache[name][2]
+            if name in cache and cache[name].inputs == inputs:
+                self.warnings += cache[name].warnings
             else:
                 decision = self._decide(item)
-                cache[name] = inputs, decision, self.warnings[earlier:]
-            return cache[name][1]
+                cache[name] = _CachedDecision(inputs, decision, self.warnings[earlier:])
+            return cache[name].decision
         except (TypeError, ValueError, AttributeError) as error:
             # A value of the wrong type from a plugin must affect only that device.
             return self._refuse(item, f"its manager returned a value of a wrong type: {error}")
@@ -235,12 +243,13 @@ class _Build:
             by_manager[manager] = fit_counter_sets(sets, taken, warn)
         return by_manager
 
-    def _partition_type(self, manager: str, given: str) -> str:
-        name = given if "/" in given else f"{self._rules.driver}/{given}"
+    def _partition_type(self, manager: str, attribute: str) -> str:
+        """Return the qualified name of a manager's partition type attribute, or "" if the API would refuse it."""
+        name = attribute if "/" in attribute else f"{self._rules.driver}/{attribute}"
         # Unlike in an attribute's own name, the API refuses upper case in the domain of a reference.
         if is_qualified_name(name) and name.rpartition("/")[0].islower():
             return name
-        self._warn("", f"partition type of {manager}", f"{given!r} cannot be the name of an attribute; dropped")
+        self._warn("", f"partition type of {manager}", f"{attribute!r} cannot be the name of an attribute; dropped")
         return ""
 
     def _spellings(self, manager: str) -> tuple[str, ...]:

@@ -52,23 +52,24 @@ def fit_attributes(
     Where there are more than ``room``, or more values than the API accepts, those of ``first`` are kept before those of
     the standard domain, and these before the rest, each in name order.
     """
-    good: dict[str, AttributeValue] = {}
+    valid: dict[str, AttributeValue] = {}
     for name, value in attributes.items():
-        if (fault := _name_fault(name, attributes, driver)) or (fault := _value_fault(value, lists)):
+        if fault := _name_fault(name, attributes, driver) or _value_fault(value, lists):
             warn(f"attribute {name}", f"dropped: {fault}")
             continue
-        good[name] = _shortened(value)
-        if good[name] != value:
+        valid[name] = _shortened(value)
+        if valid[name] != value:
             warn(f"attribute {name}", "cut to 64 bytes")
+
     kept: dict[str, AttributeValue] = {}
-    values = 0
-    for name in sorted(good, key=lambda name: (name not in first, not name.startswith(_STANDARD_DOMAIN), name)):
-        count = _count(good[name])
-        if len(kept) >= room or values + count > VALUES_PER_DEVICE:
+    value_count = 0
+    for name in sorted(valid, key=lambda name: (name not in first, not name.startswith(_STANDARD_DOMAIN), name)):
+        count = _count(valid[name])
+        if len(kept) >= room or value_count + count > VALUES_PER_DEVICE:
             warn(f"attribute {name}", "dropped: the device has more attributes than the API accepts")
             continue
-        kept[name] = good[name]
-        values += count
+        kept[name] = valid[name]
+        value_count += count
     return dict(sorted(kept.items()))
 
 

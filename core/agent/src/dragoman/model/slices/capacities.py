@@ -46,7 +46,10 @@ def fit_capacity(capacity: Mapping[str, Capacity], *, shareable: bool, room: int
     """
     kept: dict[str, Capacity] = {}
     for name, item in sorted(capacity.items()):
-        if fault := _fault(name, item) or ("" if len(kept) < room else "the device has too many capacities"):
+        fault = _fault(name, item)
+        if not fault and len(kept) >= room:
+            fault = "the device has too many capacities"
+        if fault:
             if shareable:
                 raise Unfit(f"capacity {name}: {fault}; without it the device would be shared without limit")
             warn(f"capacity {name}", f"dropped: {fault}")

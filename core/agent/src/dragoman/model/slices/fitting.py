@@ -110,7 +110,7 @@ def _fit_conditions(device: Device, warn: Warn) -> tuple[tuple[str, ...], tuple[
         raise Unfit("binding conditions and binding failure conditions need each other")
     if max(len(ready), len(failed)) > limits.BINDING_CONDITIONS:
         raise Unfit(f"it has more than {limits.BINDING_CONDITIONS} binding conditions of one kind")
-    if both := sorted({*ready} & {*failed}):
+    if both := sorted(set(ready) & set(failed)):
         raise Unfit(f"{both[0]} is both a binding condition and a binding failure condition")
     if bad := sorted(name for name in (*ready, *failed) if not limits.is_label_key(name)):
         raise Unfit(f"{bad[0]!r} cannot be the name of a binding condition")

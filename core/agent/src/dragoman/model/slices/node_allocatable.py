@@ -30,9 +30,9 @@ def node_allocatable_error(resource: str, entry: NodeAllocatable, capacity: Coll
     if entry.mapping is None and entry.overhead is None:
         return "it needs a mapping or an overhead"
     try:
-        return (_mapping_error(entry.mapping, capacity) if entry.mapping else "") or (
-            _overhead_error(entry.overhead) if entry.overhead else ""
-        )
+        if entry.mapping and (fault := _mapping_error(entry.mapping, capacity)):
+            return fault
+        return _overhead_error(entry.overhead) if entry.overhead else ""
     except InvalidQuantity as error:
         return str(error)
 
