@@ -1,4 +1,4 @@
-"""The only way to call plugins.
+"""The agent's only way to call plugins: each hook runs on the plugin's own threads, with a timeout and checked results.
 
 ``facade`` has a typed method per hook. ``lifecycle`` starts, stops and recreates plugins. ``calls`` runs one call on
 ``workers``, ``results`` validates what it returns, and ``watches`` runs the long-lived hooks.

@@ -1,4 +1,8 @@
-"""Calls to address providers. No provider assigns an address before it has seen every address in use."""
+"""Calls the hooks of address providers, the plugins that assign IP addresses to a claim's devices.
+
+A *lease* is the record of one device's addresses. To avoid duplicates, a provider is *recovered* before its first
+assignment: it is shown all its leases, so it has seen every address in use.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +49,10 @@ class AddressHooks:
         self.complete = False
         """Whether the ledger is known to have every device that a pod has."""
         self.unrecorded: Callable[[], Collection[str]] | None = tuple
-        """See ``RecoverAddresses``. While it is None, the leases count as incomplete."""
+        """Returns the addresses in pods that no lease has (see ``RecoverAddresses``).
+
+        While it is None, the leases count as incomplete.
+        """
         self._released: set[str] = set()
         """Leases released during a rebuild of the ledger. Their rows may still exist when the rebuild ends."""
         self._recovered: dict[str, object] = {}
@@ -55,12 +62,14 @@ class AddressHooks:
     async def recover(self, records: Sequence[Record], *, complete: bool) -> None:
         """Show every provider its leases. ``complete`` is false while a lost ledger is being rebuilt. Never raises."""
         leases = [_lease(record) for record in records if record.allocation.parameters.address_from]
-        leases = [each for each in leases if each.id not in self._released]
+        leases = [lease for lease in leases if lease.id not in self._released]
         if complete := complete and self.unrecorded is not None:
             self.forget_releases()
+
         # An assignment in progress has its answer here before it is in the ledger.
-        self._leases = {each.id: each if each.assigned else self._leases.get(each.id, each) for each in leases}
+        self._leases = {lease.id: lease if lease.assigned else self._leases.get(lease.id, lease) for lease in leases}
         self.complete = complete
+
         self._recovered.clear()
         for type_, calls in self._providers().items() if complete else ():
             with contextlib.suppress(DragomanError):  # logged by the call, and retried before the next assignment
@@ -71,9 +80,13 @@ class AddressHooks:
         self._released.clear()
 
     async def assign(self, allocation: Allocation, in_use: Iterable[str] = (), **more: Any) -> AssignedAddresses | None:
-        """Return the addresses for a durable row; the arguments fill ``AssignAddresses``. Raises ``DragomanError``."""
+        """Assign addresses to an allocation whose row is durable, or return None if it asks for none.
+
+        The arguments fill ``AssignAddresses``. Raises ``DragomanError``.
+        """
         if not allocation.parameters.address_from:
             return None
+
         lease = AddressLease.of(allocation)
         calls = self._provider(lease.provider)
         if not calls.plugin.enabled:
@@ -81,14 +94,16 @@ class AddressHooks:
         if not self.complete:
             raise DeviceError("no address is assigned until the node's ledger is rebuilt; the kubelet will retry")
         await self._recover(lease.provider, calls)
+
         self._leases.setdefault(lease.id, lease)
-        others = (each.assigned for each in self._leases.values() if each.provider != lease.provider)
-        in_use = (*in_use, *(address for each in others if each for address in each.addresses))
+        of_other_providers = (other.assigned for other in self._leases.values() if other.provider != lease.provider)
+        in_use = (*in_use, *(address for answer in of_other_providers if answer for address in answer.addresses))
         request = AssignAddresses(lease=lease, allocation=allocation, in_use=in_use, **more)
         assigned: AssignedAddresses = await calls.call("assign_addresses", request, about=about(allocation))
         self._leases[lease.id] = replace(lease, assigned=assigned)
-        hosts = {each.partition("/")[0] for each in assigned.addresses}
-        if missing := ", ".join(each for each in allocation.parameters.requested_addresses if each not in hosts):
+
+        hosts = {address.partition("/")[0] for address in assigned.addresses}
+        if missing := ", ".join(host for host in allocation.parameters.requested_addresses if host not in hosts):
             raise DeviceError(f"address provider {lease.provider} did not assign {missing}; remove requestedAddresses")
         return assigned
 
@@ -101,6 +116,7 @@ class AddressHooks:
         self._leases.pop(lease.id, None)
         if not self.complete:
             self._released.add(lease.id)
+
         # A missing provider must not block the claim. If it comes back, recovery releases what no lease names.
         if calls := self._providers().get(lease.provider):
             request = ReleaseAddresses(lease=lease)
@@ -142,6 +158,7 @@ class AddressHooks:
             return True
 
     async def _recover(self, type_: str, calls: PluginCalls) -> None:
+        """Show a provider its leases, unless this plugin object has seen them already."""
         async with self._recovering[type_]:
             if self._recovered.get(type_) is not (instance := calls.plugin.relay):
                 leases = tuple(lease for lease in self._leases.values() if lease.provider == type_)

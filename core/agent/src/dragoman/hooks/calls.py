@@ -1,4 +1,8 @@
-"""Runs the hooks of one plugin on its threads, with timeouts, result validation and logging."""
+"""Runs the hooks of one plugin on its threads, with timeouts, result validation and logging.
+
+Every hook call but the long-lived watches goes through ``PluginCalls.call``. It turns whatever a plugin does wrong
+into a ``DragomanError`` that names the plugin, the hook and the device.
+"""
 
 from __future__ import annotations
 
@@ -114,14 +118,12 @@ def about(allocation: Allocation) -> About:
 
 
 class PluginCalls:
-    """Calls the hooks of one plugin. Scans and verifications have their own threads, so no attach waits for one.
-
-    ``down``: why no hook but ``start`` and ``stop`` may be called; empty while the plugin works.
-    """
+    """Calls the hooks of one plugin. Scans and verifications have their own threads, so no attach waits for one."""
 
     def __init__(self, plugin: LoadedPlugin, limits: Limits, *, inline: bool = False) -> None:
         self.plugin = plugin
         self.down = ""
+        """Why no hook but ``start`` and ``stop`` may be called; empty while the plugin works."""
         self._limits = limits
         threads = getattr(plugin.descriptor, "concurrent", 1)
         self._worker = _runner(plugin.status.name, threads, inline=inline)
@@ -163,6 +165,7 @@ class PluginCalls:
             bound.warning(f"{hook} failed after {time.monotonic() - began:.3f} s: {error}")
             bound.opt(exception=error).debug(f"where {hook} failed")
             raise
+
         if hook not in {"verify_devices", "verify_links", "check_standby"}:  # they run every few seconds
             bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
         return result
@@ -188,6 +191,7 @@ class PluginCalls:
             key=about.key or hook,
             wait_for_abandoned=wait_for_abandoned,
         )
+
         runner = self._readers.get(hook, self._worker)
         what = self._what(hook, about)
         try:
@@ -208,6 +212,7 @@ class PluginCalls:
 
 
 def _answer(call: Call, what: str) -> Any:
+    """Return a finished call's result, or raise its error. An unexpected exception becomes a ``PluginError``."""
     error = call.take_error()
     if error is None:
         return call.result

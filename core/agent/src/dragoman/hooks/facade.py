@@ -1,4 +1,8 @@
-"""One typed async method per hook."""
+"""``Hooks``, the object through which the rest of the agent calls plugins. It has one typed async method per hook.
+
+A method finds the plugin, builds the hook's request, and supplies the default result of an optional hook. Link plugins
+and address providers are reached through the attributes ``link_plugins`` and ``addresses``.
+"""
 
 from __future__ import annotations
 
@@ -62,11 +66,15 @@ class ManagerInfo:
     distribution: str
     version: str
     applies: frozenset[str]
+    """The JSON names of the common parameters that its devices take."""
     parameters: Schema | None
+    """The class of the parameters that it adds."""
     enabled: bool
     """False stops new allocations. Devices in use keep working."""
     own_mac: Callable[[Allocation], bool] | None = None
+    """See ``DeviceManager.own_mac``."""
     in_place: bool = False
+    """See ``DeviceManager.in_place``."""
 
     @property
     def kind(self) -> Kind:
@@ -128,7 +136,7 @@ class Hooks:
         return [call for calls in self._life.served for call in calls.unfinished()]
 
     def unfinished_of(self, type_: str) -> Sequence[str]:
-        """Return those of one manager."""
+        """Return the abandoned calls of one manager that may still change something."""
         try:
             return self._of(type_).unfinished()
         except PluginMissing:
@@ -143,7 +151,7 @@ class Hooks:
         await self._life.start()
 
     async def stop(self) -> None:
-        """Stop in reverse."""
+        """Stop the plugins in reverse order."""
         self.addresses.forget_releases()
         await self._life.stop()
 
@@ -177,14 +185,14 @@ class Hooks:
         return not self.has_health(type_) or (isinstance(descriptor, DeviceManager) and descriptor.health_from_scans)
 
     async def discover_devices(self, type_: str) -> Inventory:
-        """Scan, on the manager's scan thread."""
+        """Return the devices that a manager finds. This runs on its scan thread."""
         inventory: Inventory = await self._of(type_).call("discover_devices")
         return inventory
 
     async def check_config(
         self, type_: str, device: Device, allocation: Allocation, siblings: Sequence[Allocation] = ()
     ) -> InvalidConfig | None:
-        """Check parameters; None is fine, also where the hook is absent."""
+        """Return why the manager refuses an allocation's parameters, or None if it does not, or lacks the hook."""
         calls = self._of(type_)
         if not calls.plugin.has("check_config"):
             return None
@@ -196,7 +204,7 @@ class Hooks:
         return refusal
 
     async def plan_device(self, type_: str, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
-        """Plan; an empty object where the hook is absent."""
+        """Return the manager's plan for a device, or an empty object if it lacks the hook."""
         calls = self._of(type_)
         if not calls.plugin.has("plan_device"):
             return {}
@@ -205,7 +213,7 @@ class Hooks:
         return plan
 
     async def setup_device(self, type_: str, allocation: Allocation, plan: JsonObject) -> Prepared:
-        """Set up."""
+        """Have the manager create or configure a device on the host."""
         calls = self._of(type_)
         request = SetupDevice(allocation=allocation, plan=plan)
         prepared: Prepared = await calls.call("setup_device", request, about=about(allocation))
@@ -215,14 +223,14 @@ class Hooks:
         return prepared
 
     async def attach_device(self, type_: str, record: Record, netns: Netns, pod_name: str = "") -> Attached:
-        """Attach."""
+        """Have the manager move a device into a pod's network namespace."""
         calls = self._with(type_, "attach_device")
         request = AttachDevice(record=record, netns=netns, pod_name=pod_name)
         attached: Attached = await calls.call("attach_device", request, about=about(record.allocation))
         return attached
 
     async def detach_device(self, type_: str, record: Record, netns: Netns | None) -> JsonObject:
-        """Detach, after any abandoned call for this device has returned."""
+        """Have the manager return a device to the host, after any abandoned call for it. Return its new state."""
         calls = self._with(type_, "detach_device")
         await self.addresses.detach(record, netns)
         request = DetachDevice(record=record, netns=netns)
@@ -232,21 +240,24 @@ class Hooks:
         return state
 
     async def free_device(self, type_: str, record: Record) -> None:
-        """Free, after any abandoned call for this device has returned."""
+        """Have the manager free a device, after any abandoned call for it has returned."""
         request = FreeDevice(record=record)
         await self._of(type_).call("free_device", request, about=about(record.allocation), wait_for_abandoned=True)
 
     async def recover_devices(
         self, type_: str, records: Sequence[Record], *, complete: bool = False
     ) -> Sequence[Recovered]:
-        """Recover; one answer for each record. ``complete``: these are all records of the manager."""
+        """Have the manager find or recreate prepared devices, and return one answer for each record.
+
+        ``complete`` says that these are all records of the manager.
+        """
         subject = about(records[0].allocation) if len(records) == 1 and not complete else NOTHING
         request = RecoverDevices(records=tuple(records), complete=complete)
         recovered: Sequence[Recovered] = await self._of(type_).call("recover_devices", request, about=subject)
         return recovered
 
     async def verify_devices(self, type_: str, records: Sequence[Record]) -> Sequence[Verified]:
-        """Verify; one result for each record, and no findings where the hook is absent."""
+        """Have the manager verify devices, and return one result for each. Without the hook there are no findings."""
         calls = self._of(type_)
         if not (records and calls.plugin.has("verify_devices")):
             return [Verified()] * len(records)
@@ -254,7 +265,7 @@ class Hooks:
         return verified
 
     async def device_metadata(self, type_: str, record: Record) -> Metadata:
-        """Describe; empty where the hook is absent."""
+        """Return the manager's metadata for a device, which is empty if it lacks the hook."""
         calls = self._of(type_)
         if not calls.plugin.has("device_metadata"):
             return Metadata()
@@ -263,7 +274,7 @@ class Hooks:
         return metadata
 
     async def container_edits(self, type_: str, record: Record) -> ContainerEdits:
-        """Return edits; empty where the hook is absent."""
+        """Return what containers need for a device, which is nothing if its manager lacks the hook."""
         calls = self._of(type_)
         if not calls.plugin.has("container_edits"):
             return ContainerEdits()
@@ -274,7 +285,7 @@ class Hooks:
     async def write_metadata(
         self, claim: MetadataClaim, devices: Sequence[MetadataDevice], *, accepts_edits: bool = False
     ) -> Sequence[WrittenMetadata]:
-        """Ask every writer that is enabled, in order; raises the first failure."""
+        """Have each enabled writer write a claim's metadata, in order. Raises the first failure."""
         name = f"{claim.namespace}/{claim.name} ({claim.uid})"
         request = WriteMetadata(claim=claim, devices=tuple(devices), accepts_edits=accepts_edits)
         return [
@@ -284,7 +295,7 @@ class Hooks:
         ]
 
     async def remove_metadata(self, claim_uid: str) -> None:
-        """Ask every writer, all of them even if one fails; raises the first failure."""
+        """Have every writer remove a claim's metadata, even if one of them fails. Raises the first failure."""
         subject = About(claim=claim_uid, key=("claim", claim_uid))
         failures: list[DragomanError] = []
         for calls in self._writers():
@@ -303,7 +314,7 @@ class Hooks:
                 await calls.call("prune_metadata", PruneMetadata(keep=frozenset(keep())))
 
     async def report_pod(self, request: ReportPod) -> None:
-        """Ask every enabled writer that has the hook; raises the first failure."""
+        """Report a pod through each enabled writer that has the hook. Raises the first failure."""
         for calls in self._life.served:
             if calls.plugin.has("report_pod") and calls.plugin.enabled:
                 await calls.call("report_pod", request, about=About(key=request.uid), wait_for_abandoned=True)
@@ -312,15 +323,18 @@ class Hooks:
         return [calls for calls in self._life.served if calls.plugin.has("write_metadata")]
 
     def _of(self, type_: str) -> PluginCalls:
+        """Return the calls of the manager of this type. Raises ``PluginMissing``."""
         for calls in self._life.served:
             if calls.plugin.status.type == type_ and isinstance(calls.plugin.descriptor, DeviceManager):
                 return calls
-        found = [f" ({status}: {status.reason})" for status in self.statuses() if status.type == type_]
-        how = "install and enable the distribution that brings it"
-        detail = "".join(found) or package_note("deviceManager", type_)
-        raise PluginMissing(f"device manager {type_} is not loaded{detail}: {how}")
+
+        reasons = [f" ({status}: {status.reason})" for status in self.statuses() if status.type == type_]
+        advice = "install and enable the distribution that brings it"
+        detail = "".join(reasons) or package_note("deviceManager", type_)
+        raise PluginMissing(f"device manager {type_} is not loaded{detail}: {advice}")
 
     def _with(self, type_: str, hook: str) -> PluginCalls:
+        """Like ``_of``, but raise ``PluginError`` if the manager lacks the hook."""
         calls = self._of(type_)
         if not calls.plugin.has(hook):
             raise PluginError(f"{calls.plugin.status} has no {hook}")

@@ -1,4 +1,8 @@
-"""Starts, stops and reconfigures plugins, and runs their watch hooks."""
+"""Starts, stops and reconfigures plugins, and runs their long-lived hooks, such as ``watch_devices``.
+
+A plugin whose ``start`` fails is retried with backoff. New settings reach a plugin through its ``apply_settings`` hook.
+Without that hook it is *recreated*: the old object is stopped, and a new one is started.
+"""
 
 from __future__ import annotations
 
@@ -39,16 +43,16 @@ RunRequest = Callable[[str, Event], RunController]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Applied:
-    """The result of a settings change.
-
-    ``changed``: plugins with new settings. ``recreated``: types of the managers whose devices need recovery.
-    ``failures``: plugins that keep their old settings, with the reason. ``down``: plugins whose ``start`` failed.
-    """
+    """The result of a settings change."""
 
     down: tuple[str, ...] = ()
+    """The plugins whose ``start`` failed."""
     changed: tuple[str, ...] = ()
+    """The plugins with new settings."""
     recreated: tuple[str, ...] = ()
+    """The types of the managers whose devices need recovery."""
     failures: Mapping[str, str] = field(default_factory=dict)
+    """The plugins that keep their old settings, with the reason."""
 
 
 class Lifecycle:
@@ -66,6 +70,7 @@ class Lifecycle:
         cluster: Cluster | None = None,
     ) -> None:
         self.served = [make_calls(plugin) for plugin in plugins]
+        """The loaded plugins, each with the threads that run its hooks."""
         self.on_change: list[OnChange] = []
         self.on_late_start: list[OnChange] = []
         self.on_health: list[OnHealth] = []
@@ -110,7 +115,7 @@ class Lifecycle:
     def not_served(self) -> list[tuple[PluginStatus, Descriptor]]:
         """Return the plugins that could not be created, or that another thread has only just created."""
         refused, served = self._plugins.refused, {id(calls.plugin.descriptor) for calls in self.served}
-        new = [(each.status, each.descriptor) for each in self._plugins if id(each.descriptor) not in served]
+        new = [(plugin.status, plugin.descriptor) for plugin in self._plugins if id(plugin.descriptor) not in served]
         return [*refused, *new]
 
     def statuses(self) -> Sequence[PluginStatus]:
@@ -148,6 +153,7 @@ class Lifecycle:
             for calls in await self._retry_rejected(sections):
                 changed.append(calls.plugin.status.name)
                 recreated.append(calls.plugin.status.type)
+
         down = tuple(calls.plugin.status.name for calls in self.served if calls.down)
         return Applied(down=down, changed=tuple(changed), recreated=tuple(filter(None, recreated)), failures=failures)
 
@@ -160,6 +166,7 @@ class Lifecycle:
             self._retries[calls] = asyncio.create_task(self._retry(calls))
 
     async def _start_one(self, calls: PluginCalls) -> bool:
+        """Start a plugin and its watches, and return whether that succeeded."""
         if self._cluster is not None:
             calls.plugin.cluster.open(self._cluster)
         if calls.plugin.has("start"):
@@ -169,6 +176,7 @@ class Lifecycle:
                 calls.plugin.cluster.close()
                 calls.down = f"it is not started: {error}"
                 return False
+
         calls.down = ""
         self._started.add(calls)
         self._watch(calls)
@@ -189,6 +197,7 @@ class Lifecycle:
             retry.cancel()
         for watch in self._watches.pop(calls, {}).values():
             watch.stop()
+
         was_started = calls in self._started
         self._started.discard(calls)
         with contextlib.closing(calls.plugin.cluster):
@@ -203,6 +212,7 @@ class Lifecycle:
         enabled, settings = sections.open(old.descriptor)
         if settings == old.settings and enabled == old.enabled:
             return ""
+
         by_hook = old.has("apply_settings") and calls in self._started
         is_switched = isinstance(old.descriptor, NodeService) and enabled != old.enabled
         if is_switched or (settings != old.settings and not by_hook):
@@ -212,6 +222,7 @@ class Lifecycle:
             calls.plugin = new
             await self._start_or_retry(calls)
             return "recreated"
+
         if settings != old.settings:
             request = ApplySettings(old=old.settings, new=settings, records=self.records(old.status.type))
             await calls.call("apply_settings", request)
@@ -219,6 +230,7 @@ class Lifecycle:
         return "changed"
 
     async def _retry_rejected(self, sections: Sections) -> list[PluginCalls]:
+        """Create and start the plugins that can be loaded with the new settings, and return them."""
         revived = [
             self._make_calls(plugin) for plugin in await self._in_thread(lambda: self._plugins.retry_rejected(sections))
         ]
@@ -232,6 +244,7 @@ class Lifecycle:
         return function() if self._inline else await asyncio.to_thread(function)
 
     def _watch(self, calls: PluginCalls) -> None:
+        """Start a thread for each long-lived hook that the plugin has."""
         plugin, type_ = calls.plugin, calls.plugin.status.type
 
         def devices(stopped: Event) -> None:

@@ -1,4 +1,9 @@
-"""Calls to link plugins."""
+"""Calls the hooks of link plugins, which add behaviour to any manager's links.
+
+A plugin acts on a link if the parameter ``linkPlugins`` names it, or if its descriptor has ``all_links``. A *step* is
+one of its hooks around an attach or detach. A *sweep* lets it remove what it left behind for links that are gone.
+``reconcile.link_steps`` decides when each is called.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +37,7 @@ from dragoman_hookspecs import (
 
 
 class LinkHooks:
-    """A hook that a plugin lacks does nothing. Errors name the plugin."""
+    """Selects link plugins and calls their hooks. A hook that a plugin lacks does nothing. Errors name the plugin."""
 
     def __init__(
         self,
@@ -50,7 +55,7 @@ class LinkHooks:
 
     def installed(self) -> list[LinkPlugin]:
         """Return the descriptors, also of plugins that could not be created."""
-        return [*self.loaded().values(), *(each for _, each in self._refused() if isinstance(each, LinkPlugin))]
+        return [*self.loaded().values(), *(plugin for _, plugin in self._refused() if isinstance(plugin, LinkPlugin))]
 
     def loaded(self) -> dict[str, LinkPlugin]:
         """Return the plugins that can be called, by type and in the order of their steps."""
@@ -59,17 +64,19 @@ class LinkHooks:
     def wanted(self, named: Collection[str]) -> list[LinkPlugin]:
         """Return the enabled plugins that act on a link whose parameters name these, in order."""
         enabled = (plugin for plugin, calls in self._in_order() if calls.plugin.enabled)
-        return [each for each in enabled if each.all_links or each.type in named]
+        return [plugin for plugin in enabled if plugin.all_links or plugin.type in named]
 
     def required(self, named: Collection[str]) -> list[LinkPlugin]:
         """Like ``wanted``, but raise ``PluginMissing`` if the link would have to do without one."""
         wanted = self.wanted(named)
-        missing = set(named) - {each.type for each in wanted}
+        missing = set(named) - {plugin.type for plugin in wanted}
+
         unavailable = [(calls.plugin.status, plugin) for plugin, calls in self._loaded() if not calls.plugin.enabled]
         for status, plugin in (*unavailable, *self._refused()):
             broken = status.state is not PluginState.DISABLED
             if isinstance(plugin, LinkPlugin) and (plugin.type in missing or (plugin.all_links and broken)):
                 raise _unavailable(plugin, status)
+
         if missing:
             name = min(missing)
             package = package_note("linkPlugins", name)
@@ -110,11 +117,12 @@ class LinkHooks:
         calls = self._calls(plugin)
         if not calls.plugin.has(hook):
             return {}
+
         subject, undoes = about(request.link.record.allocation), isinstance(request, DetachLink)
         try:
             async with self._sweeping.shared([plugin.type]):
                 await self._settled(calls)
-                if any(each.startswith("sweep_links") for each in calls.unfinished()):
+                if any(call.startswith("sweep_links") for call in calls.unfinished()):
                     raise PluginTimeout("sweep_links has not returned yet")
                 plan: JsonObject = await calls.call(hook, request, about=subject, wait_for_abandoned=undoes)
         except DragomanError as error:
@@ -134,18 +142,18 @@ class LinkHooks:
         claim, request = about(devices[0].record.allocation).claim, DescribeClaim(devices=tuple(devices))
         subject = About(claim=claim, key=claim)
         try:
-            found: Sequence[DeviceDescription] = await calls.call("describe_claim", request, about=subject)
+            descriptions: Sequence[DeviceDescription] = await calls.call("describe_claim", request, about=subject)
         except DragomanError as error:
             raise DeviceError(f"link plugin {plugin.type}: {error}") from error
-        return found
+        return descriptions
 
     async def verify(self, plugin: LinkPlugin, links: Sequence[Attachment]) -> Sequence[str]:
         """Return what differs for each link, or ""."""
         if not (links and self._calls(plugin).plugin.has("verify_links")):
             return [""] * len(links)
         await self._settled(calls := self._calls(plugin))
-        found: Sequence[str] = await calls.call("verify_links", VerifyLinks(links=tuple(links)))
-        return found
+        differences: Sequence[str] = await calls.call("verify_links", VerifyLinks(links=tuple(links)))
+        return differences
 
     async def check_takeover(self, request: CheckTakeover) -> list[str]:
         """Return why plugins could not go on with the old agent's work. A disabled one still serves its links."""
@@ -183,7 +191,7 @@ class LinkHooks:
         return sorted(self._loaded(), key=lambda pair: (pair[0].order, pair[0].type))
 
     def _calls(self, plugin: LinkPlugin) -> PluginCalls:
-        return next(calls for each, calls in self._loaded() if each.type == plugin.type)
+        return next(calls for loaded, calls in self._loaded() if loaded.type == plugin.type)
 
 
 def _unavailable(plugin: LinkPlugin, status: PluginStatus) -> PluginMissing:

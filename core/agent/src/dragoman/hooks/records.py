@@ -1,4 +1,4 @@
-"""Ledger records for hook requests."""
+"""A lazy list of ``Record`` objects, for hook requests that offer a plugin the records of other devices."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Validates hook results: the type of every field, and JSON for what the ledger stores."""
+"""Validates what hooks return, and removes secrets from the messages in it.
+
+Plugins are other people's code, so the agent checks the type of every field, and that what the ledger is to store is
+JSON. ``calls`` turns the errors into a ``PluginError``.
+"""
 
 from __future__ import annotations
 
@@ -62,12 +66,12 @@ def without_secrets(result: Any) -> Any:
     """Redact the messages in a valid result or health report, which become events and conditions."""
     match result:
         case list() | tuple():
-            return [without_secrets(each) for each in result]
+            return [without_secrets(item) for item in result]
         case str():
             result = redact_text(result)
         case InvalidConfig() if (faults := tuple(map(redact_fault, result.faults))) != result.faults:
             result = InvalidConfig(faults)
-        case Inventory() if any(each.unhealthy for each in result.devices):
+        case Inventory() if any(device.unhealthy for device in result.devices):
             result = replace(result, devices=tuple(without_secrets(result.devices)))
         case Device() if result.unhealthy:
             result = replace(result, unhealthy=redact_text(result.unhealthy), cause=without_secrets(result.cause))
@@ -94,6 +98,7 @@ def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
     if hook in _ONE_FOR_EACH:
         asked, answer = _ONE_FOR_EACH[hook]
         return _listed(result, answer) or _count_errors(getattr(request, asked), result, asked)
+
     expected = _TYPES.get(hook)
     if expected is None:
         return ()
@@ -133,6 +138,7 @@ def _json_errors(path: str, value: object) -> list[Fault]:
 
 
 def _answer_errors(records: Sequence[object], result: Any, expected: type) -> Iterator[Fault]:
+    """Yield the errors in a result of ``recover_devices`` or ``verify_devices``: one answer for each record."""
     if faults := _listed(result, expected):
         yield from faults
         return

@@ -1,4 +1,7 @@
-"""Runs each watch hook on its own thread, and restarts it with backoff if it returns early or raises."""
+"""Runs each watch hook on its own thread, and restarts it with backoff if it returns early or raises.
+
+A watch hook, such as ``watch_devices`` or ``watch_health``, blocks until the agent tells it to stop.
+"""
 
 from __future__ import annotations
 
@@ -106,6 +109,7 @@ class Watch:
             self._clock.wait(self._stopped, backoff.next(ran_for=duration))
 
     def _run(self) -> str:
+        """Call the hook, and return how it ended."""
         try:
             self._function(self._stopped)
         except BaseException as error:  # noqa: BLE001  # a plugin may even raise SystemExit

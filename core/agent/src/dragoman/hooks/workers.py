@@ -1,4 +1,4 @@
-"""Worker threads for one plugin: calls with a timeout, one at a time per device.
+"""The threads on which one plugin's hooks run, so that a hook may block. Calls have a timeout and run one per device.
 
 A Python thread cannot be killed, so a call that times out is *abandoned*: its outcome is unknown, and its device and
 thread stay blocked until it returns. The threads are daemons and never keep the process alive.
@@ -67,10 +67,12 @@ class Call:
         self.key = key
         self.wait_for_abandoned = wait_for_abandoned
         self.begun: float | None = None
+        """The monotonic time at which it began to run."""
         self.abandoned = False
         self.settled = asyncio.Event()
         """Set once it has returned or been abandoned."""
         self.finished = asyncio.Event()
+        """Set once it has returned, or was cancelled before it began."""
         self.error: BaseException | None = None
         self.result: Any = None
         # The thread acquires it to run the call, the waiter to cancel it.
@@ -141,6 +143,7 @@ class Worker:
         return ", ".join(sorted(call.name for call in list(self._executing))) or "nothing"
 
     async def _wait_for_turn(self, call: Call) -> None:
+        """Wait until no other call with the same key is queued or running. Raises ``EarlierCallHangs``."""
         deadline = time.monotonic() + (call.timeout if call.wait_for_abandoned else call.queue)
         while call.key is not None and (earlier := self._by_key.get(call.key)) is not None:
             if earlier.abandoned and not call.wait_for_abandoned:
@@ -164,6 +167,7 @@ class Worker:
             thread.start()
 
     async def _wait(self, call: Call) -> None:
+        """Wait until the call has finished. Raises ``TimedOut`` or ``NotStarted``."""
         queued = time.monotonic()
         while not call.finished.is_set():
             now = time.monotonic()
@@ -172,10 +176,12 @@ class Worker:
             else:
                 # Check again within the call's own timeout, because it may have started meanwhile.
                 left = min(queued + call.queue - now, call.timeout)
+
             if left <= 0 and self._abandon(call):
                 raise TimedOut
             if left <= 0:
                 raise NotStarted(self._busy_with())
+
             try:
                 async with asyncio.timeout(left):
                     await call.finished.wait()

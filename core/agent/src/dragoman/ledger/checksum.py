@@ -1,4 +1,4 @@
-"""A checksum in each document, over the document and the columns beside it.
+"""Detects damaged ledger rows: each row's JSON document carries a checksum of itself and the row's other columns.
 
 SQLite checks its log by checksums, and its main file only for its structure: a bit that flips inside a value reads as
 another value. The checksum is the last key of the document. Releases that do not know it ignore it, and drop it when
@@ -23,11 +23,11 @@ def added(columns: Iterable[str], document: bytes) -> bytes:
 
 def verified(columns: Iterable[str], document: bytes) -> bytes:
     """Return the document without its checksum. Raises ``Malformed`` where the two do not fit."""
-    found = _WITH_CHECKSUM.fullmatch(document)
-    if found is None:
+    match = _WITH_CHECKSUM.fullmatch(document)
+    if match is None:
         return document
-    bare = found[1] + b"}"
-    if found[2] != _checksum(columns, bare):
+    bare = match[1] + b"}"
+    if match[2] != _checksum(columns, bare):
         raise Malformed("it is not as it was written: its checksum does not fit")
     return bare
 

@@ -1,4 +1,4 @@
-"""A SQLite wrapper with durable transactions, which translates errors to the ledger's own."""
+"""The ledger's connection to SQLite: durable transactions, and SQLite's errors translated to the ledger's own."""
 
 from __future__ import annotations
 

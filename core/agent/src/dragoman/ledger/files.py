@@ -1,4 +1,4 @@
-"""Create, sync, rename and remove the ledger's files."""
+"""Creates, syncs, renames and removes the ledger's files: SQLite's main file and its companions, such as the WAL."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One fsync for all writers that wait at the same time."""
+"""Group commit: all claims that wait for their ledger writes to become durable at the same time share one fsync."""
 
 from __future__ import annotations
 
@@ -9,7 +9,10 @@ from dragoman.aio.threads import DaemonThreads
 
 
 class GroupCommit:
-    """Runs ``sync`` on one of the ``threads``. Without any it blocks the event loop, as virtual time requires."""
+    """Counts writes, and calls ``sync`` for those that are not durable yet.
+
+    ``sync`` runs on one of the ``threads``. Without any it blocks the event loop, as tests in virtual time require.
+    """
 
     def __init__(self, sync: Callable[[], None], threads: DaemonThreads | None) -> None:
         self._sync = sync
@@ -31,6 +34,7 @@ class GroupCommit:
         needed = self._written
         if self._synced >= needed:
             return
+
         await asyncio.sleep(0)  # lets the other runnable claims write first
         async with self._lock:
             if self._synced < needed:

@@ -1,4 +1,4 @@
-"""Rows in memory, found by key and by the groups that they belong to."""
+"""The in-memory copy of a ledger table. It finds rows by their key, and by groups such as "the rows of one claim"."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ class Index(Generic[K, R]):
         self._groupings = groupings
         self._groups: dict[tuple[str, Hashable], dict[K, None]] = {}
         self.changes = 0
+        """How often a row has been put or removed."""
 
     def __iter__(self) -> Iterator[R]:
         return iter(self._rows.values())
@@ -33,6 +34,7 @@ class Index(Generic[K, R]):
         self.changes += 1
         old = self._rows.get(key)
         self._rows[key] = row
+
         before, after = set(self._groups_of(old)), list(self._groups_of(row))
         for group in before.difference(after):
             self._leave(group, key)

@@ -23,7 +23,10 @@ class _Document(msgspec.Struct):
 
 
 class LastInventory:
-    """Satisfies the inventory's ``LastLists`` over ``Ledger.meta`` and ``Ledger.set_meta``."""
+    """Saves and loads the managers' device lists, through ``Ledger.meta`` and ``Ledger.set_meta``.
+
+    It implements the inventory's ``LastLists``.
+    """
 
     def __init__(self, meta: Callable[[str], str | None], set_meta: Callable[[str, str], None]) -> None:
         self._meta = meta

@@ -1,4 +1,6 @@
-"""The ledger: allocations and attachments in SQLite, used from one thread.
+"""The ledger: the node's record of prepared devices (allocations) and of the pods that have them (attachments).
+
+It is a SQLite file in the state folder, with a copy in memory that serves all reads.
 
 Each write is one transaction that is visible at once and survives a crash of the process. Allocations must also survive
 a power loss, so their writer awaits ``flush`` before it acts; concurrent claims share that fsync (group commit).
@@ -40,10 +42,11 @@ _REBUILDING = "ledger.rebuilding"
 
 
 class Ledger:
-    """Opened by ``Ledger.open``; used from one thread. Reads come from memory; a write has been made when it returns.
+    """An open ledger. Get one from ``Ledger.open``, and use it from one thread.
 
-    A row is kept as its document will be read again, so JSON values of a plugin (a tuple, say) are the same before and
-    after a restart. Every method raises ``LedgerError`` once the ledger is closed: an empty answer would be wrong.
+    Reads come from memory, and a write has been made when it returns. A row is kept as it will be read back from its
+    document, so JSON values of a plugin (a tuple, say) are the same before and after a restart. Every method raises
+    ``LedgerError`` once the ledger is closed: an empty answer would be wrong.
     """
 
     @classmethod
@@ -73,6 +76,7 @@ class Ledger:
                 if expected:
                     logger.error("ledger {} is gone although an agent has run here; creating an empty one", path)
                 _create(path, on_commit, lost=expected)
+
             try:
                 return cls(path, boot_id, on_commit, threads)
             except LedgerDamaged as damage:
@@ -104,6 +108,7 @@ class Ledger:
             allocation=lambda row: [row.key.allocation],
             sandbox=lambda row: [row.key.sandbox_id],
         )
+
         files.make_private(path)
         self._database = Database(path, on_commit)
         try:
@@ -120,6 +125,7 @@ class Ledger:
         self._database.prepare()
         version = schema.upgrade(self._database, self._path)
         schema.verify(self._database, self._path)
+
         try:
             self._meta = dict(read_meta(self._database))
             damaged = self._allocations.load(self._database)
@@ -140,12 +146,15 @@ class Ledger:
                 f"ledger {self._path} has schema {version} and cannot be read by this release ({damage}): start the "
                 "release that wrote it or a newer one"
             ) from damage
+
         if damaged:
             self._drop_damaged(damaged)
         self.rebuilt = _REBUILDING in self._meta
         self._partial = _claims_in(self._meta.get(_REBUILDING, ""))
+        """The UIDs of the claims that have lost some of their rows."""
 
     def _enter_boot(self, boot_id: str) -> None:
+        """Record the boot id. After a reboot, drop the attachments, whose namespaces have ended."""
         known = {self._meta.get(_BOOT_ID), self._meta.get(_BOOT_ID_COPY)}
         if known == {boot_id}:
             return
@@ -158,13 +167,13 @@ class Ledger:
 
     def _drop_damaged(self, damaged: Sequence[Damaged]) -> None:
         """Drop damaged rows, each with the row that belongs to it; their claims are rebuilt from the API server."""
-        for each in damaged:
+        for row in damaged:
             logger.error(
                 "a row of ledger {} is damaged, and its claim will be restored from the API server: {}",
                 self._path,
-                each,
+                row,
             )
-        self._drop({each.allocation for each in damaged}, {each.claim_uid for each in damaged})
+        self._drop({row.allocation for row in damaged}, {row.claim_uid for row in damaged})
 
     def begin_rebuild(self, outdated: Sequence[AllocationKey] = ()) -> None:
         """Record that rows are missing, and drop those that are known to be out of date, with their attachments."""
@@ -174,12 +183,14 @@ class Ledger:
         self._sorted, self._freed_while_rebuilding = None, set()
 
     def _drop(self, lost: set[tuple[bytes, ...]], claims: set[str]) -> None:
+        """Delete the ``lost`` allocations with their attachments, and record that these claims need a rebuild."""
         claims |= _claims_in(self._meta.get(_REBUILDING, ""))
         rebuilding = msgspec.json.encode(sorted(claims)).decode()
         with self._database.transaction("part with damaged rows"):
             for key in lost:
                 drop(self._database, key)
             self._write_meta(_REBUILDING, rebuilding)
+
         self._meta[_REBUILDING] = rebuilding
         self._allocations.forget([row.key for row in self._allocations.rows() if as_bytes(row.key) in lost])
         self._attachments.forget([row.key for row in self._attachments.rows() if as_bytes(row.key.allocation) in lost])
@@ -206,9 +217,11 @@ class Ledger:
         for row in allocations:
             if self._allocations.get(row.key) is not None:
                 raise IllegalTransition(f"{row.key}: the ledger has this allocation already")
+
         with self._database.transaction("restore"):
             written = self._allocations.write(self._database, allocations)
             attached = self._attachments.write(self._database, attachments)
+
         self._allocations.take(written)
         self._sorted = None
         self._attachments.take(attached)
@@ -314,7 +327,7 @@ class Ledger:
 
     def attached(self, key: AllocationKey) -> AttachmentRow | None:
         """Return the attachment of an allocation if it is ATTACHED."""
-        return next((each for each in self.attachments_of(key) if each.state is AttachmentState.ATTACHED), None)
+        return next((row for row in self.attachments_of(key) if row.state is AttachmentState.ATTACHED), None)
 
     def attachments_in(self, sandbox_id: str) -> Sequence[AttachmentRow]:
         """List the attachments of a sandbox, in the order in which they were attached."""
@@ -322,7 +335,7 @@ class Ledger:
         return self._attachments.group("sandbox", sandbox_id)
 
     def put_attachments(self, rows: Sequence[AttachmentRow]) -> None:
-        """As ``put_allocations``. Raises ``IllegalTransition`` also where the allocation has no row."""
+        """Insert or replace rows like ``put_allocations``. Raises ``IllegalTransition`` if an allocation has no row."""
         self._check_open()
         for row in rows:
             if self._allocations.get(row.key.allocation) is None:
@@ -330,7 +343,7 @@ class Ledger:
         self._attachments.put(self._database, rows)
 
     def delete_attachments(self, keys: Sequence[AttachmentKey]) -> None:
-        """As ``delete_allocations``."""
+        """Delete rows in one transaction; absent is success. Raises ``IllegalTransition``."""
         self._check_open()
         self._attachments.delete(self._database, keys)
 
@@ -361,6 +374,7 @@ def _create(path: Path, on_commit: CommitHook, *, lost: bool) -> None:
     """Create an empty ledger beside its place and rename it, so that a file of that name is always a whole ledger."""
     if files.has_stray_log(path):
         files.set_aside(path)
+
     new = path.with_name(path.name + ".new")
     files.remove(new)
     files.make_private(new)
@@ -372,6 +386,7 @@ def _create(path: Path, on_commit: CommitHook, *, lost: bool) -> None:
         schema.create(database, {_REBUILDING: "yes"} if lost or files.was_set_aside(path) else {})
     finally:
         database.close()
+
     new.rename(path)
     files.sync_folder(path.parent)
 

@@ -54,6 +54,7 @@ class NodeLock:
         """Take the lock if nobody has it. Raises ``LedgerError`` where a file of it cannot be used."""
         if self.held:
             return True
+
         taken: list[int] = []
         with ExitStack() as undo:
             for path in self._paths:
@@ -63,6 +64,7 @@ class NodeLock:
                 undo.callback(os.close, descriptor)
                 taken.append(descriptor)
             undo.pop_all()
+
         for descriptor in taken:
             self._sign(descriptor)
         self._descriptors = taken
@@ -78,7 +80,7 @@ class NodeLock:
         return True
 
     def release(self) -> None:
-        """Return the lock back; without it, do nothing."""
+        """Release the lock, if this object holds it."""
         descriptors, self._descriptors = self._descriptors, []
         for descriptor in descriptors:
             with suppress(OSError):
@@ -106,6 +108,7 @@ class NodeLock:
             raise LedgerError(f"the lock of the node {path} cannot be used: {error}{hint}") from error
 
     def _sign(self, descriptor: int) -> None:
+        """Write this process into a lock file as its holder."""
         since = format_time(self._clock.now())
         # The content is only informational, so a full disk must not prevent locking.
         with suppress(OSError):

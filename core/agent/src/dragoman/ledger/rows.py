@@ -1,4 +1,8 @@
-"""SQL statements of the tables."""
+"""Reads and writes the ledger's rows with SQL.
+
+A row's key and state have columns of their own. Its other fields are one JSON document with a checksum. A row that
+cannot be read back becomes a ``Damaged``, so that it does not cost the other rows.
+"""
 
 from __future__ import annotations
 
@@ -37,10 +41,11 @@ _IN_COLUMNS = ("key", "state")
 
 @dataclass(frozen=True, slots=True)
 class Damaged:
-    """A row that is not as it was written. ``allocation`` has the bytes of its first key columns, as stored."""
+    """A row that is not as it was written."""
 
     table: str
     allocation: tuple[bytes, ...]
+    """The columns of its allocation's key, as they are stored."""
     error: str
     document: bytes = b""
 
@@ -56,11 +61,13 @@ class Damaged:
 
 @dataclass(frozen=True, slots=True)
 class Layout(Generic[K, R]):
-    """One table of rows. Key and state have columns; the other fields are in a document."""
+    """How one type of row is stored in its SQL table."""
 
     table: str
     columns: tuple[str, ...]
+    """The columns of the key."""
     order: str
+    """The ``ORDER BY`` clause for reading."""
     to_columns: Callable[[K], Sequence[str]]
     to_key: Callable[[Sequence[str]], K]
     row_type: type[R]

@@ -1,4 +1,4 @@
-"""A table with an in-memory copy and checked state transitions."""
+"""One table of the ledger: its rows on disk, their copy in memory, and a check of each change of a row's state."""
 
 from __future__ import annotations
 
@@ -15,7 +15,10 @@ S = TypeVar("S", bound=enum.StrEnum)
 
 
 class Table(Generic[K, R, S]):
-    """Writes to disk first, then to memory; reads from memory. ``check(old, new)`` raises ``IllegalTransition``."""
+    """A table that writes to disk first, then to memory, and reads from memory.
+
+    ``check(old, new)`` raises ``IllegalTransition`` for a forbidden change of state. ``groupings`` go to the ``Index``.
+    """
 
     def __init__(
         self,
@@ -63,6 +66,7 @@ class Table(Generic[K, R, S]):
             if old is not new:
                 self._check_transition(key, old, new)
             states[key] = new
+
         if not rows:
             return
         with database.transaction(f"put {self._layout.table}", durable=False):
@@ -91,6 +95,7 @@ class Table(Generic[K, R, S]):
         present = [key for key in keys if self._index.get(key)]
         for key in present:
             self._check_transition(key, self._state_of(key), None)
+
         if not present:
             return
         with database.transaction(f"delete {self._layout.table}", durable=False):

@@ -1,4 +1,9 @@
-"""The order of the check, and the prepare calls that have to wait for it."""
+"""Checks at start that the ledger is not out of date, so that no address of a running pod is assigned again.
+
+The check waits for the runtime's sandboxes, reads the claims of the node's pods, and replaces the rows that they
+contradict. It then reads the addresses in the pods, and recovers the address providers. Prepare calls that depend on
+the result wait for it.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +45,7 @@ _REASON, _ADVICE = "DeviceNotRecorded", "recreate the pod; until then its addres
 
 
 class LedgerCheck:
-    """Create it after the recovery, and before the runtime's sandboxes are reconciled."""
+    """One run of the check. Create it after the recovery, and before the runtime's sandboxes are reconciled."""
 
     def __init__(self, engine: Engine, read_claims: ReadClaims, read_addresses: ReadAddresses) -> None:
         self._engine = engine
@@ -49,11 +54,13 @@ class LedgerCheck:
         self._rows = Rows(engine)
         self._addresses = UnrecordedAddresses(context, read_addresses)
         self._attached = list(context.ledger.attachments())
+        """The attachments that the ledger had before this agent changed any."""
         self._inherited: set[str] = set()
         """The claims whose addresses an earlier run has assigned."""
         self._was_outdated = context.ledger.rebuilt
         self._has_unreadable = False
         self._unrecorded: dict[str, Sandbox] = {}
+        """By id, the sandboxes that have a device which nothing records."""
         self._waits_for = "the runtime to list its sandboxes"
         self._done = asyncio.Event()
 
@@ -65,6 +72,7 @@ class LedgerCheck:
             await context.clock.sleep(_FIRST_RETRY)
         self._waits_for = "the claims of the node's pods"
         await self._engine.rebuild.done()
+
         while True:
             try:
                 with caller_retries():
@@ -73,6 +81,7 @@ class LedgerCheck:
             except DragomanError as error:
                 errors.update([f"no address is assigned until the ledger is compared with the node's pods: {error}"])
                 await context.clock.sleep(jittered(backoff.next()))
+
         await self._addresses.scan(self._engine.sandboxes.running())
         context.hooks.addresses.unrecorded = self._addresses.current
         rows = [row for row in context.owning_rows() if "addressFrom" in row.parameters]
@@ -86,16 +95,16 @@ class LedgerCheck:
         while self._has_unreadable and not all(row.device_class for row in context.owning_rows()):
             await context.clock.sleep(jittered(backoff.next()))
             with caller_retries(), contextlib.suppress(DragomanError):  # the first failure has been logged
-                read = await self._read_claims(_claims_with_class(context.owning_rows()))
-                for claim in read.claims:
+                node_claims = await self._read_claims(_claims_with_class(context.owning_rows()))
+                for claim in node_claims.claims:
                     await self._rows.add_device_classes(claim)
-                self._has_unreadable = bool(read.unreadable)
+                self._has_unreadable = bool(node_claims.unreadable)
 
     async def before_prepare(self, claim: Claim) -> None:
         """Wait if the check can change what is to be done for the claim. Raises ``Unavailable``."""
         context, ledger = self._context, self._context.ledger
         rows = ledger.of_claim(claim.uid)
-        assigns = any(each.driver == context.driver and "addressFrom" in each.parameters for each in claim.config)
+        assigns = any(entry.driver == context.driver and "addressFrom" in entry.parameters for entry in claim.config)
         restorable = own_entries(claim, context.driver) and (not rows or has_other_consumers(claim, rows))
         in_pod = any(ledger.attached(row.key) for row in rows) and not has_other_consumers(claim, rows)
         if not self._done.is_set() and (assigns or restorable) and not in_pod:
@@ -106,6 +115,7 @@ class LedgerCheck:
                     f"no address is assigned until the ledger is compared with the node's pods, which waits for "
                     f"{self._waits_for}; the kubelet will retry"
                 )
+
         if claim.uid in self._inherited and (
             self._was_outdated or has_other_consumers(claim, ledger.of_claim(claim.uid))
         ):
@@ -115,9 +125,9 @@ class LedgerCheck:
 
     def problem(self) -> Problem | None:
         """Return the running pods whose devices could not be restored."""
-        running = [each for id_, each in self._unrecorded.items() if id_ in self._context.sandboxes.running]
-        pods = sorted(each.label for each in running)
-        facts = Facts(pod_uids=tuple(sorted({each.pod_uid for each in running})))
+        running = [sandbox for id_, sandbox in self._unrecorded.items() if id_ in self._context.sandboxes.running]
+        pods = sorted(sandbox.label for sandbox in running)
+        facts = Facts(pod_uids=tuple(sorted({sandbox.pod_uid for sandbox in running})))
         message = f"neither the ledger nor a claim's status records the devices of pod {some(pods)}"
         return Problem(reason=_REASON, message=message, advice=_ADVICE, facts=facts) if pods else None
 
@@ -128,6 +138,7 @@ class LedgerCheck:
             await self._rows.drop_displaced()
             with contextlib.suppress(TimeoutError):
                 await wait_for(self._context.clock, _SWEEP_TIMEOUT, self._engine.sweeper.sweep(at_once=True))
+
         for claim in claims:
             await self._rows.add_device_classes(claim)
             self._report_unrecorded(claim)
@@ -135,20 +146,29 @@ class LedgerCheck:
     async def _unconfirmed_claims(self) -> Sequence[Claim]:
         """Read the claims, except those that the ledger had, with their class, in a sandbox which still runs."""
         ledger, running = self._context.ledger, self._context.sandboxes.running
-        rows = (ledger.allocation(each.key.allocation) for each in self._attached if each.key.sandbox_id in running)
+        rows = (
+            ledger.allocation(attachment.key.allocation)
+            for attachment in self._attached
+            if attachment.key.sandbox_id in running
+        )
         try:
-            read = await self._read_claims(_claims_with_class(filter(None, rows)))
+            node_claims = await self._read_claims(_claims_with_class(filter(None, rows)))
         except Refused as error:
-            read = NodeClaimsRead(unreadable=(str(error),))
-        for reason in read.unreadable:  # one claim must not stop all others, and the kernel still shows its addresses
+            node_claims = NodeClaimsRead(unreadable=(str(error),))
+
+        # One claim must not stop all others, and the kernel still shows its addresses.
+        for reason in node_claims.unreadable:
             logger.warning("the ledger is compared with the pods' links only: {}", reason)
-        self._has_unreadable = bool(read.unreadable)
-        return read.claims
+        self._has_unreadable = bool(node_claims.unreadable)
+        return node_claims.claims
 
     def _report_unrecorded(self, claim: Claim) -> None:
+        """Warn a claim's running pods about those of its devices on this node that still have no row."""
         context = self._context
-        here = [each for each in claim.results or () if (each.driver, each.pool) == (context.driver, context.pool)]
-        devices = {each.device for each in here if not each.admin_access}
+        on_node = [
+            result for result in claim.results or () if (result.driver, result.pool) == (context.driver, context.pool)
+        ]
+        devices = {result.device for result in on_node if not result.admin_access}
         if missing := ", ".join(sorted(devices - {row.key.device for row in context.ledger.of_claim(claim.uid)})):
             for sandbox in self._rows.sandboxes_of(claim):
                 self._unrecorded[sandbox.id] = sandbox

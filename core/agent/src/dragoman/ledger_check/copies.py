@@ -1,4 +1,4 @@
-"""Deletes the second copy of a created link.
+"""Deletes host links that duplicate a created link, such as a macvlan, which is already in a pod.
 
 An old ledger can lack the attachment of a link that is in a pod, so its manager creates it again on the host.
 """
@@ -23,6 +23,7 @@ async def delete_copies(context: EngineContext) -> None:
         for row in context.owning_rows()
         if isinstance(row.target, Link) and ledger.attached(row.key)
     }
+
     try:
         on_host = await asyncio.to_thread(_host_tags) if links else {}
         for key, link in links.items():

@@ -1,4 +1,7 @@
-"""The addresses that the kernel shows in the node's pods, and that the ledger does not explain."""
+"""Finds the addresses that the kernel shows in the node's pods, and that the ledger does not explain.
+
+Address providers get them at their recovery, so that they do not assign one of them again.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +33,10 @@ class _Found:
 
 
 class UnrecordedAddresses:
-    """Only pods that ran before this agent started can have any, so one scan is enough."""
+    """The addresses in pods that no ledger row has.
+
+    Only pods that ran before this agent started can have any, so one scan is enough.
+    """
 
     def __init__(self, context: EngineContext, read: ReadAddresses) -> None:
         self._context = context
@@ -50,13 +56,13 @@ class UnrecordedAddresses:
         self._found = found
 
     def current(self) -> set[str]:
-        """Return those whose pods still exist. Any thread may call this."""
+        """Return the unrecorded addresses of the pods that still exist. Any thread may call this."""
         self._found = found = [each for each in self._found if self._exists(each)]
         return {address for each in found for address in each.addresses}
 
     def _explained(self, sandbox: Sandbox) -> frozenset[str]:
         ledger = self._context.ledger
-        rows = (ledger.allocation(each.key.allocation) for each in ledger.attachments_in(sandbox.id))
+        rows = (ledger.allocation(attachment.key.allocation) for attachment in ledger.attachments_in(sandbox.id))
         leased = (address for row in rows if row and row.addresses for address in row.addresses.addresses)
         return hosts((*sandbox.ips, *leased))
 
@@ -76,11 +82,11 @@ def namespace_of(context: EngineContext, sandbox: Sandbox) -> Netns | None:
 
 def hosts(addresses: Iterable[str]) -> frozenset[str]:
     """Return addresses in canonical form and without prefix lengths."""
-    found = set()
+    canonical = set()
     for address in addresses:
         with contextlib.suppress(ValueError):
-            found.add(str(ipaddress.ip_interface(address).ip))
-    return frozenset(found)
+            canonical.add(str(ipaddress.ip_interface(address).ip))
+    return frozenset(canonical)
 
 
 async def read_addresses(namespace: Netns) -> list[str]:
@@ -94,8 +100,8 @@ async def read_addresses(namespace: Netns) -> list[str]:
             Netlink.inside(handle) as inside,
         ):
             entries = inside.addresses(_ALL_LINKS)
-            wanted = (each for each in entries if each["index"] != _LOOPBACK and each["scope"] < _SCOPE_LINK)
-            return [each.get("local") or each["address"] for each in wanted]
+            wanted = (entry for entry in entries if entry["index"] != _LOOPBACK and entry["scope"] < _SCOPE_LINK)
+            return [entry.get("local") or entry["address"] for entry in wanted]
         return []
 
     return await asyncio.to_thread(read)

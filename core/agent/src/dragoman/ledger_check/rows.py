@@ -1,4 +1,4 @@
-"""Finds the rows that claims and pods contradict, and has the engine's rebuild replace them.
+"""Finds the ledger rows that the node's claims and pods contradict, and has them rebuilt from the claims' status.
 
 The ledger is normally newer than a claim's status, and a status outlives its claim's rows. So a status alone proves
 nothing: it takes a running pod, or a reservation for other pods than the rows know.
@@ -28,12 +28,12 @@ from dragoman_hookspecs import DeviceError, Link
 
 def has_other_consumers(claim: Claim, rows: Sequence[AllocationRow]) -> bool:
     """Return whether the claim has rows, and none of the consumers that they were prepared for."""
-    consumers = {each.uid for each in claim.reserved_for}
-    return bool(rows) and consumers.isdisjoint(each.uid for each in rows[0].reserved_for)
+    consumer_uids = {consumer.uid for consumer in claim.reserved_for}
+    return bool(rows) and consumer_uids.isdisjoint(consumer.uid for consumer in rows[0].reserved_for)
 
 
 class Rows:
-    """Methods raise ``DragomanError`` if the ledger cannot be written."""
+    """Corrects the ledger's rows. Its methods raise ``DragomanError`` if the ledger cannot be written."""
 
     def __init__(self, engine: Engine) -> None:
         self._engine = engine
@@ -42,8 +42,8 @@ class Rows:
 
     def sandboxes_of(self, claim: Claim) -> list[Sandbox]:
         """Return the running sandboxes of the pods that the claim is reserved for."""
-        pods = {each.uid for each in claim.reserved_for}
-        return [each for each in self._engine.sandboxes.running() if each.pod_uid in pods]
+        pod_uids = {consumer.uid for consumer in claim.reserved_for}
+        return [sandbox for sandbox in self._engine.sandboxes.running() if sandbox.pod_uid in pod_uids]
 
     async def replace_outdated(self, claims: Iterable[Claim]) -> bool:
         """Restore the claims whose rows are missing or outdated, and return whether there were any."""
@@ -54,6 +54,7 @@ class Rows:
             if has_other_consumers(claim, rows) and any(self._ledger.attached(row.key) for row in rows):
                 # The new pod has just been given the device of an earlier one.
                 await asyncio.shield(self._engine.workers[claim.uid].request(Request(Goal.FREE)))
+
         if outdated:
             await self._rebuild({claim.uid for claim in outdated})
             self._take_addresses_from_pods(row for claim in outdated for row in self._ledger.of_claim(claim.uid))
@@ -61,7 +62,7 @@ class Rows:
 
     async def add_device_classes(self, claim: Claim) -> None:
         """Complete the rows of release 0.1.1 and earlier, so that link plugins know their network."""
-        classes = {key_of(claim, each): each.device_class for each in claim.results or ()}
+        classes = {key_of(claim, result): result.device_class for result in claim.results or ()}
         if any(not row.device_class and classes.get(row.key) for row in self._ledger.of_claim(claim.uid)):
             await self._wait_for_passes([claim.uid])  # a step would write its own copy of the row back
             rows = self._ledger.of_claim(claim.uid)
@@ -76,14 +77,15 @@ class Rows:
             await self._rebuild({key.claim_uid for key in displaced}, only=displaced)
 
     def _is_in_use(self, row: AllocationRow) -> bool:
-        return any(each.id in self._context.sandboxes.running for each in self._context.users(row))
+        return any(sandbox.id in self._context.sandboxes.running for sandbox in self._context.users(row))
 
     async def _is_outdated(self, claim: Claim) -> bool:
+        """Return whether the claim's status, or a link in one of its pods, contradicts the ledger."""
         context, ledger = self._context, self._ledger
         node = Node(
             driver=context.driver, pool=context.pool, boot_id=ledger.boot_id, find=context.find, kind=context.kind
         )
-        reported = [each.row for each in rebuild_claim(claim, node).devices]
+        reported = [device.row for device in rebuild_claim(claim, node).devices]
         rows, sandboxes = ledger.of_claim(claim.uid), self.sandboxes_of(claim)
         moved_on = has_other_consumers(claim, rows)
         for each in reported:
@@ -94,14 +96,14 @@ class Rows:
 
     async def _has_unrecorded_link(self, sandbox: Sandbox, row: AllocationRow) -> bool:
         def is_recorded() -> bool:
-            return any(each.key.allocation == row.key for each in self._ledger.attachments_in(sandbox.id))
+            return any(attachment.key.allocation == row.key for attachment in self._ledger.attachments_in(sandbox.id))
 
         with contextlib.suppress(DeviceError):
             namespace = namespace_of(self._context, sandbox)
             if namespace and isinstance(row.target, Link) and not is_recorded():
-                found = await self._context.links.find_inside(row.target, namespace)
+                link = await self._context.links.find_inside(row.target, namespace)
                 # It may have been attached, or the pod may have stopped, while the kernel was asked.
-                return found is not None and not is_recorded() and sandbox.id in self._context.sandboxes.running
+                return link is not None and not is_recorded() and sandbox.id in self._context.sandboxes.running
         return False
 
     async def _wait_for_passes(self, uids: Collection[str]) -> None:
@@ -110,6 +112,7 @@ class Rows:
             await asyncio.wait(passes)
 
     async def _rebuild(self, uids: Collection[str], only: Collection[AllocationKey] = ()) -> None:
+        """Drop the rows of these claims, or ``only`` some of them, and run the ledger's rebuild."""
         engine, context = self._engine, self._context
         await self._wait_for_passes(uids)
         self._ledger.begin_rebuild([*only] or [row.key for uid in uids for row in self._ledger.of_claim(uid)])
@@ -117,6 +120,7 @@ class Rows:
         context.hooks.addresses.forget_releases()
         for uid in uids:
             context.status.forget(uid)
+
         await asyncio.wait(engine.workers.request(uids))  # a worker without rows ends, and its cache with it
         await engine.rebuild.run()
 
@@ -126,8 +130,9 @@ class Rows:
             attachment = self._ledger.attached(row.key)
             if row.addresses is None or attachment is None or attachment.attached is None:
                 continue
+
             static = hosts(row.parameters.get("addresses", ()))
-            found = tuple(each for each in attachment.attached.ips if not hosts([each]) <= static)
-            if found and row.addresses.addresses and not hosts(row.addresses.addresses) <= hosts(found):
-                self._ledger.put_allocations([replace(row, addresses=replace(row.addresses, addresses=found))])
+            in_pod = tuple(address for address in attachment.attached.ips if not hosts([address]) <= static)
+            if in_pod and row.addresses.addresses and not hosts(row.addresses.addresses) <= hosts(in_pod):
+                self._ledger.put_allocations([replace(row, addresses=replace(row.addresses, addresses=in_pod))])
                 self._engine.workers.request([row.claim.uid])

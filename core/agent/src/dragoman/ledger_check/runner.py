@@ -12,7 +12,10 @@ from dragoman.reconcile.engine import CurrentEngine
 
 
 class LedgerCheckRunner:
-    """The agent calls ``begin`` when it has recovered, ``run`` once it serves, and ``end`` when it turns passive."""
+    """Connects the ledger check to the agent's life cycle.
+
+    The agent calls ``begin`` when it has recovered, ``run`` once it serves, and ``end`` when it turns passive.
+    """
 
     def __init__(self, current: CurrentEngine, addresses: AddressHooks, claims: NodeClaimReader) -> None:
         self._current = current

@@ -1,4 +1,8 @@
-"""Imports the installed plugins' descriptors, and assigns each name, type and settings key to one plugin."""
+"""Imports the installed plugins' descriptors, and assigns each name, type and settings key to one plugin.
+
+A *descriptor* is the object that a plugin's entry point names, such as a ``DeviceManager``. It says what the plugin is
+and how to create it. Creating it is left to ``loading``.
+"""
 
 from __future__ import annotations
 
@@ -29,22 +33,27 @@ class Entry:
 
 
 class Catalog:
-    """Creates no plugin. ``blocked`` names entry points or distributions; ``timeout`` is in seconds per import."""
+    """The plugins that were found so far, each with its descriptor or the reason why it has none.
+
+    ``blocked`` names entry points or distributions. ``timeout`` is in seconds per import.
+    """
 
     def __init__(self, *, blocked: Collection[str] = (), timeout: float = 20.0) -> None:
         self.timeout = timeout
         self._blocked = blocked
         self._entries: list[Entry] = []
         self._owners: dict[str, tuple[object, PluginStatus]] = {}
+        """For each reserved name, type or settings section: the entry point or descriptor that has it."""
 
     def installed(self) -> Installed:
         """Return what has been found so far."""
         by_name: dict[str, list[Descriptor]] = {}
-        for each in self._entries:
-            for name in _names(each.status):
+        for entry in self._entries:
+            for name in _names(entry.status):
                 by_name.setdefault(name, [])
-                if isinstance(each.result, Descriptor):
-                    by_name[name].append(each.result)
+                if isinstance(entry.result, Descriptor):
+                    by_name[name].append(entry.result)
+
         descriptors = [entry.result for entry in self._entries if isinstance(entry.result, Descriptor)]
         broken = [
             f"{entry.status}: {entry.result}"
@@ -57,16 +66,18 @@ class Catalog:
         """Import and return the plugins that earlier scans did not find, in name order; by default all installed."""
         importlib.invalidate_caches()
         # Python cannot import a module twice, so another version of a plugin is not a new one.
-        known = {(each.status.name, each.status.distribution) for each in self._entries}
-        found: list[Entry] = []
+        known = {(old.status.name, old.status.distribution) for old in self._entries}
+
+        new_entries: list[Entry] = []
         for entry in in_name_order(installed() if entry_points is None else entry_points):
             status = inspect(entry)
             if (status.name, status.distribution) not in known:
-                found += self._import(entry, status)
+                new_entries += self._import(entry, status)
         if entry_points is None:
-            found += self._refused_images(known)
-        self._entries += found
-        return found
+            new_entries += self._refused_images(known)
+
+        self._entries += new_entries
+        return new_entries
 
     def add(self, status: PluginStatus, descriptor: Descriptor) -> Entry:
         """Add a plugin that has no entry point."""
@@ -91,7 +102,7 @@ class Catalog:
         except Rejected as error:
             yield Entry(status, error)
         else:
-            yield from (self._describe(entry, status, found) for found in descriptors)
+            yield from (self._describe(entry, status, descriptor) for descriptor in descriptors)
 
     def _describe(self, owner: object, status: PluginStatus, found: object) -> Entry:
         try:
@@ -100,6 +111,7 @@ class Catalog:
             status = replace(status, kind=KINDS[type(descriptor)], type=type_, settings_key=descriptor.settings_key)
             if isinstance(descriptor, AddressProvider | LinkPlugin):
                 status = replace(status, parameter_type=descriptor.type)
+
             self._claim(owner, status, f"the settings section {section_path(descriptor)}")
             if status.type:
                 # Descriptors of one entry point may share a settings key, but never a type.
@@ -115,10 +127,12 @@ class Catalog:
     def _claim(self, owner: object, status: PluginStatus, *names: str) -> None:
         """Reserve all of these names for one plugin. Raises ``Rejected`` if another plugin has one."""
         for name in names:
-            holder, held = self._owners.get(name, (owner, status))
+            holder, holder_status = self._owners.get(name, (owner, status))
             # Entry points compare by their text, even across distributions.
             if holder is not owner:
-                reason = f"{name} belongs to {held} already: {status} is left out, uninstall or block one of them"
+                reason = (
+                    f"{name} belongs to {holder_status} already: {status} is left out, uninstall or block one of them"
+                )
                 raise Rejected(reason, PluginState.DUPLICATE)
         self._owners.update(dict.fromkeys(names, (owner, status)))
 

@@ -46,24 +46,26 @@ class PluginState(enum.StrEnum):
 class PluginStatus:
     """One plugin as ``dragoman plugins`` shows it; an entry point with several descriptors has several.
 
-    ``name`` is that of the entry point, ``api`` the version range of dragoman-hookspecs that the distribution requires.
-    ``kind`` is ``manager``, ``link``, ``provider``, ``writer``, ``controller`` or ``commands``. ``type`` is that of a
-    manager only, which agents of other releases rely on in an upgrade; ``parameter_type`` is that of a link plugin or
-    an address provider. What is not known because the plugin did not get so far is empty. ``reason`` is a sentence for
-    every state but ``loaded``.
+    What is not known because the plugin did not get so far is empty.
     """
 
     name: str
+    """The name of its entry point."""
     state: PluginState
     distribution: str = ""
     version: str = ""
     api: str = ""
+    """The version range of dragoman-hookspecs that the distribution requires."""
     kind: str = ""
+    """``manager``, ``link``, ``provider``, ``writer``, ``service``, ``controller`` or ``commands``."""
     type: str = ""
+    """The type of a manager, and of no other kind: agents of other releases rely on that in an upgrade."""
     parameter_type: str = ""
+    """The type of a link plugin or an address provider."""
     settings_key: str = ""
     hooks: tuple[str, ...] = ()
     reason: str = ""
+    """A sentence for every state but ``loaded``."""
 
     def __str__(self) -> str:
         of = f" of {self.distribution} {self.version}".rstrip() if self.distribution else ""
@@ -76,18 +78,22 @@ class PluginStatus:
 
 def installed() -> Sequence[EntryPoint]:
     """List the entry points of all plugins here, also those in a misspelt group, which ``inspect`` rejects."""
-    everything = importlib.metadata.entry_points()
-    plugins = tuple(everything.select(group=GROUP))
+    all_entries = importlib.metadata.entry_points()
+    plugins = tuple(all_entries.select(group=GROUP))
+
     misspelt: list[EntryPoint] = []
-    for group in filter(_is_misspelt, everything.groups):
+    for group in filter(_is_misspelt, all_entries.groups):
         # A plugin may have a similar group for a purpose of its own.
         working = set(map(_distribution, plugins))
-        misspelt += [entry for entry in everything.select(group=group) if _distribution(entry) not in working]
+        misspelt += [entry for entry in all_entries.select(group=group) if _distribution(entry) not in working]
     return (*plugins, *misspelt)
 
 
 def _is_misspelt(group: str) -> bool:
-    """By pluggy's convention the group would be ``dragoman``. ``dragoman_x.plugins`` belongs to the plugin x."""
+    """Return whether an entry point group was probably meant to be ours.
+
+    By pluggy's convention the group would be ``dragoman``. ``dragoman_x.plugins`` belongs to the plugin x.
+    """
     if group == GROUP or canonicalize_name(group).count("-") > 1:
         return False
     return group.lower() == "dragoman" or bool(similar_names(group, [GROUP], cutoff=0.85))
@@ -120,6 +126,7 @@ def inspect(entry: EntryPoint) -> PluginStatus:
     if _is_misspelt(entry.group):
         reason = f"its entry point is in the group {entry.group}: change that to {GROUP}, and install it again"
         return status.became(PluginState.FAILED, reason)
+
     try:
         required = _api_range(entry)
     except InvalidRequirement as error:
@@ -128,6 +135,7 @@ def inspect(entry: EntryPoint) -> PluginStatus:
         return status.became(
             PluginState.INCOMPATIBLE, f"{name} does not declare which {API} it requires: add it to its dependencies"
         )
+
     status = replace(status, api=str(required.specifier) or "any")
     ours = _api_version()
     if not required.specifier.contains(ours, prereleases=True):
@@ -162,7 +170,10 @@ class _Metadata:
 
 @functools.lru_cache
 def _metadata(distribution: Distribution) -> _Metadata:
-    """Each access would parse the file again, with the README in it. A new scan has new objects, and reads anew."""
+    """Return a distribution's metadata, cached because each access would parse the file again, with the README in it.
+
+    A new scan has new ``Distribution`` objects, and so reads it again.
+    """
     fields = distribution.metadata
     requires = fields.get_all("Requires-Dist") or distribution.requires or ()
     return _Metadata(fields["Name"] or "", fields["Version"] or "", requires, "".join(fields.get_all("Summary") or ()))

@@ -1,4 +1,7 @@
-"""The list of plugins that an init container installed from their own images, or refused (``cli.plugin_images``)."""
+"""Reads the list of plugins that came in container images of their own.
+
+An init container installs or refuses each such plugin, and writes this list (see ``cli.plugin_images``).
+"""
 
 from __future__ import annotations
 
@@ -15,11 +18,13 @@ LIST_FILE = "dragoman-plugin-images.json"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImagePlugin:
-    """``name`` is that of its entry in the chart. With an ``error``, nothing of its image was installed."""
+    """A plugin from an image of its own."""
 
     name: str
+    """The name of its entry in the chart."""
     distribution: str
     error: str = ""
+    """Why it was refused. Nothing of its image was installed then."""
 
 
 def image_plugins() -> list[ImagePlugin]:
@@ -31,5 +36,5 @@ def image_plugins() -> list[ImagePlugin]:
 
 
 def image_distributions() -> set[str]:
-    """Return the names of their distributions, spelt as in a ``PluginStatus``."""
+    """Return the distribution names of the plugins from images, spelt as in a ``PluginStatus``."""
     return {plugin.distribution for plugin in image_plugins()}

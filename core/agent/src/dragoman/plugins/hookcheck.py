@@ -56,6 +56,7 @@ def implemented(plugin: object) -> tuple[str, ...]:
 
 
 def _kinds_of(hook: str) -> set[str]:
+    """Return the kinds of plugin that may implement a hook."""
     return {name for descriptor, name in KINDS.items() if issubclass(descriptor, HOOKS[hook].kind)}
 
 
@@ -68,6 +69,7 @@ def _missing_hooks(hooks: set[str], kind: str) -> Iterator[str]:
         required = {"register_commands"}
     if kind == "service":
         required = {"start", "stop"}
+
     if missing := sorted(required - hooks):
         yield f"lacks {', '.join(missing)}, which a {kind} must have"
     if kind == "link" and not hooks & {"before_attach", "after_attach"}:
@@ -90,6 +92,7 @@ def _method_errors(name: str, method: Callable[..., Any], kind: str) -> Iterator
         close = similar_names(name, HOOKS, cutoff=0.6)
         yield f"has a hook {name}, which does not exist" + (f": did you mean {close[0]}?" if close else "")
         return
+
     if kind not in _kinds_of(name):
         yield f"has the hook {name}, which is not one of a {kind}"
     if options.get("wrapper") or options.get("hookwrapper"):
@@ -98,9 +101,10 @@ def _method_errors(name: str, method: Callable[..., Any], kind: str) -> Iterator
         yield f"gives {name} the name {options['specname']}: name the method after the hook"
     if _is_async_or_generator(method):
         yield f"has {name} as an async function or a generator: hooks are plain functions that may block"
-    wanted, found = list(inspect.signature(HOOKS[name].spec).parameters), _parameters(method)
-    if not set(found) <= set(wanted):
-        yield f"has {name}({', '.join(found)}) where the hook is {name}({', '.join(wanted)})"
+
+    wanted, actual = list(inspect.signature(HOOKS[name].spec).parameters), _parameters(method)
+    if not set(actual) <= set(wanted):
+        yield f"has {name}({', '.join(actual)}) where the hook is {name}({', '.join(wanted)})"
 
 
 def _is_async_or_generator(method: Callable[..., Any]) -> bool:
@@ -113,4 +117,7 @@ def _parameters(method: Callable[..., Any]) -> list[str]:
     """Write the parameters as pluggy sees them: it never fills in those that have a default, ``*`` or ``**``."""
     positional = {inspect.Parameter.POSITIONAL_ONLY, inspect.Parameter.POSITIONAL_OR_KEYWORD}
     parameters = inspect.signature(method).parameters.values()
-    return [p.name if p.kind in positional and p.default is p.empty else str(p) for p in parameters]
+    return [
+        parameter.name if parameter.kind in positional and parameter.default is parameter.empty else str(parameter)
+        for parameter in parameters
+    ]

@@ -1,4 +1,7 @@
-"""Imports an entry point with a timeout, and validates its descriptors."""
+"""Imports a plugin's entry point with a timeout, and validates the descriptors that it names.
+
+A plugin that hangs, raises or describes itself wrongly is ``Rejected``, and the agent goes on without it.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +53,7 @@ def run_with_timeout(what: str, function: Callable[[], Any], seconds: float) -> 
     thread = threading.Thread(target=run, name=f"dragoman {what}", daemon=True)
     thread.start()
     thread.join(seconds)
+
     if failure:
         if isinstance(failure[0], KeyboardInterrupt):
             raise failure[0]
@@ -63,8 +67,8 @@ def import_descriptors(entry: EntryPoint, seconds: float) -> Sequence[object]:
     """Import what the entry point names: one descriptor or several. Raises ``Rejected``."""
     if not _NAME.fullmatch(entry.name):
         raise Rejected(f"the name of entry point {entry.name!r} must be letters, digits, '.', '_' and '-'")
-    found = run_with_timeout(f"import of {entry.value}", entry.load, seconds)
-    descriptors = found if isinstance(found, tuple) else (found,)
+    imported = run_with_timeout(f"import of {entry.value}", entry.load, seconds)
+    descriptors = imported if isinstance(imported, tuple) else (imported,)
     if not descriptors:
         raise Rejected(f"{entry.value} is an empty tuple where a descriptor is expected")
     return descriptors

@@ -1,5 +1,6 @@
 """Loads the installed plugins one by one, recording why any of them fails.
 
+To load a plugin is to decode its settings, create its object from its descriptor, and check its hooks.
 Each plugin has its own pluggy manager, so no plugin can answer or abort a call that is meant for another.
 """
 
@@ -56,10 +57,10 @@ class ProblemReport:
 
     def set(self, problems: Iterable[Problem]) -> None:
         """Replace them, from any thread. Raises ``TypeError``."""
-        given = tuple(problems)
-        if wrong := [each for each in given if not isinstance(each, Problem)]:
+        reported = tuple(problems)
+        if wrong := [problem for problem in reported if not isinstance(problem, Problem)]:
             raise TypeError(f"report_problems takes Problem objects, not {type(wrong[0]).__name__}")
-        self.problems = given
+        self.problems = reported
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +72,7 @@ class LoadedPlugin:
     settings: Any
     enabled: bool
     relay: pluggy.HookRelay = field(repr=False)
+    """Calls the hooks of the plugin's object. A recreated plugin has a new one."""
     reported: ProblemReport = field(default_factory=ProblemReport, compare=False)
     cluster: PluginCluster = field(default_factory=PluginCluster, compare=False)
     metrics: MetricsSource = field(default_factory=MetricsSource, compare=False)
@@ -158,10 +160,11 @@ class PluginSet:
                 refused.append((self._reject(status, error), descriptor))
             else:
                 self._record(status, revived[-1].status)
+
         self.loaded += tuple(revived)
         self.refused = (*refused, *self.refused[len(waiting) :])
-        found = (status for status in self.statuses if status.state is not PluginState.NOT_AVAILABLE)
-        self.statuses = (*found, *self._unclaimed(sections))
+        existing = (status for status in self.statuses if status.state is not PluginState.NOT_AVAILABLE)
+        self.statuses = (*existing, *self._unclaimed(sections))
         return revived
 
     def _reject(self, old: PluginStatus, error: Rejected) -> PluginStatus:
@@ -224,8 +227,9 @@ def load(
     """
     catalog = Catalog(blocked=blocked, timeout=timeout)
     plugins, entries = PluginSet(catalog, context, log_level), catalog.scan(entry_points)
-    wanted = [each for each in entries if isinstance(each.result, only | Rejected)]
+    wanted = [entry for entry in entries if isinstance(entry.result, only | Rejected)]
     plugins.add(wanted)
+
     # A process that loads some kinds only does not depend on the required plugins of other kinds.
     skipped = [name for name in required if _has(entries, name) and not _has(wanted, name)]
     return _start(plugins, sections or Sections(), [name for name in required if name not in skipped])
@@ -248,10 +252,11 @@ def load_descriptors(
 
 
 def _has(entries: Iterable[Entry], name: str) -> bool:
-    return any(is_named(each.status, [name]) for each in entries)
+    return any(is_named(entry.status, [name]) for entry in entries)
 
 
 def _start(plugins: PluginSet, sections: Sections, required: Collection[str]) -> PluginSet:
+    """Create the listed plugins. Raises ``StartupRefused`` if the agent must not run without one that failed."""
     plugins.retry_rejected(sections)
     refusals = [
         f"{status}: {status.reason}"
@@ -275,6 +280,7 @@ def _create(
         if is_unconfigured(section) and not isinstance(error, BrokenSettingsClass):
             raise Rejected(f"it is not configured: {error}", PluginState.DISABLED) from error
         raise Rejected(str(error), PluginState.INVALID_SETTINGS) from error
+
     create = redacted_errors(settings)(descriptor.create)
     reported, cluster, metrics = ProblemReport(), PluginCluster(), MetricsSource(settings)
 
@@ -288,6 +294,7 @@ def _create(
     errors = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), catalog.timeout)
     if errors:
         raise Rejected("; ".join(errors))
+
     status = replace(status, hooks=implemented(plugin))
     return LoadedPlugin(
         status=_serving(status, descriptor, sections, enabled=enabled),
@@ -324,11 +331,11 @@ def _register(plugin: object, status: PluginStatus) -> pluggy.HookRelay:
 def _missing(required: Iterable[str], statuses: Sequence[PluginStatus]) -> Iterator[str]:
     """Yield a message for each required plugin that is not loaded."""
     for name in required:
-        found = [
+        named = [
             status for status in statuses if status.state is not PluginState.NOT_AVAILABLE and is_named(status, [name])
         ]
-        reasons = [f"{status}: {status.reason}" for status in found if status.state is not PluginState.LOADED]
-        if not found:
+        reasons = [f"{status}: {status.reason}" for status in named if status.state is not PluginState.LOADED]
+        if not named:
             yield f"plugin {name} is required and not installed{package_note('requiredPlugins', name)}"
         elif reasons:
             yield f"plugin {name} is required and not loaded ({'; '.join(reasons)})"

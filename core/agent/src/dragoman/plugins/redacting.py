@@ -18,11 +18,12 @@ def redacted_errors(settings: object) -> Iterator[None]:
         yield
     except Exception as error:
         secrets = list(secrets_in(schema.encode(settings)))
-        whole = "".join(line for each in _chain(error) for line in traceback.format_exception_only(each))
-        if redact_text(whole, secrets) == whole:
+        full_text = "".join(line for chained in _chain(error) for line in traceback.format_exception_only(chained))
+        if redact_text(full_text, secrets) == full_text:
             raise
+
         if isinstance(error, InvalidConfig):
-            raise InvalidConfig(redact_fault(each, secrets) for each in error.faults) from None
+            raise InvalidConfig(redact_fault(fault, secrets) for fault in error.faults) from None
         text = redact_text(str(error), secrets)
         if isinstance(error, DragomanError):
             # Callers act on its class and attributes.
@@ -33,8 +34,8 @@ def redacted_errors(settings: object) -> Iterator[None]:
 
 
 def _chain(error: BaseException | None) -> list[BaseException]:
-    found: list[BaseException] = []
-    while error is not None and error not in found:
-        found.append(error)
+    chain: list[BaseException] = []
+    while error is not None and error not in chain:
+        chain.append(error)
         error = error.__cause__ or error.__context__
-    return found
+    return chain

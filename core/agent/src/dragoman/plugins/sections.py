@@ -13,15 +13,17 @@ from dragoman_hookspecs import Descriptor
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sections:
-    """The sections as the settings hold them, by settings key: those of device managers, and those of the others.
+    """The plugins' sections as the settings hold them, not yet decoded.
 
-    A section that is empty (None) means the same as none: the plugin is on, with its defaults. ``kept`` has, by path,
-    the removed sections of plugins that cannot do without. They run with these, disabled.
+    A section that is empty (None) means the same as none: the plugin is on, with its defaults.
     """
 
     managers: Mapping[str, Any] = field(default_factory=dict)
+    """The sections of device managers, by settings key."""
     others: Mapping[str, Any] = field(default_factory=dict)
+    """The sections of all other plugins, by settings key."""
     kept: Mapping[str, Any] = field(default_factory=dict)
+    """By path, the removed sections of plugins that cannot do without. They run with these, disabled."""
 
     def configured(self, path: str) -> Any:
         """Return the section that the settings have at this path, or None."""

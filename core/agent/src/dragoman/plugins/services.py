@@ -1,4 +1,7 @@
-"""What the agent offers one plugin object through its ``Context``. None of it outlives that object's ``stop``."""
+"""The services that the agent offers one plugin object through its ``Context``: the API server and metrics.
+
+Neither outlives that object's ``stop`` hook.
+"""
 
 from __future__ import annotations
 
@@ -21,6 +24,7 @@ class PluginCluster:
 
     def __init__(self) -> None:
         self._connection: tuple[Cluster, threading.Event] | None = None
+        """While open: the cluster, and an event that ``close`` sets."""
 
     @property
     def is_open(self) -> bool:
@@ -86,11 +90,11 @@ class _AnyOf(threading.Event):
         self._events = events
 
     def is_set(self) -> bool:
-        return any(each.is_set() for each in self._events)
+        return any(event.is_set() for event in self._events)
 
 
 class MetricsSource:
-    """The function that one plugin object registered last. It returns Prometheus text."""
+    """Holds the metrics function that one plugin object registered last. That function returns Prometheus text."""
 
     def __init__(self, settings: object = None) -> None:
         self._settings = settings
@@ -98,7 +102,7 @@ class MetricsSource:
         """Takes a function that lists the devices, which only some plugins need."""
 
     def set(self, render: Callable[[], str]) -> None:
-        """Replace it, from any thread. Raises ``TypeError``."""
+        """Replace the function, from any thread. Raises ``TypeError``."""
         checked = self._checked(render)
         self.render = lambda _: checked()
 
