@@ -63,7 +63,8 @@ class AddressHooks:
         """Show every provider its leases. ``complete`` is false while a lost ledger is being rebuilt. Never raises."""
         leases = [_lease(record) for record in records if record.allocation.parameters.address_from]
         leases = [lease for lease in leases if lease.id not in self._released]
-        if complete := complete and self.unrecorded is not None:
+        complete = complete and self.unrecorded is not None
+        if complete:
             self.forget_releases()
 
         # An assignment in progress has its answer here before it is in the ledger.
@@ -160,7 +161,8 @@ class AddressHooks:
     async def _recover(self, type_: str, calls: PluginCalls) -> None:
         """Show a provider its leases, unless this plugin object has seen them already."""
         async with self._recovering[type_]:
-            if self._recovered.get(type_) is not (instance := calls.plugin.relay):
+            instance = calls.plugin.relay
+            if self._recovered.get(type_) is not instance:
                 leases = tuple(lease for lease in self._leases.values() if lease.provider == type_)
                 request = RecoverAddresses(leases=leases, cluster=self._cluster, unrecorded=self.unrecorded or tuple)
                 await calls.call("recover_addresses", request)

@@ -121,10 +121,13 @@ class Lifecycle:
     def statuses(self) -> Sequence[PluginStatus]:
         """Return every plugin's status, including failed starts, crashed controllers and hanging calls."""
         crashed = dict(self._crashed)
-        problems = {each.plugin.status: (each.problem(), crashed.get(each.plugin.status.name)) for each in self.served}
-        problem = {status: "; ".join(filter(None, reasons)) for status, reasons in problems.items() if any(reasons)}
+        problems: dict[PluginStatus, str] = {}
+        for calls in self.served:
+            status = calls.plugin.status
+            problems[status] = "; ".join(filter(None, (calls.problem(), crashed.get(status.name))))
+
         return [
-            status.became(PluginState.DEGRADED, problem[status]) if status in problem else status
+            status.became(PluginState.DEGRADED, problems[status]) if problems.get(status) else status
             for status in self._plugins.statuses
         ]
 
@@ -148,8 +151,11 @@ class Lifecycle:
                     failures[name] = str(error)
                     logger.bind(plugin=name).warning(f"{calls.plugin.status} keeps its settings: {error}")
                     continue
-                changed += [name] if outcome else []
-                recreated += [calls.plugin.status.type] if outcome == "recreated" else []
+                if outcome:
+                    changed.append(name)
+                if outcome == "recreated":
+                    recreated.append(calls.plugin.status.type)
+
             for calls in await self._retry_rejected(sections):
                 changed.append(calls.plugin.status.name)
                 recreated.append(calls.plugin.status.type)
@@ -264,7 +270,10 @@ class Lifecycle:
             if plugin.has(hook)
         }
         for watch in self._watches[calls].values():
-            watch.run_once() if self._inline else watch.start()
+            if self._inline:
+                watch.run_once()
+            else:
+                watch.start()
 
     def _controller(self, plugin: LoadedPlugin, build: RunRequest) -> Callable[[Event], None]:
         name = plugin.status.name

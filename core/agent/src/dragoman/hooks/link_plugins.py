@@ -105,12 +105,15 @@ class LinkHooks:
     async def admit(self, request: Callable[[], AdmitDevice]) -> None:
         """Let each plugin for all links refuse a device that has been set up. Raises ``DeviceError``."""
         for plugin in self.wanted(()):
-            if (calls := self._calls(plugin)).plugin.has("admit_device"):
-                await self._settled(calls)
-                try:
-                    await calls.call("admit_device", each := request(), about=about(each.record.allocation))
-                except DragomanError as error:
-                    raise DeviceError(f"link plugin {plugin.type}: {error}") from error
+            calls = self._calls(plugin)
+            if not calls.plugin.has("admit_device"):
+                continue
+            await self._settled(calls)
+            try:
+                admission = request()
+                await calls.call("admit_device", admission, about=about(admission.record.allocation))
+            except DragomanError as error:
+                raise DeviceError(f"link plugin {plugin.type}: {error}") from error
 
     async def step(self, plugin: LinkPlugin, hook: str, request: AttachLink | DetachLink) -> JsonObject:
         """Call a hook for one link, and return its plan if it has one. Raises ``DeviceError``."""
@@ -138,8 +141,11 @@ class LinkHooks:
 
     async def describe(self, plugin: LinkPlugin, devices: Sequence[ClaimDevice]) -> Sequence[DeviceDescription]:
         """Return what the plugin adds to each device of one claim. Raises ``DeviceError``."""
-        await self._settled(calls := self._calls(plugin))
-        claim, request = about(devices[0].record.allocation).claim, DescribeClaim(devices=tuple(devices))
+        calls = self._calls(plugin)
+        await self._settled(calls)
+
+        claim = about(devices[0].record.allocation).claim
+        request = DescribeClaim(devices=tuple(devices))
         subject = About(claim=claim, key=claim)
         try:
             descriptions: Sequence[DeviceDescription] = await calls.call("describe_claim", request, about=subject)
@@ -151,7 +157,8 @@ class LinkHooks:
         """Return what differs for each link, or ""."""
         if not (links and self._calls(plugin).plugin.has("verify_links")):
             return [""] * len(links)
-        await self._settled(calls := self._calls(plugin))
+        calls = self._calls(plugin)
+        await self._settled(calls)
         differences: Sequence[str] = await calls.call("verify_links", VerifyLinks(links=tuple(links)))
         return differences
 

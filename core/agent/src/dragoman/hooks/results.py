@@ -85,7 +85,8 @@ def without_secrets(result: Any) -> Any:
                 evidence=redact_text(result.evidence),
             )
         case Verified() if result.lost or result.drift or result.problems:
-            drift, problems = (tuple(without_secrets(each)) for each in (result.drift, result.problems))
+            drift = tuple(without_secrets(result.drift))
+            problems = tuple(without_secrets(result.problems))
             result = replace(result, lost=redact_text(result.lost), drift=drift, problems=problems)
     return result
 

@@ -81,7 +81,8 @@ class Layout(Generic[K, R]):
             f"SELECT {names} FROM {self.table} ORDER BY {self.order}"  # noqa: S608 - constants above
         ):
             try:
-                *key, state = texts = [column.decode() for column in columns]
+                texts = [column.decode() for column in columns]
+                *key, state = texts
                 verified = checksum.verified(texts, document)
                 yield codec.load(self.row_type, verified, key=self.to_key(key), state=self.state_type(state))
             except (ValueError, TypeError) as error:
@@ -140,16 +141,22 @@ def _attachment_key(columns: Sequence[str]) -> AttachmentKey:
 
 
 ALLOCATIONS: Layout[AllocationKey, AllocationRow] = Layout(
-    "allocations",
-    ALLOCATION_KEY,
-    ", ".join(ALLOCATION_KEY),
-    _allocation_columns,
-    _allocation_key,
-    AllocationRow,
-    AllocationState,
+    table="allocations",
+    columns=ALLOCATION_KEY,
+    order=", ".join(ALLOCATION_KEY),
+    to_columns=_allocation_columns,
+    to_key=_allocation_key,
+    row_type=AllocationRow,
+    state_type=AllocationState,
 )
 ATTACHMENTS: Layout[AttachmentKey, AttachmentRow] = Layout(
-    "attachments", ATTACHMENT_KEY, "sequence", _attachment_columns, _attachment_key, AttachmentRow, AttachmentState
+    table="attachments",
+    columns=ATTACHMENT_KEY,
+    order="sequence",
+    to_columns=_attachment_columns,
+    to_key=_attachment_key,
+    row_type=AttachmentRow,
+    state_type=AttachmentState,
 )
 
 

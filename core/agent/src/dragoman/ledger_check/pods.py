@@ -26,7 +26,7 @@ _SCOPE_LINK = 253
 
 
 @dataclass(frozen=True, slots=True)
-class _Found:
+class _PodAddresses:
     sandbox_id: str
     namespace: Netns
     addresses: frozenset[str]
@@ -41,24 +41,25 @@ class UnrecordedAddresses:
     def __init__(self, context: EngineContext, read: ReadAddresses) -> None:
         self._context = context
         self._read = read
-        self._found: list[_Found] = []
+        self._pods: list[_PodAddresses] = []
 
     async def scan(self, sandboxes: Iterable[Sandbox]) -> None:
         """Read the namespaces. One that cannot be read is logged, so that it does not stop all other pods."""
-        found = []
+        pods = []
         for sandbox in sandboxes:
             try:
                 if namespace := namespace_of(self._context, sandbox):
                     addresses = hosts(await self._read(namespace)) - self._explained(sandbox)
-                    found += [_Found(sandbox.id, namespace, addresses)] if addresses else []
+                    if addresses:
+                        pods.append(_PodAddresses(sandbox.id, namespace, addresses))
             except DeviceError as error:
                 logger.bind(pod=sandbox.label).warning("cannot read the addresses of {}: {}", sandbox, error)
-        self._found = found
+        self._pods = pods
 
     def current(self) -> set[str]:
         """Return the unrecorded addresses of the pods that still exist. Any thread may call this."""
-        self._found = found = [each for each in self._found if self._exists(each)]
-        return {address for each in found for address in each.addresses}
+        self._pods = pods = [pod for pod in self._pods if self._exists(pod)]
+        return {address for pod in pods for address in pod.addresses}
 
     def _explained(self, sandbox: Sandbox) -> frozenset[str]:
         ledger = self._context.ledger
@@ -66,11 +67,11 @@ class UnrecordedAddresses:
         leased = (address for row in rows if row and row.addresses for address in row.addresses.addresses)
         return hosts((*sandbox.ips, *leased))
 
-    def _exists(self, found: _Found) -> bool:
+    def _exists(self, pod: _PodAddresses) -> bool:
         # A link keeps its addresses from the runtime's stop event until the namespace is removed.
         with contextlib.suppress(DeviceError):
-            running = found.sandbox_id in self._context.sandboxes.running
-            return running or self._context.links.find_netns(found.namespace.path) == found.namespace
+            running = pod.sandbox_id in self._context.sandboxes.running
+            return running or self._context.links.find_netns(pod.namespace.path) == pod.namespace
         return True
 
 

@@ -88,10 +88,15 @@ class Rows:
         reported = [device.row for device in rebuild_claim(claim, node).devices]
         rows, sandboxes = ledger.of_claim(claim.uid), self.sandboxes_of(claim)
         moved_on = has_other_consumers(claim, rows)
-        for each in reported:
-            row = ledger.allocation(each.key)
-            if (sandboxes or moved_on) if row is None else (moved_on and row.addresses != each.addresses):
+
+        for reported_row in reported:
+            row = ledger.allocation(reported_row.key)
+            if row is None:
+                if sandboxes or moved_on:
+                    return True
+            elif moved_on and row.addresses != reported_row.addresses:
                 return True
+
         return any([await self._has_unrecorded_link(sandbox, row) for sandbox in sandboxes for row in rows])
 
     async def _has_unrecorded_link(self, sandbox: Sandbox, row: AllocationRow) -> bool:

@@ -104,9 +104,10 @@ class Catalog:
         else:
             yield from (self._describe(entry, status, descriptor) for descriptor in descriptors)
 
-    def _describe(self, owner: object, status: PluginStatus, found: object) -> Entry:
+    def _describe(self, owner: object, status: PluginStatus, imported: object) -> Entry:
+        """Check an imported descriptor, and reserve its settings section and type."""
         try:
-            descriptor = check_descriptor(found)
+            descriptor = check_descriptor(imported)
             type_ = descriptor.type if isinstance(descriptor, DeviceManager) else ""
             status = replace(status, kind=KINDS[type(descriptor)], type=type_, settings_key=descriptor.settings_key)
             if isinstance(descriptor, AddressProvider | LinkPlugin):

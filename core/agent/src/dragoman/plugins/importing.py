@@ -74,21 +74,22 @@ def import_descriptors(entry: EntryPoint, seconds: float) -> Sequence[object]:
     return descriptors
 
 
-def check_descriptor(found: object) -> Descriptor:
+def check_descriptor(imported: object) -> Descriptor:
     """Return the descriptor if it can be used, or raise ``Rejected`` with all its errors."""
-    if type(found) not in KINDS:
+    if type(imported) not in KINDS:
         kinds = ", ".join(kind.__name__ for kind in KINDS)
-        name = type(found).__name__
+        name = type(imported).__name__
         article = "an" if name[0] in "AEIOUaeiou" else "a"
         raise Rejected(f"the entry point names {article} {name}, which is not a descriptor ({kinds})")
-    assert isinstance(found, Descriptor)
+    assert isinstance(imported, Descriptor)
+
     try:
-        errors = list(_descriptor_errors(found))
+        errors = list(_descriptor_errors(imported))
     except Exception as error:  # a field that holds anything must not break the other plugins
         raise Rejected(f"its descriptor cannot be used: {described(error)}") from error
     if errors:
         raise Rejected("; ".join(errors))
-    return found
+    return imported
 
 
 def _descriptor_errors(descriptor: Descriptor) -> Iterator[str]:

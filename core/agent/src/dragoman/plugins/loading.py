@@ -263,7 +263,8 @@ def _start(plugins: PluginSet, sections: Sections, required: Collection[str]) ->
         for status, descriptor in plugins.refused
         if descriptor.strict_settings and status.state is PluginState.INVALID_SETTINGS
     ]
-    if refusals := [*refusals, *_missing(required, plugins.statuses)]:
+    refusals += _missing(required, plugins.statuses)
+    if refusals:
         raise StartupRefused("start refused: " + "; ".join(refusals), plugins.statuses)
     return plugins
 
