@@ -24,7 +24,7 @@ class Clock(Protocol):
 
 
 class SystemClock:
-    """Satisfies ``Clock``."""
+    """The machine's real ``Clock``."""
 
     def now(self) -> float:
         """Return seconds since the epoch."""

@@ -32,6 +32,7 @@ class ServerConnections:
         self._handler = handler
         self._tasks: dict[asyncio.Task[None], asyncio.StreamWriter] = {}
         self._unsent: list[asyncio.StreamWriter] = []
+        """Connections whose handler has ended, and which still have data to send."""
         self._ended = False
 
     def accept(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -53,6 +54,7 @@ class ServerConnections:
             task.cancel()
         if tasks:
             await asyncio.wait(tasks)
+
         # An aborted transport closes its socket in the next loop iteration. Avoid wait_closed(): cancelling one waiter
         # cancels it for all.
         await asyncio.sleep(0)
@@ -61,4 +63,4 @@ class ServerConnections:
         writer = self._tasks.pop(task)
         writer.close()
         # A peer that does not read keeps its connection until shutdown.
-        self._unsent = [one for one in (*self._unsent, writer) if one.transport.get_write_buffer_size()]
+        self._unsent = [closing for closing in (*self._unsent, writer) if closing.transport.get_write_buffer_size()]

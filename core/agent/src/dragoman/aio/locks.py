@@ -1,4 +1,4 @@
-"""Locks by key, and a broadcast event."""
+"""Synchronisation that asyncio lacks: a broadcast event, a readers-writer lock, and locks by key."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from dragoman.aio.clock import Clock, wait_for
 
 
 class Changes:
-    """Wakes all current waiters. Unlike ``asyncio.Condition``, it can be notified from synchronous code."""
+    """An event that wakes all current waiters. Unlike ``asyncio.Condition``, synchronous code can notify it."""
 
     def __init__(self) -> None:
         self._event = asyncio.Event()

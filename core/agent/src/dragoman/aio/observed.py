@@ -1,4 +1,4 @@
-"""A value that others can wait on."""
+"""A variable for asyncio: tasks can wait until its value meets a condition."""
 
 from __future__ import annotations
 

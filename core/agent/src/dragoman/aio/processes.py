@@ -39,6 +39,7 @@ def _signal(pid: int, number: int) -> bool:
 
 
 def _tasks(pids: Iterable[int]) -> list[Path]:
+    """Return the procfs folders of all threads of these processes."""
     tasks: list[Path] = []
     for pid in pids:
         with contextlib.suppress(OSError):
@@ -53,6 +54,7 @@ def _children(task: Path) -> list[int]:
 
 
 def _is_stopped(task: Path) -> bool:
+    """Return whether a thread is stopped, traced, a zombie, dead, or gone."""
     with contextlib.suppress(OSError):
         return (task / "stat").read_bytes().rpartition(b") ")[2][:1] in b"TtZX"
     return True

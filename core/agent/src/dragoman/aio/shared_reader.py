@@ -1,4 +1,4 @@
-"""One expensive reading for many concurrent callers."""
+"""Lets concurrent callers share one call of an expensive function, such as reading all the host's links."""
 
 from __future__ import annotations
 
@@ -10,16 +10,23 @@ T = TypeVar("T")
 
 
 class SharedReader(Generic[T]):
-    """Callers that arrive during a reading share the next one, so each result is newer than its call."""
+    """Wraps a function that reads something, and runs it once at a time.
+
+    Callers that arrive during a reading share the next one, so each result is newer than its call.
+    """
 
     def __init__(self, read: Callable[[], Awaitable[T]]) -> None:
         self._read = read
         self._lock = asyncio.Lock()
         self._started = 0
         self._last: tuple[int, T] | None = None
+        """The number of the last successful reading, and its result."""
 
     async def read(self) -> T:
-        """Return results in the order of their readings. A failed one is not shared: the next caller tries again."""
+        """Return the result of a reading that began after this call.
+
+        Results are returned in the order of their readings. A failure is not shared: the next caller tries again.
+        """
         too_old = self._started
         async with self._lock:
             if self._last is None or self._last[0] <= too_old:

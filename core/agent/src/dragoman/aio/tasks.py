@@ -59,6 +59,6 @@ class Background:
                 return await work()
             except Exception as error:  # noqa: BLE001 - whatever it is, the work has to go on
                 pause = backoff.next(ran_for=self._clock.monotonic() - began)
-                about = logger.opt(exception=error)
-                about.critical("a background task failed and restarts in {:g} s: {}", pause, error)
+                log = logger.opt(exception=error)
+                log.critical("a background task failed and restarts in {:g} s: {}", pause, error)
             await self._clock.sleep(pause)

@@ -1,4 +1,4 @@
-"""A few threads for blocking calls that never keep the process alive.
+"""A thread pool for blocking calls, whose threads never keep the process alive.
 
 ``concurrent.futures`` joins its threads at exit, so one pending call would hold the agent for its whole time-out.
 """

@@ -16,11 +16,14 @@ _T = TypeVar("_T")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WaitPolicy:
-    """``timeout``: seconds per request. ``notify`` gets a description of a wait that exceeds ``notify_after``."""
+    """How long to wait for something slow, and how to tell the user about the wait."""
 
     timeout: float = 60.0
+    """Seconds for each request."""
     notify_after: float = 5.0
+    """Seconds after which a wait counts as slow."""
     notify: Callable[[str], None] = lambda _: None
+    """Gets a description of a slow wait."""
 
     async def wait(self, what: str, work: Awaitable[_T]) -> _T:
         """Await work that has its own timeout, and notify if it is slow."""

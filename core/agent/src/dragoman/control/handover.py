@@ -1,4 +1,6 @@
-"""The handover protocol: two calls on one connection, which stays open while the new agent lives.
+"""The calls on the control socket with which a new agent takes the node over from the running one, as in an upgrade.
+
+There are two calls on one connection, which stays open while the new agent lives. ``dragoman.handover`` acts on them.
 
 ``handover`` (``pid``, ``version``) returns once the lock is free. ``serving`` reports that the new agent has recovered
 and owns the control socket.

@@ -1,4 +1,4 @@
-"""Messages of the control socket, without I/O: one JSON object a line, one answer for each request, in order.
+"""Encodes and decodes the control socket's messages: one JSON object a line, one answer for each request, in order.
 
 Request: ``{"version": 1, "method": "devices", "params": {}}``. Answer: ``{"version": 1, "result": …}`` or
 ``{"version": 1, "error": {"kind": "UnknownMethod", "message": "…"}}``. ``kind`` is the class name of the error where a

@@ -1,4 +1,7 @@
-"""How commands find this user's running sandboxes: through links in the user's state folder."""
+"""Lets commands find this user's running ``dragoman sandbox`` nodes, through symbolic links in the user's state folder.
+
+These are local nodes for trying Dragoman, not pod sandboxes.
+"""
 
 from __future__ import annotations
 
@@ -47,10 +50,10 @@ def running() -> list[Path]:
 
 def only() -> Path | None:
     """Return the folder of the running sandbox, if there is one. Raises ``SeveralSandboxes``."""
-    found = running()
-    if len(found) > 1:
-        raise SeveralSandboxes(f"{len(found)} sandboxes are running; choose one: {' or '.join(map(export, found))}")
-    return found[0] if found else None
+    folders = running()
+    if len(folders) > 1:
+        raise SeveralSandboxes(f"{len(folders)} sandboxes are running; choose one: {' or '.join(map(export, folders))}")
+    return folders[0] if folders else None
 
 
 def export(folder: Path) -> str:

@@ -1,4 +1,7 @@
-"""The server of the control socket."""
+"""The server of the agent's control socket, a Unix socket for the command line and for a second agent.
+
+It reads requests in the format of ``messages``, and passes each to the handler that is registered for its method.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +44,7 @@ class Peer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Call:
-    """What a handler gets."""
+    """One request, as its handler gets it."""
 
     params: JsonObject
     peer: Peer

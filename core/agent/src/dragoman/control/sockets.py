@@ -1,4 +1,4 @@
-"""The control socket's file: private, replaced atomically, and removed only by its owner."""
+"""Creates the control socket's file: private, replaced atomically, and removed only by the agent that created it."""
 
 from __future__ import annotations
 
@@ -42,6 +42,7 @@ def listen(path: Path) -> Listening:
     new = path.with_name(path.name + ".new")
     if len(os.fsencode(new)) > LONGEST:
         raise SocketError(f"path {new} of the control socket is longer than {LONGEST} bytes: set a shorter run folder")
+
     listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
     try:
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)

@@ -1,4 +1,7 @@
-"""Runs the cluster controllers of the installed plugins while this replica is the leader."""
+"""The core of ``dragoman controller``: runs the installed plugins' cluster controllers while this replica is leader.
+
+It also serves the process's metrics and probes, and reports the plugins' problems as events on the Lease.
+"""
 
 from __future__ import annotations
 
@@ -52,8 +55,8 @@ class NoControllers(DragomanError):
 class ControllerHost:
     """Runs each controller of ``plugins`` in its own thread, and restarts it when it fails.
 
-    ``listen``: address of metrics and probes, or None; ``port`` is set once it is bound. ``lease``: None to run without
-    leader election. ``installed``: the plugins whose settings sections can be checked. Raises ``NoControllers``.
+    ``listen`` is the address of metrics and probes, or None. Without a ``lease`` there is no leader election.
+    ``installed`` are the plugins whose settings sections can be checked. Raises ``NoControllers``.
     """
 
     def __init__(
@@ -65,10 +68,11 @@ class ControllerHost:
         lease: Lease | None = None,
         installed: Installed | None = None,
     ) -> None:
-        self._names = [each.status.name for each in plugins if each.has("run_controller") and each.enabled]
+        self._names = [plugin.status.name for plugin in plugins if plugin.has("run_controller") and plugin.enabled]
         if not self._names:
             reasons = "; ".join(f"{status}: {status.reason}" for status in plugins.statuses if status.reason)
             raise NoControllers(f"no controller is installed and enabled{f' ({reasons})' if reasons else ''}")
+
         self._listen = listen
         self._installed = installed or Installed()
         self._clock = SystemClock()
@@ -85,6 +89,7 @@ class ControllerHost:
         self._metrics = ControllerMetrics(lambda: self._leading, self._problems)
         self._readiness = Readiness(self._names)
         self.port: int | None = None
+        """The port of metrics and probes, once it is bound."""
 
     async def run(self, stopped: asyncio.Event) -> None:
         """Run until ``stopped``. Raises ``Refused`` without access to an API server, or ``ListenFailed``."""
@@ -99,12 +104,14 @@ class ControllerHost:
         logger.info("the controllers have stopped")
 
     async def _campaign(self) -> None:
+        """Become the leader, run the controllers until the lease is lost, and start over."""
         while True:
             if self._election:
                 logger.info("waiting to become the leader")
                 await self._election.acquire()
             if self._election and self._election.bypassed:
                 self._events.enqueue(problem_event(self._subject, _NO_ELECTION.reason, str(_NO_ELECTION)))
+
             self._leading = True
             # Renew from now on: starting the plugins may take longer than the lease lasts.
             starting = asyncio.create_task(self._hooks.start())
@@ -119,6 +126,7 @@ class ControllerHost:
                 self._metrics.plugins.clear()
 
     def _request(self, plugin: str, stopped: threading.Event) -> RunController:
+        """Return the request for one plugin's ``run_controller`` hook."""
         self._readiness.plugins[plugin] = lambda: ""
         return RunController(
             cluster=self._cluster,
@@ -130,9 +138,11 @@ class ControllerHost:
 
     @contextlib.asynccontextmanager
     async def _monitoring(self) -> AsyncIterator[None]:
+        """Serve metrics and probes while the block runs."""
         if self._listen is None:
             yield
             return
+
         host, port = self._listen
         try:
             listener = server.listen(host, port)
@@ -140,6 +150,7 @@ class ControllerHost:
             raise ListenFailed(f"port {port} of {host or 'this machine'} cannot be served: {error}") from error
         self.port = listener.getsockname()[1]
         logger.info("metrics and probes are served at port {}", self.port)
+
         tasks = Background(self._clock)
         tasks.start(lambda: server.serve(listener, server.Endpoints(metrics=self._metrics.text, unready=self._unready)))
         try:
@@ -165,9 +176,13 @@ class ControllerHost:
         return {PROBLEMS_ANNOTATION: msgspec.json.encode(summary(problems, _MAX_PROBLEMS)).decode()}
 
     def _unready(self) -> str:
+        """Return why this replica is not ready, or ""."""
         if self._election and not self._leading:
             # A standby is ready, or a rolling update would wait for it for ever.
             return self._election.error
-        degraded = {each.name: each.reason for each in self._hooks.statuses() if each.state is PluginState.DEGRADED}
+
+        degraded = {
+            status.name: status.reason for status in self._hooks.statuses() if status.state is PluginState.DEGRADED
+        }
         reasons = self._readiness.reasons() | degraded
         return "; ".join(f"{name}: {reason}" for name, reason in sorted(reasons.items()))

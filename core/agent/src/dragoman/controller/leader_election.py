@@ -1,4 +1,4 @@
-"""Leader election on a Lease, by the rules of client-go.
+"""Elects one replica of the controller as the leader, on a Kubernetes Lease and by the rules of client-go.
 
 Clocks of different machines are never compared: a lease has expired once this process has seen it unchanged for its
 whole duration. The leader stops well before that if it cannot renew.
@@ -36,10 +36,7 @@ class Lease:
 
 
 class LeaderElection:
-    """One candidate. ``error`` says why it cannot take part at the moment, or is "".
-
-    ``annotations`` is called for each write of the Lease.
-    """
+    """This process as a candidate. ``annotations`` is called for each write of the Lease."""
 
     def __init__(self, client: KubeClient, lease: Lease, annotations: Callable[[], Mapping[str, str]] = dict) -> None:
         self._annotations = annotations
@@ -49,11 +46,13 @@ class LeaderElection:
         self._path = api_path(self._collection, lease.name)
         self._identity = f"{socket.gethostname()}_{uuid.uuid4()}"
         self._seen: JsonObject | None = None
+        """The Lease's spec as it was last read."""
         self._seen_at = self._renewed_at = 0.0
         self._held = False
         self._forbidden = False
         self._denied_since: float | None = None
         self.error = "the leader election has not begun"
+        """Why this process cannot take part at the moment, or ""."""
 
     @property
     def bypassed(self) -> bool:
@@ -86,6 +85,7 @@ class LeaderElection:
                             await self._client.request("PUT", self._path, body=current)
 
     async def _try(self, seconds: float) -> bool:
+        """Try to acquire or renew the lease within so many seconds, and return whether this process may lead."""
         started = time.monotonic()
         try:
             async with asyncio.timeout(seconds):
@@ -94,15 +94,18 @@ class LeaderElection:
             if isinstance(error, TimeoutError):  # The client's own timeout is much longer.
                 self._client.drop_idle_connections()
             return self._failed(error, started)
+
         self.error, self._forbidden, self._denied_since = "", False, None
         if leading:
             self._held, self._renewed_at = True, started
         return leading
 
     def _failed(self, error: Exception, started: float) -> bool:
+        """Record a failed attempt, and return whether to run without an election."""
         message = f"cannot use Lease {self._lease.namespace}/{self._lease.name}: {str(error) or 'no answer'}"
         denied = isinstance(error, ApiError) and error.status == HTTPStatus.FORBIDDEN
         self._denied_since = (self._denied_since or started) if denied else None
+
         # An account set up for a single replica has no access to leases, and must keep working. But a starting API
         # server denies everything too. So wait until a leader that is denied as well has stopped.
         denied_for = started - (self._denied_since or started)
@@ -111,6 +114,7 @@ class LeaderElection:
                 logger.warning("{}; running without leader election, so run only one replica", message)
             self.error, self._forbidden, self._renewed_at = "", True, started
             return True
+
         if not self.error:
             logger.warning("{}", message)
         self.error = message
@@ -121,15 +125,18 @@ class LeaderElection:
         spec = (current or {}).get("spec") or {}
         if current and spec != self._seen:
             self._seen, self._seen_at = spec, time.monotonic()
+
         # A deleted Lease still counts until it expires: its holder has not noticed yet.
         last = self._seen or {}
         expires = self._seen_at + last.get("leaseDurationSeconds", self._lease.duration)
         if last.get("holderIdentity") not in {None, "", self._identity} and time.monotonic() < expires:
             return False
+
         now = format_time(time.time(), "microseconds")
         if spec.get("holderIdentity") != self._identity:
             transitions = spec.get("leaseTransitions", -1) + 1
             spec = {"holderIdentity": self._identity, "acquireTime": now, "leaseTransitions": transitions}
+
         metadata: JsonObject = current["metadata"] if current else {"name": self._lease.name}
         body = {
             "apiVersion": "coordination.k8s.io/v1",

@@ -18,6 +18,7 @@ class ControllerMetrics:
     def __init__(self, leading: Callable[[], bool], problems: Callable[[], Iterable[Problem]]) -> None:
         self._problems = problems
         self.plugins: dict[str, Callable[[], str]] = {}
+        """Each plugin's function that returns its metrics, by the plugin's name."""
         self._registry = CollectorRegistry()
         ProcessCollector(registry=self._registry)
         self._registry.register(self)

@@ -1,4 +1,4 @@
-"""One watch for each collection, however many plugins follow it.
+"""Shares watches of the API server among the controller's plugins: one for each collection, however many follow it.
 
 The first plugin that watches a collection starts its *feed*, and the last one that leaves ends it. Plugins start at
 different times and keep different fields, so a feed keeps every object whole, to replay it to a plugin that comes

@@ -104,9 +104,12 @@ class Handover:
         self._other_agent = other_agent
         self._state = AgentState()
         self._old_agent: OldAgent | None = None
+        """In a new agent: the connection to the agent that it took over from."""
         self._notifying: asyncio.Task[None] | None = None
         self._new_agent: NewAgent | None = None
+        """In an old agent: the agent that it handed over to."""
         self._watch: asyncio.Task[None] | None = None
+        """The task that takes the lock back."""
         self._draining: asyncio.Task[Any] | None = None
         self._drained = asyncio.Event()
         self._stopping = False
@@ -146,6 +149,7 @@ class Handover:
         self._old_agent = old_agent
 
     async def _get_lock(self) -> OldAgent | None:
+        """Acquire the node lock, and return the connection to the agent that released it, if there was one."""
         while self._other_agent() or not self._lock.try_acquire():
             if self._state.state is not State.ASKING:
                 self._state.transition(State.ASKING, self._held())
@@ -155,6 +159,7 @@ class Handover:
                 self._state.transition(State.ASKING, f"{self._held()}: {error}")
                 await self._clock.sleep(RETRY_DELAY)
                 continue
+
             self._state.transition(State.LOCKING, "the node lock was released")
             try:
                 if await self._lock.acquire(LOCK_TIMEOUT):
@@ -190,8 +195,10 @@ class Handover:
         self._state.transition(on_failure, f"recovery failed: {error}")
 
     async def _serve(self, old_agent: OldAgent | None = None) -> None:
+        """Recover the devices, open the gate and start serving."""
         async with self._gate.exclusive("recovery"):
             await self._node.recover()
+
         self._gate.open()
         await self._node.serve_control_socket()
         if old_agent is not None:
@@ -207,6 +214,7 @@ class Handover:
             logger.warning("cannot notify the old agent that this one is serving: {}", error)
 
     async def _release(self) -> None:
+        """Close the ledger, and release the lock unless a hook call may still change a device."""
         await _best_effort("close the ledger", self._node.close_ledger)
         if calls := self._unfinished():
             logger.warning("the lock of the node stays with this process: {} has not returned", ", ".join(calls))
@@ -233,6 +241,7 @@ class Handover:
             self._check_returned()
         except StillRunning as error:
             raise _refused(name, error) from error
+
         self._state.transition(State.DRAINING, f"handing over to {name}")
         self._draining, self._drained = asyncio.current_task(), asyncio.Event()
         try:
@@ -258,6 +267,7 @@ class Handover:
             if isinstance(error, DragomanError):
                 raise _refused(name, error) from error
             raise
+
         await self._release()
         self._state.transition(State.PASSIVE, f"{name} is taking over")
         self._new_agent = new_agent
@@ -273,6 +283,7 @@ class Handover:
             await cancel_and_wait(work)  # it must not overlap with a restart of the same work
 
     async def _resume(self, *, restart: bool) -> None:
+        """Serve again after a handover that was called off. ``restart``: the background work was stopped already."""
         if restart:
             try:
                 await self._serve()

@@ -1,4 +1,8 @@
-"""Admits and counts the operations that use the ledger or change devices, so that a handover can drain them."""
+"""The gate that every operation passes before it uses the ledger or changes a device.
+
+It is open while this agent is the node's active one. A handover to another agent closes it, and then *drains* it: it
+waits for the operations that are still running.
+"""
 
 from __future__ import annotations
 
@@ -36,6 +40,8 @@ class Mode(enum.Enum):
 
 @dataclass(eq=False, slots=True)
 class _Ticket:
+    """Stands for one running operation."""
+
     gate: Gate
     name: str
 
@@ -44,7 +50,7 @@ _TICKET: ContextVar[_Ticket | None] = ContextVar("dragoman_gate_ticket", default
 
 
 class Gate:
-    """Closed at first. Used from one event loop."""
+    """Admits operations according to its ``Mode``, and counts them. It is closed at first, and used from one loop."""
 
     def __init__(self) -> None:
         self._mode = Mode.CLOSED

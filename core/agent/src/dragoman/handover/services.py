@@ -1,4 +1,8 @@
-"""Routes kubelet and runtime calls to the active agent: this one, or another after a handover."""
+"""Routes kubelet and runtime calls to the active agent: this one, or another after a handover.
+
+``GatedClaims`` and ``GatedSandboxes`` take the calls that arrive at this agent. The ``Gate`` decides whether they run
+here, wait, or are forwarded. ``LocalServices`` takes the calls that the other agent has forwarded.
+"""
 
 from __future__ import annotations
 
@@ -116,6 +120,7 @@ class GatedSandboxes:
         if self._gate.mode is Mode.CLOSED:
             with suppress(TimeoutError):
                 await wait_for(self._clock, budget, self._gate.settled())
+
         left = deadline - self._clock.monotonic()
         if self._gate.mode is Mode.OPEN:
             async with self._gate.operation(name):

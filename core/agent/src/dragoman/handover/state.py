@@ -1,4 +1,4 @@
-"""The states of an agent and the transitions between them."""
+"""The states through which an agent becomes its node's active one and hands over again, and the legal transitions."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Combines inventory, ledger, settings and taints into what this node advertises."""
+"""Computes which devices this node advertises, from the managers' scans, the ledger, the settings and health taints.
+
+The publisher asks for all of them, and prepare asks for one by its name. The rules are in ``model.devices``.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ from dragoman_hookspecs import Taint
 
 
 class Advertised:
-    """Computes from memory. ``rules`` returns the current settings."""
+    """The advertised devices, computed from memory on each call. ``rules`` returns the current settings."""
 
     def __init__(
         self,
@@ -44,16 +47,16 @@ class Advertised:
         )
 
     def find(self, name: str) -> Known | None:
-        """Find a device to prepare, without the attributes that core adds.
+        """Find a device to prepare, without the attributes that the agent adds.
 
         A device that no longer matches a pool is found too: it was allocated while published, and a pod waits for it.
         """
-        alone = self._inventory.lookup(name)
+        inventory = self._inventory.lookup(name)
         rules, pinned = self._rules(), pins(row for row in self._rows() if row.key.device == name)
         for pools in (pinned, {name: frozenset({None})}):
             # A copy, because a publication evicts all other devices from its cache.
             cache = {name: self._decisions[name]} if name in self._decisions else None
-            for decision in publication(rules, alone, pinned=pools, cache=cache).decisions:
+            for decision in publication(rules, inventory, pinned=pools, cache=cache).decisions:
                 if not decision.refusal:
                     return self._known(decision, rules.driver)
         return None

@@ -1,4 +1,8 @@
-"""The publisher: keeps the API server's slices equal to what this node advertises."""
+"""Keeps the node's ResourceSlices in the API server equal to what the node advertises.
+
+Changes only request a publication. One background task waits briefly for further changes, computes the node's DRA
+pool, and writes it if it differs from the last one. A failed write is retried with backoff.
+"""
 
 from __future__ import annotations
 
@@ -34,19 +38,18 @@ class SliceSink(Protocol):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PublishState:
-    """The state of publishing, for readiness and the command line.
-
-    ``published_at`` is when the server last accepted everything (seconds since the epoch), None before the first time.
-    ``error`` is "" or why the newest pool is not (wholly) published. ``warnings`` are those that are true now.
-    ``waits_for_kubelet``: nothing is published yet, because the driver's registration is overdue.
-    """
+    """The state of publishing, for readiness and the command line."""
 
     published_at: float | None = None
+    """When the server last accepted everything, in seconds since the epoch. None before the first time."""
     devices: int = 0
     slices: int = 0
     warnings: tuple[str, ...] = ()
+    """The warnings that apply now."""
     error: str = ""
+    """Why the newest pool is not (wholly) published, or ""."""
     waits_for_kubelet: bool = False
+    """Nothing is published yet, because the driver's registration is overdue."""
 
 
 class Publisher:
@@ -72,7 +75,9 @@ class Publisher:
         self._retry_now = Wakeup()
         self._published: PoolSpec | None = None
         self._dropped: tuple[SliceWarning, ...] = ()
+        """Warnings about the fields that the server dropped at the last write."""
         self._cost = 0.0
+        """Seconds that the last computation of the pool took."""
         self._warn = LogOnce(logger.warning)
         self.warnings: tuple[SliceWarning, ...] = ()
         self.state = PublishState()
@@ -110,6 +115,7 @@ class Publisher:
             self._retry_now.clear()
             while not await self._publish():
                 await self._retry_now.wait(self._clock, jittered(backoff.next()))
+
             earliest = self._clock.monotonic() + min(self._cost / _CPU_SHARE, _MAX_DEBOUNCE_SECONDS)
             await self._changed.wait(self._clock)
             await self._clock.sleep(max(_DEBOUNCE_SECONDS, earliest - self._clock.monotonic()))
@@ -120,6 +126,7 @@ class Publisher:
         started = self._clock.monotonic()
         wanted = self._source()
         self._cost = self._clock.monotonic() - started
+
         try:
             if wanted.pool != self._published:
                 await self._write(wanted.pool)

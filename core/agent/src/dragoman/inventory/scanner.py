@@ -1,4 +1,8 @@
-"""Scans each device manager, on a timer and on its hints, and keeps its last complete list."""
+"""Scans the node for devices: asks each manager for its list, and keeps the last complete one.
+
+A manager is scanned on a timer, and soon after a *hint* that its devices may have changed. The lists are merged with
+the ledger and the host's links into the inventory, from which devices are published and prepared.
+"""
 
 from __future__ import annotations
 
@@ -28,11 +32,14 @@ Adjust = Callable[[Mapping[str, Inventory], Sequence[AllocationRow], Topology | 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScanTimes:
-    """Seconds between scans, from a hint to its scan, and until start-up stops waiting for the first scans."""
+    """The timing of scans, in seconds."""
 
     interval: float = 60.0
+    """Between two scans of a manager."""
     settle: float = 0.5
+    """From a hint to its scan."""
     first: float = 10.0
+    """Until start-up stops waiting for the first scans."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,12 +69,18 @@ class TopologyReader(Protocol):
 
 @dataclass(slots=True)
 class _Manager:
+    """The state of one manager's scans."""
+
     type: str
     listing: Inventory | None
+    """Its last complete list."""
     degraded: Degraded | None = None
     scanned: bool = False
+    """A scan has succeeded in this run."""
     takes_links: bool = False
+    """It has listed a device that takes a host link."""
     returned: dict[str, AllocationRow] = field(default_factory=dict)
+    """The rows of its devices that were freed since the last scan began, by device name."""
     hint: Wakeup = field(default_factory=Wakeup)
     urgent: Wakeup = field(default_factory=Wakeup)
     """Skips the delay between a hint and its scan."""
@@ -116,11 +129,13 @@ class NodeInventory:
             while True:
                 enabled = [info.type for info in self._hooks.managers() if info.enabled]
                 self._managers = {type_: self._managers.get(type_) or self._load(type_) for type_ in enabled}
+
                 for type_ in tasks.keys() - enabled:
                     tasks.pop(type_).cancel()
                     self._notify()
                 for type_ in sorted(enabled - tasks.keys()):
                     tasks[type_] = asyncio.create_task(self._scan_loop(self._managers[type_]), name=f"scan {type_}")
+
                 self._check_first_scans()
                 await self._reconfigured.wait(self._clock)
         finally:
@@ -169,16 +184,16 @@ class NodeInventory:
 
     def lookup(self, name: str) -> MergedInventory:
         """Return an inventory with only the device of that name, for prepare."""
-        found = merge_one(name, self._lists(), self._rows())
-        returned = (each.returned[name] for each in self._managers.values() if name in each.returned)
-        return found if found.devices else merge_one(name, self._lists(), returned)
+        inventory = merge_one(name, self._lists(), self._rows())
+        returned = (manager.returned[name] for manager in self._managers.values() if name in manager.returned)
+        return inventory if inventory.devices else merge_one(name, self._lists(), returned)
 
     def warnings(self) -> Sequence[Explanation]:
         """Return the warnings of each manager's last scan."""
         return [warning for listing in self._lists().values() for warning in warnings_of(listing)]
 
     def warnings_by_manager(self) -> Mapping[str, Sequence[Explanation]]:
-        """Return the same by type."""
+        """Return the warnings of each manager's last scan, by the manager's type."""
         return {type_: warnings_of(listing) for type_, listing in self._lists().items()}
 
     def link_names(self) -> Collection[str]:
@@ -187,10 +202,10 @@ class NodeInventory:
 
     def degraded(self) -> Mapping[str, Degraded]:
         """Return the managers whose list may be stale."""
-        return {type_: each.degraded for type_, each in self._managers.items() if each.degraded}
+        return {type_: manager.degraded for type_, manager in self._managers.items() if manager.degraded}
 
     def _lists(self) -> Mapping[str, Inventory]:
-        lists = {type_: each.listing for type_, each in self._managers.items() if each.listing}
+        lists = {type_: manager.listing for type_, manager in self._managers.items() if manager.listing}
         return self._adjust(lists, self._rows(), self._topology)
 
     def _load(self, type_: str) -> _Manager:
@@ -212,6 +227,7 @@ class NodeInventory:
     async def _scan(self, manager: _Manager) -> None:
         returned = dict(manager.returned)
         result = await self._discover(manager.type)
+
         unused = (
             isinstance(result, Inventory)
             and not result.devices
@@ -220,6 +236,7 @@ class NodeInventory:
         if isinstance(result, Inventory):
             manager.takes_links |= any(map(taken, result.devices))
         topology = None if unused else await self._fresh_topology.read()
+
         before = (self.merged(), manager.degraded, self.warnings())
         self._topology = topology or self._topology
         if isinstance(result, str):
@@ -228,6 +245,7 @@ class NodeInventory:
             self._accept(manager, result)
             # A device that returned during the scan may be missing from it.
             manager.returned = {name: row for name, row in manager.returned.items() if returned.get(name) is not row}
+
         if (self.merged(), manager.degraded, self.warnings()) != before:
             self._notify()
         self._check_first_scans()
@@ -268,7 +286,7 @@ class NodeInventory:
             )
 
     async def _try_read_topology(self) -> Topology | None:
-        takes_links = any(each.takes_links for each in self._managers.values())
+        takes_links = any(manager.takes_links for manager in self._managers.values())
         try:
             topology = await self._read_topology(other_namespaces=takes_links)
         except (DragomanError, OSError) as error:
@@ -280,12 +298,12 @@ class NodeInventory:
     async def _time_out_first_scans(self) -> None:
         await self._clock.sleep(self._times.first)
         if not self._first_scans_done.is_set():
-            missing = ", ".join(each.type for each in self._managers.values() if not each.scanned)
+            missing = ", ".join(manager.type for manager in self._managers.values() if not manager.scanned)
             logger.warning("the first scan of {} has not succeeded in {} s", missing, self._times.first)
             self._first_scans_done.set()
 
     def _check_first_scans(self) -> None:
-        if all(each.scanned for each in self._managers.values()):
+        if all(manager.scanned for manager in self._managers.values()):
             self._first_scans_done.set()
 
     def _notify(self) -> None:

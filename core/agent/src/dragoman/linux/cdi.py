@@ -1,4 +1,4 @@
-"""CDI specs of devices and their guards.
+"""Writes the CDI specs of prepared devices, and their *guards*: specs that make containers wait for a device's link.
 
 A device's spec (class ``device``) is written at prepare. Its id comes first in the response, so the kubelet uses it for
 the device's health in the pod's status. The same response names the guard (class ``guard``), whose spec is written only
@@ -11,7 +11,7 @@ path ``/proc/<the sandbox's process>/../../<file>``. The kernel walks every comp
 sandbox, unless the PID is reused. A sandbox without a process gets the plain path, which blocks nothing when stale.
 
 A device with nothing to attach is guarded by its own spec, which is removed while the device is lost. That needs no
-further id in the response, so it also holds for claims that the kubelet had prepared by an agent without this rule.
+further id in the response, so it also holds for claims that an agent without this rule has prepared.
 
 By default (``singleCdiSpec``), a plain link has only its guard, whose spec then has all edits. The guard's id stays,
 because every release opens, closes and removes that spec at the right time. The choice is stored in the claim's rows
@@ -101,13 +101,14 @@ class CdiFolder:
     async def open_mappable_guard(
         self, key: AllocationKey, netns: Netns, pid: int | None, edits: ContainerEdits | None = None
     ) -> None:
-        """Do the same for a pod with a user namespace.
+        """Write the guard's spec for a pod with a user namespace.
 
         ``pid`` is its sandbox's process: 0 if there is none, and None until the runtime has listed the sandbox.
         """
         file = self._guard_file(key)
         with _as_cdi_error(file, "written", _STATE_DIR):
             files.write_atomic(file, b"", durable=False)
+
         if pid:
             source = f"/proc/{pid}/../..{file}"
         elif (previous := self._guard_source(key)).endswith(str(file)):
@@ -207,8 +208,8 @@ def _as_cdi_error(path: Path, what: str, folder: str = _CDI_DIR) -> Iterator[Non
 
 
 def _with_variable(key: AllocationKey, edits: ContainerEdits) -> ContainerEdits:
-    """A device without edits is invalid for CDI, so one variable is always set."""
-    variable = "DRA_DEVICE_" + "".join(c if c.isalnum() else "_" for c in key.device).upper()
+    """Return the edits with one more environment variable, because a device without edits is invalid for CDI."""
+    variable = "DRA_DEVICE_" + "".join(char if char.isalnum() else "_" for char in key.device).upper()
     return merged_edits(ContainerEdits(env={variable: key.request}), edits)
 
 

@@ -15,11 +15,13 @@ from dragoman_kit.netlink import step
 
 
 class HeldNamespaces:
-    """One open file descriptor for each namespace that has a holder."""
+    """Holds namespaces by keeping one file descriptor open for each. A holder is a key, such as a device's."""
 
     def __init__(self) -> None:
         self._cookies: dict[Hashable, str] = {}
+        """The cookie, which identifies a namespace, by holder."""
         self._descriptors: dict[str, int] = {}
+        """The open descriptor by cookie."""
 
     def hold(self, holder: Hashable, namespace: Netns) -> None:
         """Keep the namespace alive, in place of any other of this holder. Raises ``DeviceError``."""

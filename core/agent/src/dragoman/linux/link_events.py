@@ -24,7 +24,10 @@ POLL_INTERVAL = 3.0
 
 
 async def watch_removed_links(removed: Removed) -> None:
-    """Call ``removed`` for each link, and with a test that matches all whenever events may have been missed."""
+    """Call ``removed`` for each link that leaves a namespace, until cancelled.
+
+    Whenever events may have been missed, it is called with a test that matches all links.
+    """
     loop = asyncio.get_running_loop()
     try:
         events = Subscription(LINKS, all_namespaces=True, accepts=REMOVED_LINKS)
@@ -33,6 +36,7 @@ async def watch_removed_links(removed: Removed) -> None:
         while True:
             await asyncio.sleep(POLL_INTERVAL)
             removed(_any)
+
     with contextlib.closing(events):
         loop.add_reader(events, _read, events, removed)
         try:

@@ -1,4 +1,8 @@
-"""The agent's own access to links and namespaces. Netlink requests run on threads."""
+"""The agent's own access to the kernel's links and network namespaces, for the checks around the managers' work.
+
+The reconcile loop uses it to read a link's settings before a move, to find a link in its pod, and to return a link
+whose manager is missing. Netlink requests block, so they run on threads.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +34,7 @@ _NS_GET_USERNS = 0xB701
 
 
 class HostLinks:
-    """Implements the engine's ``Links``.
+    """Implements ``reconcile.ports.Links``.
 
     It has its own daemon threads, so a hanging hook cannot block them and a hanging call cannot keep the process alive.
     They run in the process's initial network namespace.
@@ -45,8 +49,8 @@ class HostLinks:
         self.held_namespaces = HeldNamespaces()
         # The pods of a job start together, and a reading is the largest part of a claim's work with the kernel.
         self._topology = {
-            each: SharedReader(partial(self._run, read_topology, self._host.sys, other_namespaces=each))
-            for each in (False, True)
+            everywhere: SharedReader(partial(self._run, read_topology, self._host.sys, other_namespaces=everywhere))
+            for everywhere in (False, True)
         }
         wire.load()  # now, and not during the first claim
 
@@ -156,9 +160,9 @@ def _find_attached(record: Record) -> LinkInPod:
         netns.opened(record.netns) as handle,
         Netlink.inside(handle) as inside,
     ):
-        found = pod.find_attached(inside.links(), interface, record)
-        seen = describe(inside, found.link) if found.link else None
-    return LinkInPod(seen=seen, taken_by_guest=found.placeholder is not None)
+        result = pod.find_attached(inside.links(), interface, record)
+        seen = describe(inside, result.link) if result.link else None
+    return LinkInPod(seen=seen, taken_by_guest=result.placeholder is not None)
 
 
 def _interfaces(namespace: Netns) -> Sequence[str]:

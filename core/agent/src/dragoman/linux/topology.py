@@ -1,4 +1,7 @@
-"""Reads the host's links for the host-link rule."""
+"""Reads the host's links from the kernel: what each is built on, and which of them the host itself uses.
+
+The rule in ``model.devices.host_links`` needs this to keep pods from taking such links.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +20,7 @@ def read_topology(sys: Path, *, other_namespaces: bool = True) -> Topology:
     with step("list the links and routes of the host"), Netlink() as netlink:
         links = host_links(netlink)
         uses = _with_pfs(sys, links, host_use(netlink, links, other_namespaces=other_namespaces))
+
     by_index = {link.index: link for link in links}
     built_on: defaultdict[int, list[str]] = defaultdict(list)
     for link in links:
@@ -25,6 +29,7 @@ def read_topology(sys: Path, *, other_namespaces: bool = True) -> Topology:
         lower = by_index.get(link.lower or 0)
         if lower is not None and lower.lower != link.index:  # the ends of a veth pair point at each other
             built_on[link.index].append(lower.name)
+
     by_name = {
         name: HostLink(
             name=link.name,
@@ -46,16 +51,16 @@ def read_topology(sys: Path, *, other_namespaces: bool = True) -> Topology:
 
 def _with_pfs(sys: Path, links: Sequence[LinkInfo], uses: Mapping[str, HostUse]) -> Mapping[str, HostUse]:
     """Add the PF of each VF that the host uses: a VF loses its carrier when its PF goes down, as in a move."""
-    found = dict(uses)
+    all_uses = dict(uses)
     for link in links:
         use = uses.get(link.name)
         # A pod's veth needs no look at sysfs, and a bridge may have hundreds.
         if use is None or link.lower_elsewhere:
             continue
         for name in _pf_links(sys, link.name):
-            if name not in found or use.essential > found[name].essential:
-                found[name] = HostUse(f"link {name} is the PF of {link.name}, and {use.reason}", use.essential)
-    return found
+            if name not in all_uses or use.essential > all_uses[name].essential:
+                all_uses[name] = HostUse(f"link {name} is the PF of {link.name}, and {use.reason}", use.essential)
+    return all_uses
 
 
 def _pf_links(sys: Path, name: str) -> Sequence[str]:

@@ -1,4 +1,8 @@
-"""One NRI trunk over a socket: serves one of its connections and calls on the other. Both ends of NRI use it."""
+"""Runs NRI's protocol over a socket: reads and writes its bytes, answers incoming calls and makes outgoing ones.
+
+The socket, which NRI calls the *trunk*, carries two ttrpc connections (see ``mux``). Each end serves one of them and
+calls on the other, so this class suits both the plugin and the runtime.
+"""
 
 from __future__ import annotations
 
@@ -19,9 +23,10 @@ Handler = Callable[[Call], Awaitable[bytes]]
 
 
 class Connection:
-    """One connection: ``run`` reads until it closes, then fails pending calls.
+    """One end of an NRI socket. ``serves`` and ``calls`` are the ids of its two ttrpc connections.
 
-    Handler tasks are cancelled then, so work that must outlive the connection has to run elsewhere.
+    ``run`` reads until the socket closes, then fails pending calls. Handler tasks are cancelled then, so work that must
+    outlive the connection has to run elsewhere.
     """
 
     def __init__(
@@ -67,10 +72,12 @@ class Connection:
         """
         if self.ended:
             raise _unavailable()
+
         stream = self._client.call(service, method, payload, seconds)
         future: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()
         self._waiting[stream] = future
         self._flush()
+
         try:
             if not await finished(self._clock, seconds, future):
                 raise CallError(Code.DEADLINE_EXCEEDED, f"{method} was not answered within {seconds:g} s")
@@ -109,6 +116,7 @@ class Connection:
         self._flush()
 
     def _resolve(self, data: bytes) -> None:
+        """Pass the answers in these bytes to the calls that wait for them."""
         for answer in self._client.receive(data):
             future = self._waiting[answer.stream]
             if answer.code == Code.OK:
@@ -128,6 +136,7 @@ class Connection:
         for future in self._waiting.values():
             if not future.done():
                 future.set_exception(_unavailable())
+
         tasks: set[asyncio.Task[Any]] = set(self._tasks)
         for task in tasks:
             task.cancel()

@@ -1,4 +1,4 @@
-"""NRI's multiplexer without I/O: bytes in, events out; messages in, bytes out.
+"""NRI's multiplexer, which carries two logical connections over one socket, the *trunk*. This module does no I/O.
 
 A frame is a connection id and a payload length, 4 bytes each, big-endian, then the payload. There is no handshake:
 both ends assume the same ids. Within one id the payloads are a stream of bytes; a frame is not a message.
@@ -87,6 +87,7 @@ class MuxReader:
                 self._enter(State.PAYLOAD if self._left else State.HEADER)
 
     def _take_header(self, view: memoryview) -> memoryview:
+        """Consume as much of a header as there is, and return the remaining bytes."""
         missing = _HEADER.size - len(self._header)
         self._header += view[:missing]
         if len(self._header) == _HEADER.size:

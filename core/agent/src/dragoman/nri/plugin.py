@@ -1,4 +1,8 @@
-"""The agent as an NRI plugin: connect, register, serve and reconnect."""
+"""Keeps the agent connected to the container runtime as an NRI plugin, so that it learns of new pods.
+
+It connects to the runtime's socket, registers, and lets a ``Session`` answer the runtime's calls. It reconnects when
+the runtime closes the connection, replaces its socket, or stops answering probes.
+"""
 
 from __future__ import annotations
 
@@ -104,6 +108,7 @@ class NriPlugin:
             return f"no NRI socket at {self._socket}: enable NRI in the runtime"
         except OSError as error:
             return f"cannot connect to the NRI socket {self._socket}: {error.strerror or error}"
+
         session = Session(self._service, self._tracker, self._queues, self._clock)
         connection = Connection(reader, writer, session.handle, serves=PLUGIN_ID, calls=RUNTIME_ID, clock=self._clock)
         return await self._serve(connection, identity)
@@ -131,8 +136,9 @@ class NriPlugin:
         try:
             await connection.call(RUNTIME_SERVICE, "RegisterPlugin", request, REGISTRATION_TIMEOUT)
         except CallError as error:
-            full = f"{self._registration.plugin_idx}-{self._registration.plugin_name}"
-            return f"the runtime did not register plugin {full}: {error}"
+            full_name = f"{self._registration.plugin_idx}-{self._registration.plugin_name}"
+            return f"the runtime did not register plugin {full_name}: {error}"
+
         probed_at = self._clock.monotonic()
         while not _replaced(self._socket, identity):
             if await self._resync.wait(self._clock, SOCKET_CHECK_INTERVAL):

@@ -1,4 +1,9 @@
-"""NRI's Plugin service, for one connection to the runtime."""
+"""Answers the container runtime's NRI calls on one connection: sandboxes start and stop, containers are created.
+
+Each call is decoded and passed to the agent's ``Sandboxes`` service. The runtime waits only for a *budget* of seconds,
+2 by default. A sandbox event is answered within it and never with an error, while its work may go on in the background.
+A container whose devices are not ready is refused, and the kubelet tries again.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +56,7 @@ _RUNTIME_LABELS = frozenset(
     {
         "io.cri-containerd.kind",
         "oci_runtime_type",  # containerd 2.4
-        *(f"io.kubernetes.{each}" for each in ("pod.name", "pod.namespace", "pod.uid", "container.name")),
+        *(f"io.kubernetes.{name}" for name in ("pod.name", "pod.namespace", "pod.uid", "container.name")),
     }
 )
 """What the kubelet and the runtimes add to a pod's labels."""
@@ -59,7 +64,7 @@ _Serve = Callable[[Sandbox, float], Awaitable[None]]
 
 
 def sandbox_of(pod: pb.PodSandbox) -> Sandbox:
-    """Convert a message. An absent or empty path is a pod of the host's network, or a namespace that is gone."""
+    """Convert NRI's message to a ``Sandbox``. It has no path if it is in the host's network, or its namespace is gone."""
     path = next((namespace.path for namespace in pod.linux.namespaces if namespace.type == "network"), "")
     return Sandbox(
         id=pod.id,
@@ -88,6 +93,7 @@ class Session:
         self._clock = clock
         self._budget = DEFAULT_BUDGET
         self._collected: list[Sandbox] = []
+        """The sandboxes of a list that is still arriving: the runtime may send it in several parts."""
         self._with_containers: set[str] = set()
         self._methods: Mapping[str, Callable[[Call], Awaitable[bytes]]] = {
             "Configure": self._configure,
@@ -109,6 +115,7 @@ class Session:
         method = self._methods.get(call.method)
         if method is None:
             raise CallError(Code.UNIMPLEMENTED, f"method {call.method}")
+
         try:
             return await method(call)
         except DecodeError as error:
@@ -136,7 +143,9 @@ class Session:
         self._collected += [sandbox_of(pod) for pod in request.pods if not _has_ended(pod)]
         self._with_containers.update(container.pod_sandbox_id for container in request.containers)
         if not request.more:
-            sandboxes = [replace(each, has_containers=each.id in self._with_containers) for each in self._collected]
+            sandboxes = [
+                replace(sandbox, has_containers=sandbox.id in self._with_containers) for sandbox in self._collected
+            ]
             self._collected, self._with_containers = [], set()
             self._tracker.update(connected=True, reason="")
             state_at_sync = self._tracker.value
@@ -166,6 +175,7 @@ class Session:
         return await self._dispatch(call, change.event, change.pod) if change.event in self._serves else b""
 
     async def _dispatch(self, call: Call, event: int, pod: pb.PodSandbox) -> bytes:
+        """Queue a sandbox event behind the earlier ones of its sandbox, and wait for it within the budget."""
         sandbox, name = sandbox_of(pod), pb.Event.Name(event)
         budget = self._budget_of(call)
         deadline = self._clock.monotonic() + budget * SERVICE_SHARE
@@ -193,6 +203,7 @@ class Session:
         container = Container(
             id=request.container.id, sandbox_id=sandbox.id, name=request.container.name, mounts=mounts
         )
+
         if reason := await self._refusal(sandbox, container, self._budget_of(call) * ANSWER_SHARE):
             _log(sandbox).info(f"NRI container {container.name} refused: {reason}")
             raise CallError(Code.UNKNOWN, reason)

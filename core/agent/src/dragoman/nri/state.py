@@ -1,4 +1,4 @@
-"""The state of the connection to the runtime."""
+"""The state of the agent's NRI connection to the container runtime, which other parts of the agent read and wait on."""
 
 from __future__ import annotations
 
@@ -11,21 +11,21 @@ from dragoman.aio.observed import Observed
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NriState:
-    """State of the NRI connection.
-
-    ``connected``: the plugin is registered and receives events. ``synchronized``: the running sandboxes have been
-    processed since. ``reason``: why it is not connected, or empty. ``since``: when ``connected`` or ``reason`` last
-    changed, in seconds since the epoch. The versions are those of the last runtime, and empty before the first
-    connection; ``nri_version`` is also empty before NRI 0.12.
-    """
+    """The state of the NRI connection."""
 
     connected: bool = False
+    """The plugin is registered and receives events."""
     synchronized: bool = False
+    """The running sandboxes have been processed since it connected."""
     reason: str = "not started"
+    """Why it is not connected, or empty."""
     since: float = 0.0
+    """When ``connected`` or ``reason`` last changed, in seconds since the epoch."""
     runtime_name: str = ""
+    """This and the versions are those of the last runtime, and empty before the first connection."""
     runtime_version: str = ""
     nri_version: str = ""
+    """Also empty before NRI 0.12."""
 
 
 class StateTracker(Observed[NriState]):

@@ -1,4 +1,4 @@
-"""ttrpc without I/O, both roles, unary calls only: bytes in, events out; calls and answers in, messages out.
+"""ttrpc, the RPC protocol of NRI: a client and a server for unary calls. They take and return bytes, and do no I/O.
 
 A message is a header (data length and stream id, 4 bytes each, big-endian, then type and flags, 1 byte each) and its
 data. Messages to be sent are fetched one by one with ``take``, because the multiplexer must not join them.
@@ -120,12 +120,14 @@ class MessageReader:
     def __init__(self) -> None:
         self._buffer = bytearray()
         self._discard = 0
+        """How many bytes of a message that is too large are still to be skipped."""
 
     def receive(self, data: bytes) -> Iterator[Message]:
         """Feed any number of bytes, and return the messages that they complete."""
         skipped = min(self._discard, len(data))
         self._discard -= skipped
         self._buffer += data[skipped:]
+
         while len(self._buffer) >= _HEADER.size:
             length, stream, type_, _flags = _HEADER.unpack_from(self._buffer)
             end = _HEADER.size + length
@@ -211,10 +213,12 @@ class Server(_Endpoint):
             raise CallError(Code.INVALID_ARGUMENT, f"stream id {message.stream} must be odd")
         if self._streams.state(message.stream) is not State.IDLE:
             raise CallError(Code.INVALID_ARGUMENT, f"stream id {message.stream} must increment")
+
         try:
             request = Request.FromString(message.data)
         except DecodeError as error:
             raise CallError(Code.INVALID_ARGUMENT, f"the request cannot be read: {error}") from error
+
         self._streams.step(message.stream, Step.CALL)
         timeout = request.timeout_nano / 1e9 if request.timeout_nano > 0 else None
         return Call(message.stream, request.service, request.method, request.payload, timeout)
