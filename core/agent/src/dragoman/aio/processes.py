@@ -22,10 +22,17 @@ def kill_descendants(thread_id: int) -> None:
     deadline = time.monotonic() + _STOP_TIMEOUT
     stopped: list[int] = []
     tasks = [Path(f"/proc/self/task/{thread_id}")]
-    while level := [pid for task in tasks for pid in _children(task) if _signal(pid, signal.SIGSTOP)]:
-        stopped += level
-        while not all(map(_is_stopped, tasks := _tasks(level))) and time.monotonic() < deadline:
+    while True:
+        children = [pid for task in tasks for pid in _children(task) if _signal(pid, signal.SIGSTOP)]
+        if not children:
+            break
+        stopped += children
+
+        tasks = _tasks(children)
+        while not all(map(_is_stopped, tasks)) and time.monotonic() < deadline:
             time.sleep(0.001)
+            tasks = _tasks(children)
+
     for pid in stopped:
         _signal(pid, signal.SIGKILL)
 

@@ -59,6 +59,6 @@ class Background:
                 return await work()
             except Exception as error:  # noqa: BLE001 - whatever it is, the work has to go on
                 pause = backoff.next(ran_for=self._clock.monotonic() - began)
-                log = logger.opt(exception=error)
-                log.critical("a background task failed and restarts in {:g} s: {}", pause, error)
+                with_traceback = logger.opt(exception=error)
+                with_traceback.critical("a background task failed and restarts in {:g} s: {}", pause, error)
             await self._clock.sleep(pause)

@@ -168,12 +168,14 @@ class NodeInventory:
     def returned(self, rows: Sequence[AllocationRow]) -> None:
         """Keep freed devices available to ``lookup``: another claim may get one before a scan lists it again."""
         for row in rows:
-            if (manager := self._managers.get(row.manager)) and not row.admin_access:
-                manager.returned[row.key.device] = row
-                if manager.listing and all(device.name != row.key.device for device in manager.listing.devices):
-                    # Scan before the next publication, which would withdraw the device for a moment.
-                    manager.hint.set()
-                    manager.urgent.set()
+            manager = self._managers.get(row.manager)
+            if manager is None or row.admin_access:
+                continue
+            manager.returned[row.key.device] = row
+            if manager.listing and all(device.name != row.key.device for device in manager.listing.devices):
+                # Scan before the next publication, which would withdraw the device for a moment.
+                manager.hint.set()
+                manager.urgent.set()
 
     def merged(self) -> MergedInventory:
         """Return the last lists, merged with the current ledger."""

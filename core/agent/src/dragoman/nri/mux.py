@@ -78,7 +78,8 @@ class MuxReader:
         if self.state is State.BROKEN:
             raise MuxError("the NRI trunk is broken: an earlier frame was too large")
         while view:
-            view = self._take_header(view) if self.state is State.HEADER else view
+            if self.state is State.HEADER:
+                view = self._take_header(view)
             if self.state is State.PAYLOAD and view:
                 part, view = view[: self._left], view[self._left :]
                 self._left -= len(part)

@@ -31,9 +31,11 @@ class Queues:
         """Wait for running jobs until the timeout, then cancel them."""
         if self._tasks:
             await finished(clock, seconds, asyncio.wait(set(self._tasks)))
-        for task in (left := set(self._tasks)):
+
+        remaining = set(self._tasks)
+        for task in remaining:
             task.cancel()
-        await asyncio.gather(*left, return_exceptions=True)
+        await asyncio.gather(*remaining, return_exceptions=True)
 
     def _ended(self, key: str, task: asyncio.Task[None]) -> None:
         self._tasks.discard(task)

@@ -64,7 +64,7 @@ _Serve = Callable[[Sandbox, float], Awaitable[None]]
 
 
 def sandbox_of(pod: pb.PodSandbox) -> Sandbox:
-    """Convert NRI's message to a ``Sandbox``. It has no path if it is in the host's network, or its namespace is gone."""
+    """Convert NRI's message. An absent or empty path means the host's network, or a namespace that is gone."""
     path = next((namespace.path for namespace in pod.linux.namespaces if namespace.type == "network"), "")
     return Sandbox(
         id=pod.id,
