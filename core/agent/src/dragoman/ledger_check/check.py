@@ -18,7 +18,7 @@ from dragoman.aio.clock import wait_for
 from dragoman.aio.retries import caller_retries
 from dragoman.aio.wakeup import LogOnce
 from dragoman.ledger_check.pods import ReadAddresses, UnrecordedAddresses
-from dragoman.ledger_check.rows import Rows, has_other_consumers
+from dragoman.ledger_check.rows import RowCorrector, has_other_consumers
 from dragoman.model.allocations.rebuild import own_entries
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.causes import Facts
@@ -51,7 +51,7 @@ class LedgerCheck:
         self._engine = engine
         self._context = context = engine.context
         self._read_claims = read_claims
-        self._rows = Rows(engine)
+        self._rows = RowCorrector(engine)
         self._addresses = UnrecordedAddresses(context, read_addresses)
         self._attached = list(context.ledger.attachments())
         """The attachments that the ledger had before this agent changed any."""

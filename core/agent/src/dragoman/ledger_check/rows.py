@@ -32,7 +32,7 @@ def has_other_consumers(claim: Claim, rows: Sequence[AllocationRow]) -> bool:
     return bool(rows) and consumer_uids.isdisjoint(consumer.uid for consumer in rows[0].reserved_for)
 
 
-class Rows:
+class RowCorrector:
     """Corrects the ledger's rows. Its methods raise ``DragomanError`` if the ledger cannot be written."""
 
     def __init__(self, engine: Engine) -> None:

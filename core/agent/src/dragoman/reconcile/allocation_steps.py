@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from dragoman.hooks import LazyRecords, PluginMissing
-from dragoman.model.allocations.plan import Planned, UnusableClaim, check_held, plan_claim, with_numbered_names
+from dragoman.model.allocations.plan import PlannedDevice, UnusableClaim, check_held, plan_claim, with_numbered_names
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, unleased_addresses
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
@@ -64,7 +64,7 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
     return files
 
 
-async def _check_config(context: EngineContext, planned: Planned, siblings: Sequence[Allocation]) -> None:
+async def _check_config(context: EngineContext, planned: PlannedDevice, siblings: Sequence[Allocation]) -> None:
     manager, allocation = planned.known.kind.type, planned.allocation
     if allocation.admin_access:
         return
@@ -75,7 +75,7 @@ async def _check_config(context: EngineContext, planned: Planned, siblings: Sequ
         )
 
 
-async def _plan(context: EngineContext, claim: Claim, planned: Sequence[Planned]) -> list[AllocationRow]:
+async def _plan(context: EngineContext, claim: Claim, planned: Sequence[PlannedDevice]) -> list[AllocationRow]:
     """Return a new row for each device. A manager plans each device knowing all its others, also those of this call."""
     rows: list[AllocationRow] = []
     for entry in planned:

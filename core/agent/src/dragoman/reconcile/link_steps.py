@@ -14,7 +14,7 @@ from typing import NamedTuple
 from loguru import logger
 
 from dragoman.model.allocations.hook_records import decode_own, to_attachment
-from dragoman.model.allocations.plan import Planned, UnusableClaim
+from dragoman.model.allocations.plan import PlannedDevice, UnusableClaim
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow, LinkPlan
 from dragoman.model.claims import link_plugins
 from dragoman.reconcile.context import EngineContext
@@ -37,7 +37,7 @@ NOT_APPLIED = "it has not run for this link yet"
 """The difference of a plugin that was installed or enabled after the link was attached."""
 
 
-async def check_config(context: EngineContext, planned: Planned) -> None:
+async def check_config(context: EngineContext, planned: PlannedDevice) -> None:
     """Have the plugins check a device's parameters. Raises ``UnusableClaim`` or ``PluginMissing``."""
     hooks = context.hooks.link_plugins
     allocation = planned.allocation

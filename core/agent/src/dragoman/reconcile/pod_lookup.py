@@ -25,11 +25,11 @@ from dragoman_hookspecs import DragomanError
 
 
 class PodLookup:
-    """Looks each sandbox's pod up once, in the background, and calls ``found`` if it names further claims."""
+    """Looks each sandbox's pod up once, in the background, and calls ``on_new_claims`` if it names further claims."""
 
-    def __init__(self, context: EngineContext, found: Callable[[Sandbox], object]) -> None:
+    def __init__(self, context: EngineContext, on_new_claims: Callable[[Sandbox], object]) -> None:
         self._context = context
-        self._found = found
+        self._on_new_claims = on_new_claims
         self._lookups: dict[str, tuple[asyncio.Task[None], asyncio.Task[bool]]] = {}
         """By sandbox id: the task that retries the lookup, and the task of its first attempt."""
         self._started = Wakeup()
@@ -112,4 +112,4 @@ class PodLookup:
         named_uids = {row.claim.uid for row in self.candidates(running.sandbox) if row.claim.name in names}
         if new_uids := named_uids - running.claims:
             running.claims |= new_uids
-            self._found(running.sandbox)
+            self._on_new_claims(running.sandbox)

@@ -53,7 +53,7 @@ class Known:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Planned:
+class PlannedDevice:
     """One device to prepare."""
 
     key: AllocationKey
@@ -117,7 +117,7 @@ def plan_claim(
     pool: str,
     find: Callable[[str], Known | None],
     installed: Sequence[Kind | LinkPlugin] = (),
-) -> list[Planned]:
+) -> list[PlannedDevice]:
     """Plan the devices of a claim in the order of its allocation.
 
     Raises ``UnusableClaim`` naming a device that this node does not have, or ``InvalidConfig`` naming the fields.
@@ -155,7 +155,7 @@ def _plan(
     known: Known,
     others: Sequence[Kind],
     installed: Sequence[Kind | LinkPlugin],
-) -> Planned:
+) -> PlannedDevice:
     values: JsonObject = {}
     parameters = Parameters()
     if not result.admin_access:  # nothing is set up for admin access, so there is nothing to configure
@@ -185,7 +185,7 @@ def _plan(
         admin_access=result.admin_access,
         device_class=result.device_class,
     )
-    return Planned(
+    return PlannedDevice(
         key=key_of(claim, result), position=position, known=known, allocation=allocation, parameters_json=values
     )
 
@@ -212,7 +212,7 @@ def _names_a_new_link(row: AllocationRow) -> bool:
     return link_names.NUMBER in name or (bool(name) and row.device.effective_link_source is not LinkSource.NONE)
 
 
-def check_held(planned: Planned, others: Sequence[AllocationRow]) -> None:
+def check_held(planned: PlannedDevice, others: Sequence[AllocationRow]) -> None:
     """Refuse a device that another claim holds. Raises ``DeviceHeld``.
 
     Legitimate overlaps are admin access and other shares of the same device. A share and a dedicated allocation of one

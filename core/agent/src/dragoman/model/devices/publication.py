@@ -118,7 +118,7 @@ def publication(
     for name in cache.keys() - {item.device.name for item in merged.devices}:
         del cache[name]
 
-    build = _Build(rules, merged, pinned or {}, taints or {})
+    build = _PublicationBuilder(rules, merged, pinned or {}, taints or {})
     decisions = [build.decide(item, cache) for item in merged.devices]
     if amend:
         decisions = _amended(decisions, amend)
@@ -141,8 +141,8 @@ def _amended(decisions: Sequence[Decision], amend: Amend) -> list[Decision]:
     return amended
 
 
-class _Build:
-    """The work on one publication, which collects its warnings."""
+class _PublicationBuilder:
+    """Decides on the devices of one publication, and collects the warnings."""
 
     def __init__(
         self,
