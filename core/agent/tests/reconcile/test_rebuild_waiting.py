@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from dragoman.reconcile.rebuild import RUNTIME_TIMEOUT
+from dragoman.reconcile.rebuild import CALL_TIMEOUT, RUNTIME_TIMEOUT
 from tests.fakes.node import FakeNode
 
 from .rebuildworld import attached, begin, is_empty, prepared, rows
@@ -27,9 +27,13 @@ async def test_while_the_api_server_is_down_nothing_unknown_is_touched_and_previ
     assert "ledger is still being rebuilt" in unprepare.result()
     assert len(node.hooks.set_up) == 1
 
-    again = asyncio.create_task(node.unprepare(claim))
+    # The rebuild's next attempt comes at a random time within 30 s, so repeat the call as the kubelet does.
     node.source.away = False
-    await node.clock.advance(30)
+    for _ in range(3):
+        again = asyncio.create_task(node.unprepare(claim))
+        await node.clock.advance(CALL_TIMEOUT)
+        if task.done():
+            break
     assert task.done()
     assert again.result() == ""
     assert await is_empty(node)
