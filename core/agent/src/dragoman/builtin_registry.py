@@ -37,13 +37,17 @@ def is_blocked(name: str, blocked: Collection[str]) -> bool:
 
 @dataclass(frozen=True)
 class Peer(Generic[B]):
-    """The name of a built-in, typed as the object that it has created."""
+    """A typed key with which one built-in reaches the object that another has created. See ``Builtins.use``."""
 
     name: str
 
 
 class Builtins:
-    """Calls hooks in the order of the built-ins' names. One that raises is skipped, and recorded in ``failures``."""
+    """The loaded built-ins, and the ways to call their hooks.
+
+    Hooks are called in the order of the built-ins' names. A built-in that raises is skipped, and its error is recorded
+    in ``failures``.
+    """
 
     def __init__(self, specs: ModuleType) -> None:
         self._manager = pluggy.PluginManager(hookspec.project_name)
@@ -53,11 +57,11 @@ class Builtins:
 
     def load(self, *, blocked: Collection[str] = (), package: str = PACKAGE) -> None:
         """Register the module ``agent`` of each built-in that is not blocked."""
-        for found in pkgutil.iter_modules(importlib.import_module(package).__path__):
-            name = f"{ALL}.{found.name}"
-            if found.ispkg and not is_blocked(name, blocked):
+        for module in pkgutil.iter_modules(importlib.import_module(package).__path__):
+            name = f"{ALL}.{module.name}"
+            if module.ispkg and not is_blocked(name, blocked):
                 with self._contained(name, "import"):
-                    self._register(importlib.import_module(f"{package}.{found.name}.agent"), name)
+                    self._register(importlib.import_module(f"{package}.{module.name}.agent"), name)
 
     def instantiate(self, spec: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> None:
         """Call a hook, and register the object that each built-in returns beside its module."""
@@ -67,10 +71,10 @@ class Builtins:
 
     def use(self, peer: Peer[B], function: Callable[[B], T]) -> T | None:
         """Call a function with a built-in's object. Return None if it is blocked, was not created, or raises."""
-        if (found := self._manager.get_plugin(f"{peer.name}:object")) is not None:
+        if (instance := self._manager.get_plugin(f"{peer.name}:object")) is not None:
             caller = function.__qualname__.partition(".<locals>")[0]
             with self._contained(peer.name, f"the call from {caller}"):
-                return function(found)
+                return function(instance)
         return None
 
     def call(self, spec: Callable[P, T | None], *args: P.args, **kwargs: P.kwargs) -> list[T]:
@@ -79,7 +83,7 @@ class Builtins:
         for name, call in self._implementations(spec, kwargs):
             with self._contained(name, spec.__name__):
                 results.append(call())
-        return [each for each in results if each is not None]
+        return [result for result in results if result is not None]
 
     def notify(self, spec: Callable[P, None], *args: P.args, **kwargs: P.kwargs) -> None:
         """Call a hook that returns nothing."""
@@ -91,7 +95,7 @@ class Builtins:
 
     def merged(self, spec: Callable[P, Mapping[str, T]], *args: P.args, **kwargs: P.kwargs) -> dict[str, T]:
         """Call a hook that returns mappings, and merge them."""
-        return {key: value for each in self.call(spec, *args, **kwargs) for key, value in each.items()}
+        return {key: value for mapping in self.call(spec, *args, **kwargs) for key, value in mapping.items()}
 
     async def call_async(self, spec: Callable[P, Awaitable[T | None]], *args: P.args, **kwargs: P.kwargs) -> list[T]:
         """Like ``call``, and await one implementation after the other."""
@@ -99,7 +103,7 @@ class Builtins:
         for name, call in self._implementations(spec, kwargs):
             with self._contained(name, spec.__name__):
                 results.append(await call())
-        return [each for each in results if each is not None]
+        return [result for result in results if result is not None]
 
     def _register(self, plugin: object, name: str) -> None:
         try:
@@ -110,13 +114,15 @@ class Builtins:
             raise
 
     def _implementations(self, spec: Callable[..., Any], arguments: Any) -> Iterator[tuple[str, Callable[[], Any]]]:
+        """Yield each implementation of a hook, with its arguments bound, and the name of its built-in."""
         # pluggy's own call would end at the first exception, and does not await.
-        for each in getattr(self._manager.hook, spec.__name__).get_hookimpls():
-            name = each.plugin_name.partition(":")[0]
-            yield name, functools.partial(each.function, *(arguments[key] for key in each.argnames))
+        for implementation in getattr(self._manager.hook, spec.__name__).get_hookimpls():
+            name = implementation.plugin_name.partition(":")[0]
+            yield name, functools.partial(implementation.function, *(arguments[key] for key in implementation.argnames))
 
     @contextmanager
     def _contained(self, name: str, hook: str) -> Iterator[None]:
+        """Record and swallow an exception of a built-in. An error that repeats is logged only once."""
         try:
             yield
         except Exception as error:  # noqa: BLE001 - the life cycle runs without any built-in

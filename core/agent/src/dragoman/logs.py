@@ -36,7 +36,7 @@ _encode = msgspec.json.Encoder(enc_hook=str).encode
 def configure(level: str = "info", format: str = "text", stream: TextIO | None = None) -> None:  # noqa: A002 - the name of the setting
     """Send all logging, the standard library's included, to ``stream`` (standard error).
 
-    ``level`` is for Dragoman and its plugins; libraries (grpc, asyncio, kubernetes, urllib3 …) speak from WARNING on.
+    ``level`` is for Dragoman and its plugins; libraries (grpc, asyncio, kubernetes, urllib3 …) log from WARNING on.
     ``format``: ``text`` or ``json``. Calling it again replaces what was set up before.
     """
     render = _json if format == "json" else _text
@@ -50,6 +50,7 @@ def configure(level: str = "info", format: str = "text", stream: TextIO | None =
     logger.configure(extra=dict.fromkeys(CONTEXT, ""))
     # The empty format spares loguru's own rendering, which would also print the values of variables.
     logger.add(write, level=level.upper(), format=lambda _: "", backtrace=False, diagnose=False)
+
     logging.basicConfig(handlers=[InterceptHandler()], level=logging.WARNING, force=True)
     logging.captureWarnings(True)
     logging.getLogger(_PLUGINS).setLevel(logger.level(level.upper()).no)
@@ -81,6 +82,8 @@ def _is_cancelled(record: logging.LogRecord) -> bool:
 
 
 def _source(record: logging.LogRecord) -> Callable[[Record], None]:
+    """Return a loguru patcher that attributes its record to the origin of the standard library's ``record``."""
+
     def patch(target: Record) -> None:
         target["name"], target["function"], target["line"] = record.name, record.funcName, record.lineno
         if record.name.startswith(f"{_PLUGINS}.") and not target["extra"].get("plugin"):

@@ -1,1 +1,1 @@
-"""The agent's process: wiring, start-up and shutdown."""
+"""The node agent's process: loads the settings, builds the components, and starts and stops them."""

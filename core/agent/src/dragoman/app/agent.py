@@ -1,8 +1,10 @@
 """The life cycle of the node agent: it starts the components in order and stops them in reverse.
 
-Start order: API client, node lock, ledger, plugins, recovery, runtime, kubelet, publishing. The sockets, the runtime
-connection and the inventory survive a handover. The ledger and the engine are recreated each time this agent becomes
-active.
+Start order: API client, node lock, ledger, plugins, recovery, runtime, kubelet, publishing.
+
+During an upgrade two agents run on a node. Only the *active* one, which holds the node lock, changes devices; the other
+is *passive*. A *handover* swaps these roles. The sockets, the runtime connection and the inventory survive it. The
+ledger and the engine (the reconcile loop over the claims) are recreated each time this agent becomes active.
 """
 
 from __future__ import annotations
@@ -30,11 +32,11 @@ from dragoman.reporting.blocked import ineffective_blocks
 from dragoman_hookspecs import DragomanError
 
 NRI_SYNC_TIMEOUT = 5.0
-"""Seconds that start-up waits for the runtime to list its sandboxes. The guards protect pods even without it."""
+"""Seconds that start-up waits for the runtime to list its sandboxes. The CDI guards protect pods even without it."""
 
 
 class Agent:
-    """One agent of a node. The handover calls the steps from ``open_ledger`` to ``close_ledger``."""
+    """One agent process of a node. ``Handover`` calls the steps from ``open_ledger`` to ``close_ledger``."""
 
     def __init__(self, live: LiveSettings, plugins: PluginSet, side_client: KubeClient) -> None:
         self._parts = parts = Components(live, plugins, side_client, node=self)
@@ -43,6 +45,7 @@ class Agent:
         self._while_active = Background(parts.clock)
         self._runtime: Background | None = None
         self._serving = False
+
         parts.hooks.on_late_start(lambda type_: self._while_active.start(lambda: parts.recover_manager(type_)))
         live.on_change.append(self._settings_changed)
         for warning in (*parts.block_effects, *ineffective_blocks(live.now.blocked_plugins, plugins.installed)):
@@ -62,6 +65,7 @@ class Agent:
         self._builtins.notify(builtin_hooks.starting, tasks=self._until_shutdown)
         reloader = Reloader(parts.live, parts.clock, self._find_plugins, self._apply_settings)
         self._until_shutdown.start(reloader.watch_files, reloader.run)
+
         await (parts.takeover.run() if parts.takeover else parts.handover.take())
 
     async def open_ledger(self) -> None:
@@ -86,15 +90,18 @@ class Agent:
         tasks.start(parts.devices.facts.run, parts.devices.inventory.run, engine.context.status.run)
         parts.ledger_check.begin()
         self._builtins.notify(builtin_hooks.activating, tasks=tasks)
+
         await (self.catch_up() if self._runtime else self._connect_runtime())
         await parts.devices.inventory.wait_first()
         await self._builtins.call_async(builtin_hooks.before_serving, tasks=tasks)
         self._save_settings()
+
         await parts.kubelet.serve()
         parts.kubelet.register()
         self._serving = True
         tasks.start(lambda: self._publish(engine), *engine.background(), parts.ledger_check.run)
         self._builtins.notify(builtin_hooks.serving)
+
         gc.collect()
         gc.freeze()  # what start-up allocated lives as long as the process; collecting it costs 100 ms each time
         logger.info("node {} is served as driver {}", parts.live.now.node, parts.live.now.driver_name)
@@ -109,7 +116,7 @@ class Agent:
                     await parts.nri.wait_for(lambda state: state.synchronized)
 
     async def catch_up(self) -> None:
-        """Process the sandboxes that started or stopped while the gate was closed."""
+        """Process the sandboxes that started or stopped while a handover held back the runtime's calls."""
         if self._parts.nri.state.synchronized:  # otherwise the list is stale, and the next connection brings a new one
             await self._parts.sandboxes.resynchronize()
 
@@ -133,15 +140,16 @@ class Agent:
         self._save_settings()
 
     def _save_settings(self) -> None:
-        """Keep the settings as the last good ones. An agent that waits for the node has not shown that they work."""
+        """Save the settings as the last good ones, unless the agent is passive and so has not shown that they work."""
         parts = self._parts
         with contextlib.suppress(Unavailable):
             managers = {row.manager for row in parts.ledger.rows()}
             if parts.current.engine.rebuild.reason:  # rows are still missing
-                managers = {each.status.type for each in parts.plugins}
+                managers = {plugin.status.type for plugin in parts.plugins}
+
             # Any prepared claim may need a plugin that is not a manager.
-            in_use = [each for each in parts.plugins if managers and each.status.type in {"", *managers}]
-            parts.live.save_as_good([section_path(each.descriptor) for each in in_use])
+            in_use = [plugin for plugin in parts.plugins if managers and plugin.status.type in {"", *managers}]
+            parts.live.save_as_good([section_path(plugin.descriptor) for plugin in in_use])
 
     async def become_passive(self) -> None:
         """Stop everything that changes devices, slices or claim status. The sockets stay open."""
@@ -149,6 +157,7 @@ class Agent:
         self._builtins.notify(builtin_hooks.deactivating)
         parts.ledger_check.end()
         parts.pod_reports.cancel()
+
         await self._while_active.stop()
         await parts.kubelet.pause()
         await parts.clients.kube.slices.pause()
@@ -162,7 +171,7 @@ class Agent:
         self._parts.ledger.close()
 
     async def _stop(self) -> None:
-        """Stop in reverse. Devices, files, guards, rows and slices stay."""
+        """Stop the components in reverse order. Devices, files, CDI guards, ledger rows and slices stay."""
         parts = self._parts
         await parts.handover.begin_shutdown()
         await self._until_shutdown.stop()
@@ -170,12 +179,14 @@ class Agent:
             await parts.kubelet.stop()
         if self._runtime is not None:
             await self._runtime.stop()
+
         await parts.handover.interrupt()
         if parts.handover.state in {State.ACTIVE, State.DRAINING}:
             parts.gate.close()
             with contextlib.suppress(DragomanError):
                 await parts.gate.drain(parts.clock, 5.0)
             await self.become_passive()
+
         await parts.handover.stop()
         await parts.control.close()
         await self._builtins.call_async(builtin_hooks.closing)

@@ -53,7 +53,11 @@ def load_builtins(settings: Settings) -> Builtins:
 
 
 class Components:
-    """``side_client`` is for requests that the life cycle must never wait behind. ``node`` is called by handovers."""
+    """All parts of one agent, connected to each other. Built-ins get this object through ``extend_agent``.
+
+    ``side_client`` is a second API client, for requests that preparing a claim must never wait behind. ``node`` has the
+    steps that a handover calls.
+    """
 
     def __init__(self, live: LiveSettings, plugins: PluginSet, side_client: KubeClient, node: Node) -> None:
         self.live = live
@@ -61,17 +65,20 @@ class Components:
         self.side_client = side_client
         self.builtins = builtins = load_builtins(live.now)
         self.block_effects = tuple(block_effects(live.now.blocked_plugins))
+
         self.clock = SystemClock()
         self.clients = wiring.Clients.build(live.now, live.now.node, self.clock, side_client.continuity)
         loop = asyncio.get_running_loop()
         self.cluster = KubeCluster(self.clients.kube.client, self.clock, loop, manager="dragoman-agent")
         self.hooks = Hooks(plugins, wiring.limits(live.now), cluster=self.cluster)
+
         self.ledger = CurrentLedger(live.now)
         self.current = CurrentEngine()
         self.ledger_check = LedgerCheckRunner(self.current, self.hooks.addresses, self.clients.kube.node_claims)
         self.pod_reports = PodReports(self.current, self.hooks, self.cluster, self.clients.cdi, self.clock)
         self.gate = Gate()
         self.problems = ReportedProblems(lambda new: builtins.call(builtin_hooks.problems_reported, problems=new))
+
         self.devices = NodeDevices(
             live,
             self.clients,
@@ -83,19 +90,23 @@ class Components:
             ),
         )
         self._networks = NetworkFinder(self.clients.kube.client, self.clock, lambda: self.devices.facts.current)
+
         self.devices.inventory.on_change(self.devices_changed)
         self.devices.inventory.on_change(self.current.retry_now)
         self.clients.kube.versions.on_server_change(lambda _: self._retry_status())
         side_client.continuity.on_reconnect(self._check_status)
+
         builtins.instantiate(builtin_hooks.extend_agent, agent=self)
         self._build_adapters()
         self._build_handover(node)
 
     def _build_adapters(self) -> None:
+        """Build the endpoints that the kubelet and the container runtime call."""
         settings, clock, builtins = self.live.now, self.clock, self.builtins
         active = forwarding.ActiveAgent(wiring.control_socket(settings))
         claims = GatedClaims(self.gate, self.current, active, clock)
         self.sandboxes = GatedSandboxes(self.gate, self.current, active, clock)
+
         self.kubelet = KubeletPlugin(
             wiring.kubelet(settings, settings.node),
             builtins.first(builtin_hooks.wrap_claims, claims=claims) or claims,
@@ -111,6 +122,7 @@ class Components:
         )
 
     def _build_handover(self, node: Node) -> None:
+        """Build the handover between agents, and the control socket over which they talk."""
         settings, socket = self.live.now, wiring.control_socket(self.live.now)
         self.takeover = self.builtins.first(builtin_hooks.takeover)
         self.handover = Handover(
@@ -125,6 +137,7 @@ class Components:
                 is_listening(socket) or has_live_agent(settings.paths.kubelet_root, settings.driver_name)
             ),
         )
+
         local = LocalServices(self.gate, self.current, self.current, self.devices.inventory.wait_first)
         self.control = ControlServer(
             socket,
@@ -151,6 +164,7 @@ class Components:
             complete_parameters=self._networks.complete,
         )
         self.hooks.set_records(context.records)
+
         engine = Engine(context, orphan_grace=settings.orphans.grace_time)
         engine.status_check.on_changed = self.pod_reports.repeat
         engine.claims.before_new_claim = self.side_client.continuity.wait_settled
@@ -163,8 +177,8 @@ class Components:
     def own_problems(self) -> list[Problem]:
         """Return what is wrong with the ledger check, the pod reports, the watches and each built-in."""
         watches = self.side_client.continuity.watch_failures
-        of_core = filter(None, (self.ledger_check.problem(), self.pod_reports.problem(), watches.problem()))
-        return [*of_core, *self.builtins.call(builtin_hooks.own_problem)]
+        core_problems = filter(None, (self.ledger_check.problem(), self.pod_reports.problem(), watches.problem()))
+        return [*core_problems, *self.builtins.call(builtin_hooks.own_problem)]
 
     def enqueue(self, event: Event) -> None:
         """Emit a Kubernetes event."""
@@ -185,7 +199,10 @@ class Components:
 
     @contextlib.asynccontextmanager
     async def changing_extension(self, tasks: Background) -> AsyncIterator[ApplyExtension]:
-        """Hold back reloads while the caller tries extensions. Then scan and publish for the one in force."""
+        """Yield a function that tries a settings extension, and hold back reloads meanwhile.
+
+        Afterwards the devices are scanned and published for the extension in force.
+        """
 
         async def apply(extension: SettingsExtension) -> Sequence[Fault]:
             extended = await asyncio.to_thread(extension.extend, self.live.now)

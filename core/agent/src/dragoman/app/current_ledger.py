@@ -1,4 +1,8 @@
-"""The ledger for components that outlive a handover, during which it is closed."""
+"""Opens and closes the ledger, and gives access to it for components that also exist while it is closed.
+
+Only the active agent has the ledger open. Opening it checks that it belongs to this driver name, and that it is not
+older than the CDI specs on the node.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,10 @@ class DriverChanged(DragomanError):
 
 
 class CurrentLedger:
-    """While ``opened`` is None, it has no rows and stores nothing. Create it before the node lock is taken."""
+    """The ledger if it is open. While ``opened`` is None, there are no rows and nothing is stored.
+
+    Create it before the node lock is taken: an existing lock file shows that an agent has run here before.
+    """
 
     def __init__(self, settings: Settings) -> None:
         self._ran_before = wiring.driver_lock(settings).exists()
@@ -48,15 +55,19 @@ class CurrentLedger:
         ledger = self.opened = Ledger.open(
             settings.paths.state_dir, wiring.boot_id(settings), expected=expected, threads=self._threads
         )
+
         previous = ledger.meta(DRIVER_KEY)
         if previous not in {None, settings.driver_name} and ledger.allocations():
             raise DriverChanged(settings.driver_name, str(previous), ledger.meta(DRIVER_ORIGIN_KEY) or "")
-        known = (cdi.file_names(row.key) for row in ledger.allocations())
-        # Undoing such a step would take the device from a pod that has started since.
+
+        # Compare the ledger with the CDI specs, to notice one that is out of date.
+        known_specs = (cdi.file_names(row.key) for row in ledger.allocations())
+        # An open guard shows that a step did finish. Undoing it would take the device from a pod that has started.
         finished = [key for key in _unfinished(ledger) if specs and cdi.is_guard_open(key)]
-        if finished or (specs and not ledger.rebuilt and specs.difference(*known)):
+        if finished or (specs and not ledger.rebuilt and specs.difference(*known_specs)):
             logger.warning("the CDI specs are ahead of the ledger, so it is out of date")
             ledger.begin_rebuild([row.key for key in finished for row in ledger.of_claim(key.claim_uid)])
+
         ledger.set_meta(DRIVER_KEY, settings.driver_name)
         if (origin := loaded.origin("driverName")) not in {KEPT_LAYER, ledger.meta(DRIVER_ORIGIN_KEY)}:
             ledger.set_meta(DRIVER_ORIGIN_KEY, origin)
@@ -84,7 +95,7 @@ class CurrentLedger:
 
 def _unfinished(ledger: Ledger) -> list[AllocationKey]:
     """Return the devices that are being prepared or attached. Their guards cannot be open yet."""
-    attaching = [each.key.allocation for each in ledger.attachments() if each.state is AttachmentState.ATTACHING]
+    attaching = [row.key.allocation for row in ledger.attachments() if row.state is AttachmentState.ATTACHING]
     return [*attaching, *(row.key for row in ledger.allocations() if row.state is AllocationState.PREPARING)]
 
 

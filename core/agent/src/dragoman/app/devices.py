@@ -1,4 +1,7 @@
-"""Connects the managers' scans, the Node and the settings to the node's ResourceSlices."""
+"""Builds the path from the managers' device scans to the node's ResourceSlices.
+
+What is published also depends on the settings, the Node's labels and the version of the API server.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +36,11 @@ _REGISTRATION_OVERDUE = 10.0
 
 
 class NodeDevices:
-    """The ``inventory``, what is ``advertised`` of it, and its ``publisher``. They survive a handover."""
+    """The components that find and publish the node's devices. They survive a handover.
+
+    ``inventory`` holds what the managers have found, ``advertised`` decides what is offered, and ``publisher`` writes
+    that to the ResourceSlices.
+    """
 
     def __init__(
         self,
@@ -48,6 +55,7 @@ class NodeDevices:
         self._live = live
         self._clients = clients
         self._server = Server()
+
         self.inventory = NodeInventory(
             hooks=hooks,
             topology=clients.links.topology,
@@ -64,6 +72,7 @@ class NodeDevices:
         self.publisher = Publisher(
             source=self.advertised.publication, sink=kube.slices, first=self.facts.wait_first, clock=clock
         )
+
         kube.slices.on_change(self.publisher.republish)
         kube.versions.on_server_change(self._server_changed)
         self.facts.on_change(self.publisher.schedule)
@@ -120,14 +129,14 @@ class NodeDevices:
         return placement.adjust(lists, rows, topology) if placement else lists
 
     def _rules(self) -> Publishing:
-        now, labels, placement = self._live.now, self.facts.labels, self._live.placement()
-        own = placement.pools if placement else None
+        settings, labels, placement = self._live.now, self.facts.labels, self._live.placement()
+        own_pools = placement.pools if placement else None
         return Publishing(
-            node=now.node,
-            driver=now.driver_name,
-            pools=now.pools,
-            interleave=now.interleave_devices,
+            node=settings.node,
+            driver=settings.driver_name,
+            pools=settings.pools,
+            interleave=settings.interleave_devices,
             server=self._server,
             labels=labels,
-            own_pools=own,
+            own_pools=own_pools,
         )

@@ -1,4 +1,9 @@
-"""The settings in force, and how those to start with are chosen."""
+"""Holds the settings in force in a running agent, and chooses those with which it starts.
+
+Settings come from files, the environment and the node's NodeConfig. If the newest are refused at start, the agent falls
+back to an earlier NodeConfig or to the *last good* settings, a copy that the previous run saved. Later changes are
+applied by ``dragoman.app.reload``.
+"""
 
 from __future__ import annotations
 
@@ -30,31 +35,40 @@ KEPT_LAYER = "prepared claims"
 
 
 class LiveSettings:
-    """Loads the files on creation, or the last good ones (raises ``SettingsError``).
+    """The settings in force, where they came from, and why newer ones were rejected.
 
-    ``node_config`` is the NodeConfig in force and ``observed`` the last one that was tried. ``file_error`` and
-    ``node_config_error`` say why the newest version of each was rejected. ``need_restart`` lists the keys whose new
-    value is accepted but not in force. A reload is up to whoever waits for ``requested``.
-    Plugins get the settings through ``extend``. Whoever passes them new ones holds ``changing``.
+    Creating it loads the files, or else the last good ones, and raises ``SettingsError`` if neither can be loaded.
+    Plugins get the settings through ``extend``.
     """
 
     def __init__(self, source: Source, clock: Clock) -> None:
         self.watcher = FileWatcher(source.main, clock)
         self.requested = Wakeup()
+        """Set when a reload is due. ``Reloader`` waits for it."""
         self._warnings = LogOnce(logger.warning)
+
         self.local = LocalLayers(source)
         self.loaded = self.local.load()
         good = self.local.last_good
         self.kept = KeptSections(good.working, good.removed) if good else KeptSections()
         self.without_node_config = self._previous_run(None)
+        """The raw settings from the files and the environment alone."""
         self._started_with = self.local.files
+
         self.wanted: JsonObject | None = None
+        """The newest NodeConfig that was read from the API server."""
         self.node_config: JsonObject | None = None
+        """The NodeConfig in force."""
         self.observed: JsonObject | None = None
+        """The last NodeConfig that was tried."""
+        # Why the newest files, and the newest NodeConfig, were rejected.
         self.file_error = self.node_config_error = ""
         self.need_restart: tuple[str, ...] = ()
+        """The keys whose new value is accepted but not in force."""
+
         self.extension: SettingsExtension | None = None
         self.changing = asyncio.Lock()
+        """Held by whoever passes new settings to the plugins."""
         self.on_change: list[Callable[[], None]] = []
 
     @property
@@ -98,7 +112,7 @@ class LiveSettings:
 
         The last candidate is the one that the previous run applied. If all fail, the files are to blame.
         """
-        essentials = [_essentials(each) for each in candidates]
+        essentials = [_essentials(candidate) for candidate in candidates]
         self.wanted = self.observed = essentials[0]
         earlier, local = (self._previous_run(essentials[-1]), self.without_node_config), self.local
 
@@ -119,6 +133,7 @@ class LiveSettings:
             except DragomanError as error:
                 rejection = error
                 apply_files_alone()
+
         self._started_with, self.without_node_config = local.files, local.load().raw
         self.report(installed, None, rejection)
 
@@ -133,11 +148,15 @@ class LiveSettings:
         self.need_restart = ("driverName",)
 
     def save_as_good(self, in_use: Collection[str]) -> None:
-        """Keep the files and the environment for a start with errors. ``in_use``: paths of plugins' sections."""
+        """Save the files and the environment, for a later start at which they have errors.
+
+        ``in_use`` has the section paths of the plugins that prepared claims still need.
+        """
         # A value that waits for a restart has not been shown to work.
         live = set(map(json_key, LIVE))
         files = {key: value for key, value in merged(Stack(self._started_with.layers)).items() if key not in live}
         files |= {key: value for key, value in merged(Stack(self.local.files.layers)).items() if key in live}
+
         source, kept = self.local.source, self.kept.without_unused(in_use)
         environ = {name: value for name, value in source.environ.items() if name.startswith(PREFIX)}
         main = str(source.main.absolute())
@@ -157,9 +176,11 @@ class LiveSettings:
             errors += (f"{self.loaded.origin(fault.path)}: {fault}" for fault in misspelt)
         if local.environment_error:
             errors.append(f"running on the last good environment until a restart: {local.environment_error}")
+
         self.file_error = "; ".join(errors)
         self.node_config_error = _in_spec(rejection) if rejection else ""
         self._warnings.update([*self.loaded.warnings, *map(str, self.loaded.losses)])
+
         if self.file_error:
             logger.error("{}", self.file_error)
         if self.node_config_error:

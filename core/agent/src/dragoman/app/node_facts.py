@@ -1,4 +1,7 @@
-"""Passes the node's labels and addresses to publishing and the host-link rule, and keeps them across restarts."""
+"""Follows the labels and addresses of this agent's Node object, and saves them in the ledger for the next start.
+
+Publishing needs the labels. The addresses show which host links the node itself uses, so that those are withheld.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +24,7 @@ _KEY = "node facts"
 
 
 class NodeFactsTracker:
-    """Runs while the agent is active."""
+    """Keeps the node's labels and addresses up to date while the agent is active."""
 
     def __init__(self, reader: NodeReader, inventory: NodeInventory, clock: Clock) -> None:
         self._reader = reader
@@ -63,11 +66,11 @@ class NodeFactsTracker:
 
     async def run(self) -> None:
         """Follow the Node until cancelled."""
-        seen = Wakeup()
-        watch = asyncio.create_task(self._reader.watch(seen.set), name="watch the Node")
+        node_seen = Wakeup()
+        watch = asyncio.create_task(self._reader.watch(node_seen.set), name="watch the Node")
         try:
             while True:
-                await seen.wait(self._clock)
+                await node_seen.wait(self._clock)
                 await self._update(self._reader.facts)
                 self._read.set()
         finally:
@@ -77,8 +80,10 @@ class NodeFactsTracker:
         previous = self._applied
         if facts == previous:
             return
+
         self._apply(facts)
         self._save(facts)
+
         if facts.labels != previous.labels:
             for callback in self._listeners:
                 callback()

@@ -1,4 +1,8 @@
-"""Reports each pod whose devices have ``reportAs``: before its first container, and whenever they change."""
+"""Passes a pod's devices to the writers' hook ``report_pod``, if they have the parameter ``reportAs``.
+
+A writer may, for example, list them in an annotation of the pod. A pod is reported before its first container starts,
+and again whenever its devices change. Each pod has a background task that retries until the report succeeds.
+"""
 
 from __future__ import annotations
 
@@ -29,13 +33,16 @@ Devices = Sequence[tuple[AllocationRow, AttachmentRow | None]]
 
 @dataclass(slots=True)
 class _Pod:
-    """``task`` runs until the ``devices`` are reported as they are. ``error`` is that of its last attempt."""
+    """The state of one pod sandbox's report."""
 
     sandbox: Sandbox
     devices: Devices = ()
     task: asyncio.Task[None] | None = None
+    """Runs until the current ``devices`` are reported."""
     error: str = ""
+    """Why the last attempt failed."""
     attempted: asyncio.Event = field(default_factory=asyncio.Event)
+    """Set once the task has succeeded or failed for the first time."""
 
 
 class PodReports:
@@ -55,9 +62,11 @@ class PodReports:
         context = self._current.engine.context
         rows = filter(_is_reported, context.ledger.of_claim(uid))
         users = {sandbox.id: sandbox for row in rows for sandbox in context.users(row)}
-        for id_, pod in list(self._pods.items()):
-            if id_ not in users and any(row.claim.uid == uid for row, _ in pod.devices):
-                self._forget(id_)
+
+        for sandbox_id, pod in list(self._pods.items()):
+            if sandbox_id not in users and any(row.claim.uid == uid for row, _ in pod.devices):
+                self._forget(sandbox_id)
+
         for sandbox in users.values():
             self._update(sandbox)
 
@@ -68,22 +77,24 @@ class PodReports:
                 self._update(pod.sandbox, even_if_unchanged=True)
 
     async def container_blockers(self, sandbox: Sandbox, seconds: float) -> Sequence[str]:
-        """Wait up to so long for the pod's report. Return what its first container must still wait for."""
+        """Wait up to ``seconds`` for the pod's report. Return what its first container must still wait for."""
         running = self._current.engine.context.sandboxes.running.get(sandbox.id)
         if (running and running.has_containers) or (pod := self._update(sandbox)) is None:
             return ()
+
         # Guards outlive the agent, so after a restart they show that the pod has been reported.
         guarded = [row.key for row, _ in pod.devices if row.target]
         if guarded and all(map(self._cdi.is_guard_open, guarded)):
             return ()
+
         if pod.attempted.is_set() or await finished(self._clock, seconds, pod.attempted.wait()):
             return [f"its networks to be reported: {pod.error}"] if pod.error else ()
         return ["its networks to be reported"]
 
     def cancel(self) -> None:
         """Stop all reports, because the agent turns passive."""
-        for id_ in list(self._pods):
-            self._forget(id_)
+        for sandbox_id in list(self._pods):
+            self._forget(sandbox_id)
 
     def problem(self) -> Problem | None:
         """Return why reports fail."""
@@ -98,11 +109,20 @@ class PodReports:
         engine = self._current.engine
         rows = {row.key: row for row in engine.sandboxes.rows(sandbox) if _is_reported(row)}.values()
         ordered = sorted(rows, key=lambda row: (row.pod_claim_name or row.claim.name, row.position))
-        found = ((row, engine.context.ledger.attached(row.key)) for row in ordered)
-        devices = [(row, at) for row, at in found if at or not engine.context.redundant_link(row)]
-        here = (is_available(row, at) and (at is None or at.key.sandbox_id == sandbox.id) for row, at in devices)
-        if not devices or not all(here) or engine.workers.draining:
+        with_attachments = ((row, engine.context.ledger.attached(row.key)) for row in ordered)
+        devices = [
+            (row, attachment)
+            for row, attachment in with_attachments
+            if attachment or not engine.context.redundant_link(row)
+        ]
+
+        in_this_pod = (
+            is_available(row, attachment) and (attachment is None or attachment.key.sandbox_id == sandbox.id)
+            for row, attachment in devices
+        )
+        if not devices or not all(in_this_pod) or engine.workers.draining:
             return None
+
         pod = self._pods.setdefault(sandbox.id, _Pod(sandbox))
         if even_if_unchanged or devices != pod.devices:
             pod.devices = devices
@@ -116,6 +136,7 @@ class PodReports:
             task.cancel()
 
     async def _report(self, pod: _Pod) -> None:
+        """Call the writers until they have accepted the pod's devices, and these have not changed meanwhile."""
         backoff = Backoff(FIRST_RETRY, LAST_RETRY)
         while True:
             devices = pod.devices
@@ -141,6 +162,7 @@ class PodReports:
             record = context.record(row, attachment)
             metadata = await self._hooks.device_metadata(row.manager, record)
             described.append(PodDevice(record=record, metadata=metadata_device(row, attachment, metadata)))
+
         return ReportPod(
             namespace=sandbox.pod_namespace,
             name=sandbox.pod_name,

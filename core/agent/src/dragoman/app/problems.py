@@ -1,4 +1,4 @@
-"""The problems that checks have found on this node."""
+"""Collects the problems that checks have found on this node, and logs each when it first appears."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What ``dragoman agent`` does around the agent itself: signals, logging, and finding the settings to start with."""
+"""The entry point of ``dragoman agent``: sets up logging and signals, chooses the settings, and runs the agent."""
 
 from __future__ import annotations
 
@@ -53,30 +53,36 @@ async def _run(source: Source, *, debug: bool) -> None:
     configure_logs()
     logs.enable_stack_dumps()
     live.on_change.append(configure_logs)
+
     loader = _PluginLoader(live)
     live.start_locally(loader.load)
+
     stopped, loop = asyncio.Event(), asyncio.get_running_loop()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        loop.add_signal_handler(number, stopped.set)
+    for signal_number in (signal.SIGTERM, signal.SIGINT):
+        loop.add_signal_handler(signal_number, stopped.set)
     loop.add_signal_handler(signal.SIGHUP, live.request_reload)
+
     # A client of its own: the agent's is built from the driver name, which the NodeConfig may set.
     access = Access(server=live.now.kubernetes.server, kubeconfig=live.now.kubernetes.kubeconfig)
     continuity = Continuity(SystemClock(), runs_on_every_node=True)
     async with contextlib.aclosing(KubeClient(access, threads=2, continuity=continuity)) as client:
         if not await run_until(stopped, client.connect()):
             return
+
         builtins, installed = load_builtins(live.now), loader.plugins.installed
         live.extension = builtins.first(builtin_hooks.settings_extension, settings=live.now, installed=installed)
-        found = await builtins.call_async(builtin_hooks.node_configs, settings=live.now, client=client)
-        live.start_with(found[0] if found else [None], installed, loader.accept)
+        candidate_lists = await builtins.call_async(builtin_hooks.node_configs, settings=live.now, client=client)
+        live.start_with(candidate_lists[0] if candidate_lists else [None], installed, loader.accept)
         plugins = loader.finish()
         configure_logs()
+
         try:
             await Agent(live, plugins, client).run(stopped)
         except DriverChanged as error:
             in_node_config = "driverName" in (live.node_config or {}).get("spec", ())
             if not in_node_config and not error.origin.startswith(NODE_CONFIG):
                 raise
+
             # One edit of a ClusterConfig must not put the agents of all busy nodes into a crash loop.
             logger.error("{}; continuing as {}", error, error.previous)
             live.on_change[:] = [configure_logs]
@@ -86,7 +92,7 @@ async def _run(source: Source, *, debug: bool) -> None:
 
 
 class _PluginLoader:
-    """Creates the plugins for each candidate of the settings to start with."""
+    """Creates the plugins for each set of settings that start-up tries, to see whether they accept it."""
 
     plugins: PluginSet
 
@@ -104,11 +110,13 @@ class _PluginLoader:
     def accept(self, settings: Settings) -> None:
         """Create the plugins. Raises ``DragomanError`` if one that worked refuses its new section, as at a reload."""
         self.load(settings)
+
         configured, working = wiring.sections(self._live.extend(settings)).configured, self._live.kept.working
         reasons = {section_path(descriptor): status.reason for status, descriptor in self.plugins.refused}
         changed = [path for path in reasons if path in working and configured(path) != working[path]]
         if refused := [path for path in changed if not self._live.is_removal(path, configured(path))]:
             raise InvalidConfig(Fault(path, reasons[path]) for path in refused)
+
         self.load(settings, changed)
 
     def finish(self) -> PluginSet:

@@ -1,1 +1,1 @@
-"""Everything that talks to the API server: credentials, discovery, slices, claims, claim status and events."""
+"""Everything that talks to the Kubernetes API server: the client, and on top of it slices, claims and events."""

@@ -1,4 +1,7 @@
-"""The blocking API access that plugins get, on top of the asynchronous client."""
+"""Gives plugins and commands blocking access to the API server, on top of the asynchronous client.
+
+Each call is submitted to the client's event loop, and the calling thread waits for the result.
+"""
 
 from __future__ import annotations
 
@@ -26,9 +29,10 @@ _POLL_SECONDS: Final = 0.2
 
 
 class KubeCluster:
-    """Implements ``dragoman_hookspecs.Cluster`` from any thread but that of the loop. ``manager`` names field managers.
+    """Implements ``dragoman_hookspecs.Cluster``. Call it from any thread except that of the event loop.
 
-    ``wait_policy`` reports slow requests. Raises ``ServerUnavailable`` once the loop has ended.
+    ``manager`` is the field manager of its writes. ``wait_policy`` reports slow requests. Raises ``ServerUnavailable``
+    once the loop has ended.
     """
 
     def __init__(
@@ -73,6 +77,7 @@ class KubeCluster:
             calls.put(partial(changed, type_, item))
 
         async def drain() -> None:
+            """Wait until the caller's thread has worked through the queue."""
             reached: Future[None] = Future()
             reached.set_running_or_notify_cancel()  # so that cancelling the watch does not cancel it
             calls.put(partial(reached.set_result, None))
@@ -87,7 +92,7 @@ class KubeCluster:
             watching.cancel()
 
     def apply(self, path: str, body: JsonObject) -> JsonObject:
-        """Server-side apply."""
+        """Write an object with server-side apply, and take over fields that others own."""
         query = {"fieldManager": self._manager, "force": "true"}
         return self._object(path, self._client.request("PATCH", path, query=query, body=body, content_type=APPLY_PATCH))
 
@@ -102,9 +107,10 @@ class KubeCluster:
     def delete(self, path: str, *, uid: str | None = None, resource_version: str | None = None) -> None:
         """Delete an object. A missing object is not an error."""
         body: JsonObject = {"apiVersion": "v1", "kind": "DeleteOptions"}
-        given = {"uid": uid, "resourceVersion": resource_version}
-        if preconditions := {key: value for key, value in given.items() if value is not None}:
+        expected = {"uid": uid, "resourceVersion": resource_version}
+        if preconditions := {key: value for key, value in expected.items() if value is not None}:
             body["preconditions"] = preconditions
+
         try:
             self._result(path, self._client.request("DELETE", path, body=body))
         except ApiError as error:
@@ -119,11 +125,12 @@ class KubeCluster:
         return interruptible_result(self._submit(reported, work))
 
     def _submit(self, work: Coroutine[Any, Any, _T], *within: Coroutine[Any, Any, _T]) -> Future[_T]:
+        """Start ``work`` on the loop. If that has ended, close it and the coroutines ``within`` that it would await."""
         try:
             return asyncio.run_coroutine_threadsafe(work, self._loop)
         except RuntimeError as error:
-            for each in (work, *within):
-                each.close()
+            for coroutine in (work, *within):
+                coroutine.close()
             raise ServerUnavailable("the connection to the API server was closed") from error
 
 

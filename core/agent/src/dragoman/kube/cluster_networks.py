@@ -1,4 +1,8 @@
-"""Reads the cluster's Service and pod ranges, only when a claim needs them."""
+"""Finds the cluster's own networks for claims with the parameter ``keepClusterRoutes`` or ``confineRoutes``.
+
+These are the Service ranges, the pod ranges, and the addresses of the API servers and of this node. They are added to
+the claim's parameter ``clusterNetworks``, and are read only when a claim needs them.
+"""
 
 from __future__ import annotations
 
@@ -21,6 +25,7 @@ _NODES: Final = "/api/v1/nodes"
 _SAMPLED_NODES: Final = 100
 """Nodes get consecutive parts of the pod range, so some of them, widened, cover those of the others."""
 _WIDENED: Final = {4: 16, 6: 48}
+"""The prefix length to which a node's pod range is widened, by IP version."""
 _CACHE_SECONDS: Final = 60.0
 
 
@@ -38,7 +43,7 @@ class _Page(msgspec.Struct):
 
 
 class NetworkFinder:
-    """Claims that are prepared within a minute share one reading."""
+    """Reads the cluster's networks from the API server. Claims that are prepared within a minute share one reading."""
 
     def __init__(self, client: KubeClient, clock: Clock, facts: Callable[[], NodeFacts]) -> None:
         self._client = client
@@ -49,26 +54,29 @@ class NetworkFinder:
 
     async def complete(self, parameters: JsonObject) -> JsonObject:
         """Return the parameters with the cluster's networks added, if they ask for that. Raises ``DragomanError``."""
-        keeps = bool(parameters.get("keepClusterRoutes"))
-        if not (keeps or parameters.get("confineRoutes")):
+        keeps_routes = bool(parameters.get("keepClusterRoutes"))
+        if not (keeps_routes or parameters.get("confineRoutes")):
             return parameters
-        written = parameters.get("clusterNetworks") or []
-        services = await self._list(_SERVICE_CIDRS, {}, required=keeps and not written)
+
+        configured = parameters.get("clusterNetworks") or []
+        services = await self._list(_SERVICE_CIDRS, {}, required=keeps_routes and not configured)
         nodes: Sequence[_Item] = ()
-        if keeps or _has_specific_routes(parameters):
-            nodes = await self._list(_NODES, {"limit": str(_SAMPLED_NODES)}, required=keeps and not written)
+        if keeps_routes or _has_specific_routes(parameters):
+            nodes = await self._list(_NODES, {"limit": str(_SAMPLED_NODES)}, required=keeps_routes and not configured)
+
         facts = self._facts()
-        found = [
-            *(cidr for each in services for cidr in each.spec.cidrs or ()),
-            *sorted({_widened(cidr) for each in nodes for cidr in each.spec.pod_cidrs or ()}),
+        discovered = [
+            *(cidr for service in services for cidr in service.spec.cidrs or ()),
+            *sorted({_widened(cidr) for node in nodes for cidr in node.spec.pod_cidrs or ()}),
             # eBPF data planes replace a Service's address with a backend's before the pod's routes are consulted.
             *(address for address, _ in facts.backends),
             *facts.addresses,
         ]
-        normal = (str(ipaddress.ip_network(each, strict=False)) for each in found)
-        return parameters | {"clusterNetworks": list(dict.fromkeys([*written, *normal]))}
+        normalized = (str(ipaddress.ip_network(network, strict=False)) for network in discovered)
+        return parameters | {"clusterNetworks": list(dict.fromkeys([*configured, *normalized]))}
 
     async def _list(self, path: str, query: dict[str, str], *, required: bool) -> Sequence[_Item]:
+        """Return a cached list. Unless it is ``required``, it is empty if the kind is not served or is forbidden."""
         async with self._lock:
             if path not in self._cached or self._clock.monotonic() > self._cached[path][0]:
                 try:
@@ -87,7 +95,10 @@ class NetworkFinder:
 
 
 def _has_specific_routes(parameters: JsonObject) -> bool:
-    """Nodes are large, and a link's subnet alone does not overlap their pod ranges."""
+    """Return whether there is a route other than a default route.
+
+    Only then are the Nodes worth reading: they are large, and a link's subnet alone does not overlap their pod ranges.
+    """
     return any(route["destination"] not in ("default", "0.0.0.0/0", "::/0") for route in parameters.get("routes") or ())
 
 

@@ -1,4 +1,6 @@
-"""When each condition last changed: ``lastTransitionTime`` must not move while the status stays the same.
+"""Remembers when each condition in a claim's device status last changed.
+
+``lastTransitionTime`` must not move while the condition's status stays the same.
 
 Server-side apply sends conditions whole and reads nothing, so the times are kept here. They come from the read at
 prepare, from own writes, and after a restart from one read before the first write of a claim.
@@ -24,7 +26,7 @@ def entry_key(entry: Mapping[str, Any]) -> EntryKey:
 
 
 class TransitionTimes:
-    """Per claim UID: (entry, condition type) to (status, time)."""
+    """An LRU cache: by claim UID, the status and transition time of each condition of each entry."""
 
     def __init__(self) -> None:
         self._claims: OrderedDict[str, dict[tuple[EntryKey, str], tuple[str, str]]] = OrderedDict()

@@ -1,4 +1,7 @@
-"""Kubernetes events (core/v1): best effort, aggregated, in a queue of bounded length."""
+"""Writes Kubernetes events (core/v1) in the background, on a best-effort basis.
+
+A repeated event increments the count of the earlier one. The queue is bounded, and drops new events when it is full.
+"""
 
 from __future__ import annotations
 
@@ -35,19 +38,23 @@ _API_VERSIONS = {
 
 @dataclass(slots=True)
 class _Written:
+    """An event that exists on the server."""
+
     name: str
     count: int
 
 
 @dataclass(slots=True)
 class _Waiting:
+    """Occurrences of an event that are not written yet, with the times of the first and the last."""
+
     first: str
     last: str
     count: int = 1
 
 
 class EventWriter:
-    """Implements ``EventSink``. ``dropped`` counts events that found the queue full or could not be written."""
+    """Queues events and writes them. Implements ``EventSink``."""
 
     def __init__(self, client: KubeClient, clock: Clock, *, driver: str, node: str) -> None:
         self._client = client
@@ -60,6 +67,7 @@ class EventWriter:
         self._task: asyncio.Task[None] | None = None
         self._names = 0
         self.dropped = 0
+        """How many events found the queue full or could not be written."""
 
     def enqueue(self, event: Event) -> None:
         """Write the event in the background, or count it with an equal one. Never raises, never waits."""
@@ -71,6 +79,7 @@ class EventWriter:
         else:
             self._waiting[event] = _Waiting(now, now)
             self._queue.add(event)
+
         if self._task is None or self._task.done():
             self._task = asyncio.create_task(self._queue.drain())
 
@@ -85,11 +94,13 @@ class EventWriter:
             self._task.cancel()
 
     async def _attempt(self, event: Event) -> bool:
+        """Write a waiting event. Return False if the queue is to try it again."""
         waiting = self._waiting.pop(event)
         try:
             await self._write(event, waiting)
         except DragomanError as error:
             if isinstance(error, Unavailable) and self._queue.failures(event) + 1 < _TRIES:
+                # Put it back, together with the occurrences that arrived during the request.
                 if repeated := self._waiting.get(event):
                     waiting.count, waiting.last = waiting.count + repeated.count, repeated.last
                 self._waiting[event] = waiting

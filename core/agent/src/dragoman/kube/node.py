@@ -32,16 +32,18 @@ Endpoints = tuple[tuple[str, int], ...]
 
 
 class NodeFacts(msgspec.Struct, frozen=True, kw_only=True):
-    """``addresses``: the node's primary one of each family. ``server``: what this agent connects to.
-
-    ``backends`` are the API servers behind the Service ``kubernetes``. Its cluster IP is translated to one of them
-    before a packet is routed, so the route to the cluster IP itself says little.
-    """
+    """What the agent knows about its node, and about the node's way to the API server."""
 
     labels: dict[str, str] = {}
     addresses: tuple[str, ...] = ()
+    """The node's primary address of each IP family."""
     server: Endpoints = ()
+    """What this agent connects to."""
     backends: Endpoints = ()
+    """The API servers behind the Service ``kubernetes``.
+
+    Its cluster IP is translated to one of them before a packet is routed, so the route to the cluster IP says little.
+    """
 
 
 class _Address(msgspec.Struct):
@@ -76,7 +78,7 @@ class _EndpointSlice(msgspec.Struct):
 
 
 class NodeReader:
-    """Keeps ``facts`` current. What cannot be read keeps its last value."""
+    """Watches the Node and keeps ``facts`` current. A fact that cannot be read keeps its last value."""
 
     def __init__(self, client: KubeClient, clock: Clock, node: str) -> None:
         self._client = client
@@ -109,6 +111,7 @@ class NodeReader:
             threads.close()
 
     async def _fetch(self, threads: DaemonThreads) -> None:
+        """Read all facts, and log those that cannot be read."""
         problems: list[str] = []
 
         async def find(what: str, lookup: Awaitable[Endpoints], last: Endpoints) -> Endpoints:
@@ -122,6 +125,7 @@ class NodeReader:
             self._adopt(decode("the Node", await self._client.get(api_path(_NODES, self._node)), _Node))
         except ApiError as error:
             problems.append(f"cannot read the Node, so its labels and addresses may be out of date: {error}")
+
         server = await find(f"the address of {self._client.peer[0]}", self._resolve(threads), self.facts.server)
         backends = await find("the API server's endpoints", self._backends(), self.facts.backends)
         self.facts = msgspec.structs.replace(self.facts, server=server, backends=backends)
@@ -135,21 +139,24 @@ class NodeReader:
     async def _resolve(self, threads: DaemonThreads) -> Endpoints:
         host, port = self._client.peer
         async with asyncio.timeout(_RESOLVE_SECONDS):
-            found = await threads.run(partial(socket.getaddrinfo, host, port, type=socket.SOCK_STREAM))
-        return _with_port((str(address[0]) for *_, address in found), port)
+            address_infos = await threads.run(partial(socket.getaddrinfo, host, port, type=socket.SOCK_STREAM))
+        return _with_port((str(address[0]) for *_, address in address_infos), port)
 
     async def _backends(self) -> Endpoints:
         try:
             # The reflector goes on if this fails, and reads it again only when the watch ends.
             with client_retries():
                 body = await self._client.get(_API_ENDPOINTS)
-            found = decode("the EndpointSlice kubernetes", body, _EndpointSlice)
+            endpoint_slice = decode("the EndpointSlice kubernetes", body, _EndpointSlice)
         except ApiError as error:
             if error.status != 404:
                 raise
             return ()
-        port = next((each.port for each in found.ports or () if each.port), 443)
-        return _with_port((address for each in found.endpoints or () for address in each.addresses), port)
+
+        port = next((entry.port for entry in endpoint_slice.ports or () if entry.port), 443)
+        return _with_port(
+            (address for endpoint in endpoint_slice.endpoints or () for address in endpoint.addresses), port
+        )
 
 
 def _with_port(addresses: Iterable[str], port: int) -> Endpoints:
@@ -161,15 +168,15 @@ def _primary(addresses: Iterable[_Address]) -> tuple[str, ...]:
 
     Cloud providers list the addresses of secondary NICs after them.
     """
-    ranked = sorted(addresses, key=lambda each: each.type != "InternalIP")
+    ranked = sorted(addresses, key=lambda entry: entry.type != "InternalIP")
     by_family: dict[bool, str] = {}
-    for address in _ip_addresses(each.address for each in ranked if each.type in ("InternalIP", "ExternalIP")):
+    for address in _ip_addresses(entry.address for entry in ranked if entry.type in ("InternalIP", "ExternalIP")):
         by_family.setdefault(":" in address, address)
     return tuple(by_family.values())
 
 
 def _ip_addresses(texts: Iterable[str]) -> Iterable[str]:
-    """Yield the valid ones, without a zone, and an IPv4-mapped one as IPv4."""
+    """Yield the valid IP addresses, without a zone, and an IPv4-mapped address as IPv4."""
     for text in texts:
         try:
             address = ipaddress.ip_address(text.partition("%")[0])

@@ -1,1 +1,1 @@
-"""The kubelet plugin: registration, DRA v1 and v1beta1, and pod resources (grpc)."""
+"""The agent's gRPC interface to the kubelet: registration, the DRA services, and the pod-resources client."""

@@ -42,6 +42,7 @@ class Calls:
         return len(pending)
 
     async def _traced(self, request: str, about: str, work: Callable[[], Awaitable[Answer]]) -> Answer:
+        """Run the work, and log its start and duration under the id ``request``."""
         with logger.contextualize(request=request):
             begin = self._clock.monotonic()
             logger.info("call {} begins: {}", request, about)

@@ -1,4 +1,7 @@
-"""The DRA services v1 and v1beta1: one handler, since their messages differ in the share id only."""
+"""The gRPC services through which the kubelet asks the agent to prepare and unprepare claims.
+
+One class serves DRA v1 and v1beta1, since their messages differ only in the share id.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,10 @@ def dra_services(claims: Claims, calls: Calls) -> list[Handler]:
 
 
 class _Dra:
-    """One version. An RPC never fails as a whole: each claim of it gets its own answer, even if the handler breaks."""
+    """The DRA service of one API version, whose protobuf module is ``messages``.
+
+    An RPC never fails as a whole: each of its claims gets its own answer, even if the claim service raises.
+    """
 
     def __init__(self, messages: Any, claims: Claims, calls: Calls) -> None:
         self._messages = messages
@@ -44,6 +50,7 @@ class _Dra:
         answers, failure = await self._calls.run(
             "prepare", _names(claims), lambda: _guarded(self._claims.prepare, claims)
         )
+
         response = self._messages.NodePrepareResourcesResponse()
         for claim in claims:
             answer = answers.get(claim.uid) or PrepareAnswer(error=f"prepare of {claim}: {failure}")
@@ -58,6 +65,7 @@ class _Dra:
         answers, failure = await self._calls.run(
             "unprepare", _names(claims), lambda: _guarded(self._claims.unprepare, claims)
         )
+
         response = self._messages.NodeUnprepareResourcesResponse()
         for claim in claims:
             response.claims[claim.uid].error = clean(answers.get(claim.uid, f"unprepare of {claim}: {failure}"))

@@ -22,15 +22,16 @@ from dragoman.kubelet.sockets import SocketFailed, create_folder, temporary_sock
 
 POLL_SECONDS: Final = 1.0
 KEPT_SERVERS: Final = 4
+"""How many servers may exist at once: the current one, and earlier ones that may still have connections."""
 
 Inode = tuple[int, int]
 
 
 class Listener:
-    """Serves ``services`` at ``path``.
+    """Serves the gRPC ``services`` on a unix socket at ``path``.
 
     When it is opened again because its file was lost, the earlier servers keep their open connections.
-    ``own_folder``: the folder is the driver's alone.
+    ``own_folder`` means that the folder belongs to the driver alone, so its mode may be set.
     """
 
     def __init__(self, path: Path, services: Sequence[Handler], *, own_folder: bool) -> None:
@@ -49,6 +50,7 @@ class Listener:
         server.add_generic_rpc_handlers(self._services)
         hidden = self._bind(server)
         self._servers.append(server)
+
         # Start it first: gRPC never closes the socket of a server that was not started.
         await server.start()
         try:
@@ -57,6 +59,7 @@ class Listener:
             await self._stop_server(server, grace=0)
             raise
         logger.info("listening on {}", self.path)
+
         for old in self._servers[:-KEPT_SERVERS]:
             await self._stop_server(old, grace=0)
 
@@ -75,7 +78,7 @@ class Listener:
             await asyncio.wait(self._stopping)  # begun by a call that was cancelled
 
     async def keep(self, clock: Clock) -> None:
-        """Open again whenever the file was lost. Runs until it is cancelled."""
+        """Recreate the socket whenever its file is lost, until cancelled."""
         while True:
             await clock.sleep(POLL_SECONDS)
             if self.lost():
@@ -89,8 +92,10 @@ class Listener:
             logger.error("{}", error)
 
     def _bind(self, server: grpc.aio.Server) -> Path:
+        """Bind the server to a hidden name, and return it. The first call removes those that a crash left behind."""
         for number in range(10) if not self._binds else ():
             temporary_socket(self.path, number).unlink(missing_ok=True)
+
         self._binds += 1
         hidden = temporary_socket(self.path, self._binds)
         try:

@@ -1,4 +1,7 @@
-"""The sockets that the kubelet talks to, started and stopped together."""
+"""The agent as a kubelet plugin: starts and stops its two sockets together.
+
+The kubelet discovers the driver by its *registration socket*, and then sends claims to the *DRA socket*.
+"""
 
 from __future__ import annotations
 
@@ -31,12 +34,13 @@ MoreServices = Callable[[asyncio.Event], Mapping[str, Handler]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KubeletOptions:
-    """The driver's identity. A ``pod_uid`` makes the socket names unique, for rolling updates."""
+    """The driver's identity, the kubelet's root folder, and how registration is retried."""
 
     driver: str
     node: str
     root: Path = KUBELET_ROOT
     pod_uid: str = ""
+    """The UID of the agent's pod. It makes the socket names unique, for rolling updates."""
     retry: Retry = field(default_factory=Retry)
 
 
@@ -48,17 +52,18 @@ class KubeletPlugin:
 
     def __init__(self, options: KubeletOptions, claims: Claims, more: MoreServices, clock: Clock) -> None:
         self._stopping = asyncio.Event()
-        others = more(self._stopping)
+        more_services = more(self._stopping)
         endpoint = dra_socket(options.root / "plugins", options.driver, options.pod_uid)
-        info = PluginInfo(driver=options.driver, endpoint=endpoint, versions=(*DRA_VERSIONS, *others))
-        path = registration_socket(options.root / "plugins_registry", options.driver, options.pod_uid)
+        info = PluginInfo(driver=options.driver, endpoint=endpoint, versions=(*DRA_VERSIONS, *more_services))
+        registration_path = registration_socket(options.root / "plugins_registry", options.driver, options.pod_uid)
+
         self._options = options
-        self._sockets = endpoint, path
+        self._sockets = endpoint, registration_path
         self._clock = clock
         self._calls = Calls(clock)
-        services = [*dra_services(claims, self._calls), *others.values()]
+        services = [*dra_services(claims, self._calls), *more_services.values()]
         self._dra = Listener(endpoint, services, own_folder=True)
-        self._registrar = Registrar(path, info, options.retry, clock)
+        self._registrar = Registrar(registration_path, info, options.retry, clock)
         self._tasks: list[asyncio.Task[None]] = []
 
     @property
@@ -95,8 +100,8 @@ class KubeletPlugin:
         """Deregister, give running calls ``drain`` seconds to finish, then close the DRA socket."""
         await self.pause()
         await self._registrar.stop()
-        if left := await self._calls.drain(drain):
-            logger.warning("{} kubelet calls are still running after {} s", left, drain)
+        if unfinished := await self._calls.drain(drain):
+            logger.warning("{} kubelet calls are still running after {} s", unfinished, drain)
         self._stopping.set()
         await self._dra.close(REPLY_SECONDS)
 

@@ -34,7 +34,10 @@ class ContainerCpus:
 
 
 class PodResourcesClient:
-    """Asks the kubelet, for devices in at most ``timeout`` seconds: a starting pod may be waiting."""
+    """Asks the kubelet for a pod's devices and CPUs, and retries transient errors.
+
+    A request for devices takes at most ``timeout`` seconds, because a starting pod may be waiting.
+    """
 
     def __init__(self, socket: Path, clock: Clock, timeout: float = 0.5) -> None:
         self._socket = socket
@@ -42,7 +45,7 @@ class PodResourcesClient:
         self._timeout = timeout
 
     async def devices_of(self, namespace: str, pod: str) -> list[PodDevice]:
-        """List the devices of all claims that the pod's containers name, each once; a pod unknown to it has none.
+        """List the devices of all claims that the pod's containers name, each once. An unknown pod has none.
 
         Raises ``Unavailable``.
         """
@@ -52,14 +55,19 @@ class PodResourcesClient:
         """List the pod's containers; a pod unknown to the kubelet has none. Raises ``Unavailable``."""
         resources = await self._resources(namespace, pod, BACKGROUND_TIMEOUT)
         return [
-            ContainerCpus(name=each.name, exclusive_cpus=tuple(each.cpu_ids), has_claims=bool(each.dynamic_resources))
-            for each in resources.containers
+            ContainerCpus(
+                name=container.name,
+                exclusive_cpus=tuple(container.cpu_ids),
+                has_claims=bool(container.dynamic_resources),
+            )
+            for container in resources.containers
         ]
 
     async def _resources(self, namespace: str, pod: str, seconds: float) -> Any:
         request = podresources_pb2.GetPodResourcesRequest(pod_name=pod, pod_namespace=namespace)
         deadline = self._clock.monotonic() + seconds
         backoff = Backoff(FIRST_DELAY, MAX_DELAY)
+
         while True:
             pause = backoff.next()
             try:

@@ -1,4 +1,9 @@
-"""Register with the kubelet, and retry until it accepts."""
+"""Registers the driver with the kubelet, and retries until the kubelet accepts.
+
+The agent cannot call the kubelet for this. It creates a socket in the folder ``plugins_registry``, which the kubelet
+watches. The kubelet then calls ``GetInfo`` on that socket, and sends its verdict with ``NotifyRegistrationStatus``.
+A *round* is a series of such attempts.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +30,7 @@ HOLD_SECONDS: Final = 2.5
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Retry:
-    """The settings ``draRegistration*``.
+    """How registration is retried: the settings ``draRegistration*``.
 
     An attempt waits ``timeout`` seconds for the kubelet to accept. After a timeout or rejection the socket is removed
     and recreated ``interval`` seconds later, which the kubelet sees as a new plugin.
@@ -38,19 +43,19 @@ class Retry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegistrationState:
-    """The state of registration.
-
-    ``attempts`` counts those of the present round, ``asked`` the kubelet's GetInfo calls, and ``accepted`` its
-    registrations. ``refused`` is set if the kubelet rejected the last attempt; ``reason`` says why it is not
-    registered.
-    """
+    """Whether the driver is registered with the kubelet, and if not, why."""
 
     registered: bool = False
     attempts: int = 0
+    """The attempts of the present round."""
     asked: int = 0
+    """How often the kubelet has called GetInfo."""
     accepted: int = 0
+    """How often the kubelet has registered the driver."""
     refused: bool = False
+    """Whether the kubelet rejected the last attempt."""
     reason: str = "not announced to the kubelet yet"
+    """Why the driver is not registered."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,6 +100,8 @@ class Registrar:
                 return
 
     async def _holds(self, registration: RegistrationState) -> bool:
+        """Return whether this registration lasts for ``HOLD_SECONDS``."""
+
         def has_ended(state: RegistrationState) -> bool:
             return not state.registered or state.accepted > registration.accepted
 
@@ -115,6 +122,7 @@ class Registrar:
         self._give_up()
 
     async def _announce(self, attempt: int) -> None:
+        """Begin an attempt: create the registration socket, unless it is in place."""
         self._update(refused=False)
         if self._listener.lost():
             self._has_replaced_socket |= self._listener.path.is_socket()
@@ -122,6 +130,7 @@ class Registrar:
                 await self._listener.open()
             except SocketFailed as error:
                 self._update(refused=True, reason=str(error))
+
         self._update(attempts=attempt)
         if not (self.state.value.registered or self.state.value.refused):
             self._update(reason=f"attempt {attempt} of {self._retry.attempts}: no answer from the kubelet yet")
@@ -139,6 +148,7 @@ class Registrar:
         if not self.state.value.registered:
             await self._idle()
             return
+
         await self._watch(lambda state: not state.registered, None)
         if self.state.value.refused:
             await self._withdraw()
@@ -159,13 +169,14 @@ class Registrar:
         """Wait until the state is as wanted, the time is over, or the socket file is lost (or the folder changed)."""
         deadline = None if seconds is None else self._clock.monotonic() + seconds
         while not self._listener.lost():
-            left = POLL_SECONDS if deadline is None else min(POLL_SECONDS, deadline - self._clock.monotonic())
-            if left <= 0 or await self.state.reaches(wanted, self._clock, left):
+            timeout = POLL_SECONDS if deadline is None else min(POLL_SECONDS, deadline - self._clock.monotonic())
+            if timeout <= 0 or await self.state.reaches(wanted, self._clock, timeout):
                 return
             if folder is not None and _fingerprint(self._listener.path.parent) != folder:
                 return
 
     async def _withdraw(self) -> None:
+        """Remove the socket and pause, so that the kubelet sees the next attempt as a new plugin."""
         logger.warning("retrying registration: {}", self.state.value.reason)
         await self._listener.close(CLOSE_SECONDS)
         self._update(registered=False)

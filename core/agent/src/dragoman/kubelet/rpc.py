@@ -1,4 +1,7 @@
-"""gRPC services and calls made from service descriptors: no generated gRPC code, which ties to one gRPC version."""
+"""Builds gRPC services and client calls from protobuf descriptors.
+
+This replaces generated gRPC code, which would tie the agent to one version of gRPC.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ Handler: TypeAlias = "grpc.GenericRpcHandler[Any, Any]"
 
 
 def service(file: FileDescriptor, name: str, methods: Mapping[str, Method]) -> Handler:
-    """Create a service of which every method of the descriptor is served."""
+    """Create the server side of the service ``name``. ``methods`` must implement all of its methods."""
     descriptor = file.services_by_name[name]
     handlers = {method.name: _handler(method, methods[method.name]) for method in descriptor.methods}
     return grpc.method_handlers_generic_handler(descriptor.full_name, handlers)

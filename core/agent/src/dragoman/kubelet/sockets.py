@@ -37,10 +37,10 @@ def registration_socket(registry: Path, driver: str, pod_uid: str = "") -> Path:
 
     With a pod UID two agents of a rolling update do not collide. Raises ``SocketPathTooLong``.
     """
-    both = _digest("\0".join((driver, pod_uid)), 16)
+    short_id = _digest("\0".join((driver, pod_uid)), 16)
     if not pod_uid:
-        return _first_fit(registry, [f"{driver}-reg.sock", f"dra-{both}-reg.sock"])
-    stems = [f"{driver}-{pod_uid}", f"{driver}-{_digest(pod_uid, 8)}", f"dra-{both}"]
+        return _first_fit(registry, [f"{driver}-reg.sock", f"dra-{short_id}-reg.sock"])
+    stems = [f"{driver}-{pod_uid}", f"{driver}-{_digest(pod_uid, 8)}", f"dra-{short_id}"]
     return _first_fit(registry, [f"{stem}-reg.sock" for stem in stems])
 
 
@@ -85,6 +85,7 @@ def remove_dead_sockets(root: Path, driver: str, keep: Sequence[Path] = ()) -> N
         stems = [path.stem.removeprefix("dra").removeprefix("-") for path in endpoints]
         registrations = {registration_socket(registry, driver, stem) for stem in stems}
         registrations |= {path for path in registry.glob("*") if own_name.fullmatch(path.name)}
+
         for path in (*registrations, *endpoints):
             if path not in keep and path.is_socket() and _connect(path) == errno.ECONNREFUSED:
                 path.unlink(missing_ok=True)
@@ -105,6 +106,7 @@ def is_listening(path: Path) -> bool:
 
 
 def _connect(path: Path) -> int:
+    """Try to connect, and return the errno, or 0 on success."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK) as probe:
         return probe.connect_ex(str(path))
 

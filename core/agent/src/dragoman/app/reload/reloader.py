@@ -23,7 +23,10 @@ Apply = Callable[[Settings], Awaitable[None]]
 
 
 class Reloader:
-    """``find_plugins`` looks for plugins that were installed meanwhile, and may block."""
+    """The background loops that watch the settings files and reload the settings.
+
+    ``find_plugins`` looks for plugins that were installed meanwhile, and may block.
+    """
 
     def __init__(self, live: LiveSettings, clock: Clock, find_plugins: Callable[[], Installed], apply: Apply) -> None:
         self._live = live
@@ -50,9 +53,11 @@ class Reloader:
                 logger.info("settings are reloaded{}", f"; a restart is needed for {waiting}" if waiting else "")
 
     async def _reload(self, installed: Installed) -> None:
+        """Try the newest files with the newest NodeConfig. If that fails, try each with the other's old version."""
         live, local = self._live, self._live.local
 
         async def attempt(files: Files, node_config: JsonObject | None) -> DragomanError | None:
+            """Put this combination in force, or return why it is refused."""
             in_force = live.loaded.raw, live.without_node_config
             try:
                 # In a thread: resolving environment variables may import plugins.
@@ -62,6 +67,7 @@ class Reloader:
                 await self._apply(new.settings)
             except DragomanError as error:
                 return error
+
             if files != local.files:
                 local.files, local.files_error = files, ""
                 live.without_node_config = (await asyncio.to_thread(local.source.combine, files)).raw
@@ -74,16 +80,19 @@ class Reloader:
             files = await live.watcher.read_settled(local.source.read_files)
         except DragomanError as unreadable:
             file_error = unreadable
+
         error = await attempt(files, wanted)
         # If nothing has changed, a plugin that was installed since then refuses the NodeConfig.
         if error and wanted == live.node_config and (files != local.files or not wanted):
             file_error, error = file_error or error, None
         elif error and files != local.files and (file_error := await attempt(files, live.node_config)):
             error = await attempt(local.files, wanted)
+
         live.observed = wanted
         live.report(installed, file_error, error)
 
     def _adopt(self, new: Loaded) -> None:
+        """Put the new settings in force, except for the keys that need a restart."""
         live = self._live
         waiting = new.settings.need_restart(live.now)
         live.loaded = new.keeping(live.loaded, waiting)

@@ -1,4 +1,7 @@
-"""Converts the JSON of a ResourceClaim to the model, which is independent of API versions."""
+"""Converts the JSON of a ResourceClaim to the agent's ``Claim``, which is independent of API versions.
+
+The structs mirror the parts of the JSON that a driver reads. Each docstring names its place in the object.
+"""
 
 from __future__ import annotations
 
@@ -100,11 +103,11 @@ class Spec(msgspec.Struct):
 
     def classes(self) -> dict[str, str]:
         """Return the device class of each ``request`` and ``request/subrequest``."""
-        found = {}
-        for each in (self.devices.requests if self.devices else None) or ():
-            found[each.name] = (each.exactly or each).device_class_name
-            found |= {f"{each.name}/{sub.name}": sub.device_class_name for sub in each.first_available or ()}
-        return found
+        classes = {}
+        for request in (self.devices.requests if self.devices else None) or ():
+            classes[request.name] = (request.exactly or request).device_class_name
+            classes |= {f"{request.name}/{sub.name}": sub.device_class_name for sub in request.first_available or ()}
+        return classes
 
 
 class Meta(msgspec.Struct, rename="camel"):
@@ -142,7 +145,7 @@ def to_model(found: ClaimObject) -> Claim:
         uid=found.metadata.uid,
         namespace=found.metadata.namespace,
         name=found.metadata.name,
-        results=None if results is None else tuple(_result(each, classes) for each in results),
+        results=None if results is None else tuple(_result(result, classes) for result in results),
         config=tuple(_config(entry, entry.opaque) for entry in devices.config or () if entry.opaque),
         reserved_for=tuple(map(_consumer, status.reserved_for or ())),
         entries=tuple(map(_entry, status.devices or ())),

@@ -1,4 +1,8 @@
-"""The claims that the pods of this node name."""
+"""Finds the ResourceClaims of the pods on this node, by way of the pods that name them.
+
+``of_node`` reads all of them. ``of_pod`` returns the claim names of one pod, from a watch of the node's pods if that
+has seen the pod, and otherwise with a request.
+"""
 
 from __future__ import annotations
 
@@ -94,7 +98,7 @@ class PodList(msgspec.Struct):
 
 
 class NodeClaimReader:
-    """Implements ``NodeClaims``: one list of pods by node name, then one read for each claim.
+    """Reads the claims of this node's pods (``NodeClaims``): one list of pods, then one read for each claim.
 
     ``page``: how many pods are listed with one request.
     """
@@ -137,16 +141,17 @@ class NodeClaimReader:
 
         Deleted claims are skipped too. Raises ``Unavailable``, or ``Refused`` if listing pods is forbidden.
         """
-        found = await asyncio.gather(*(self._read(name) for name in await self._names() if name not in skip))
+        outcomes = await asyncio.gather(*(self._read(name) for name in await self._names() if name not in skip))
         return NodeClaimsRead(
-            claims=tuple(each for each in found if isinstance(each, Claim)),
-            unreadable=tuple(each for each in found if isinstance(each, str)),
+            claims=tuple(outcome for outcome in outcomes if isinstance(outcome, Claim)),
+            unreadable=tuple(outcome for outcome in outcomes if isinstance(outcome, str)),
         )
 
     async def of_pod(self, sandbox: Sandbox) -> set[str] | None:
         """Return the names of one pod's claims; None if it is gone. Raises ``Unavailable`` or ``Refused``."""
         if (names := self._watched.get(sandbox.pod_uid)) is not None:
             return names
+
         # A list by name is as cheap as a get, and needs no further RBAC verb.
         path = api_path("/api/v1/namespaces", sandbox.pod_namespace, "pods")
         query = {"fieldSelector": field_selector({"spec.nodeName": self._node, "metadata.name": sandbox.pod_name})}
@@ -155,10 +160,12 @@ class NodeClaimReader:
                 page = await self._page(query, path)
         except TimeoutError:
             raise Unavailable(f"the API server did not answer within {_POD_TIMEOUT:g} s") from None
+
         pod = next((pod for pod in page.items or () if pod.metadata.uid == sandbox.pod_uid), None)
         return None if pod is None else {name for _, name in pod.claims()}
 
     async def _read(self, name: Name) -> Claim | str | None:
+        """Return the claim, None if it was deleted, or a message that says why it cannot be read."""
         try:
             return await self._claims.find(*name)
         except ClaimNotFound:

@@ -15,7 +15,10 @@ from dragoman_hookspecs import api_path
 
 
 class ClaimReader:
-    """Implements ``ClaimSource``. Reads also fill ``times``, which saves a read before the first status write."""
+    """Reads a claim by its name, and retries transient errors. Implements ``ClaimSource``.
+
+    Each read also records the claim's conditions in ``times``, which saves a read before the first status write.
+    """
 
     def __init__(self, client: KubeClient, versions: Versions, clock: Clock, times: TransitionTimes) -> None:
         self._client = client
@@ -39,13 +42,16 @@ class ClaimReader:
         """Like ``read``, for whichever claim has this name. Raises ``ClaimNotFound`` or ``Unavailable``."""
         ref = ClaimRef(uid="", namespace=namespace, name=name)
         try:
-            found = await with_retries(
+            claim_object = await with_retries(
                 self._clock, lambda: self._versions.call(lambda api: self._get(api, ref)), (403,)
             )
         except ApiError as error:
             raise _read_error(ref, error) from error
-        self._times.learn(found.metadata.uid, (found.status.devices if found.status else None) or [])
-        return to_model(found)
+
+        self._times.learn(
+            claim_object.metadata.uid, (claim_object.status.devices if claim_object.status else None) or []
+        )
+        return to_model(claim_object)
 
     async def _get(self, api: Api, ref: ClaimRef) -> ClaimObject:
         return await get_claim(self._client, api, ref)
@@ -58,7 +64,7 @@ async def get_claim(client: KubeClient, api: Api, ref: ClaimRef) -> ClaimObject:
 
 
 def claim_path(api: Api, ref: ClaimRef) -> str:
-    """Path of a claim."""
+    """Return the API path of a claim."""
     return api_path(api.root, "namespaces", ref.namespace, "resourceclaims", ref.name)
 
 

@@ -1,4 +1,8 @@
-"""Writes this driver's entries of ``status.devices`` with server-side apply."""
+"""Writes this driver's entries of a ResourceClaim's ``status.devices``: conditions, addresses and device data.
+
+It uses server-side apply, which leaves the entries of other drivers alone. Where the API server fails to apply them,
+it falls back to replacing the whole status (``status_protobuf``).
+"""
 
 from __future__ import annotations
 
@@ -35,7 +39,7 @@ _FINAL = (HTTPStatus.BAD_REQUEST, HTTPStatus.REQUEST_ENTITY_TOO_LARGE, HTTPStatu
 
 
 class StatusWriter:
-    """Implements ``ClaimStatusSink``. The caller must not write one claim concurrently.
+    """Writes the device status of claims (``ClaimStatusSink``). The caller must not write one claim concurrently.
 
     ``warning`` is set while the server drops device status. Nothing is written until ``Versions`` sees a new server.
     """
@@ -49,13 +53,16 @@ class StatusWriter:
         self._times = times
         self._driver = driver
         self._gate_off: int | None = None
+        """The ``Api.epoch`` in which the server was seen to drop device status."""
         self._put: int | None = None
+        """The ``Api.epoch`` in which server-side apply failed, so that all claims are written with PUT."""
         self._fallback = FallbackClaims()
         self.warning = ""
 
     async def write(self, status: ClaimStatus) -> int | None:
         """Replace this driver's entries. Deleted or recreated claims and deallocated devices are skipped.
 
+        Returns the claim's new resourceVersion, or None if the claim is gone or its version is not a number.
         Raises ``Refused`` for invalid content, ``NotKept`` if the server drops it, and otherwise ``Unavailable``. That
         includes a 403: RBAC can be fixed, and a server that just started has not loaded it.
         """
@@ -70,29 +77,34 @@ class StatusWriter:
     async def _write(self, api: Api, status: ClaimStatus) -> int | None:
         if self._gate_off == api.epoch:
             raise NotKept(self.warning)
+
         claim = status.claim
         if status.devices and not self._times.knows(claim.uid):
             await self._learn(api, claim)
+
         devices = status.devices
         try:
             answer = await self._send(api, claim, devices)
         except ApiError as error:
-            if not any(c.reason == "FieldValueInvalid" and _ENTRY.fullmatch(c.field) for c in error.causes):
+            if not any(cause.reason == "FieldValueInvalid" and _ENTRY.fullmatch(cause.field) for cause in error.causes):
                 raise
+            # A device is no longer allocated to the claim, so leave it out.
             devices = await self._still_allocated(api, status)
             answer = await self._send(api, claim, devices)
+
         self._after(api, claim, devices, answer)
         version = answer.metadata.resource_version
         return int(version) if version.isdecimal() else None
 
     async def _send(self, api: Api, claim: ClaimRef, devices: tuple[DeviceStatus, ...]) -> ClaimObject:
+        """Write the entries with server-side apply if possible, and otherwise with PUT. Return the updated claim."""
         entries = [self._entry(claim, device) for device in devices]
         if self._put != api.epoch and claim.uid not in self._fallback:
             try:
                 return await self._apply(api, claim, entries)
             except (ApiError, ServerUnavailable) as error:
                 if error.status == HTTPStatus.INTERNAL_SERVER_ERROR and api.server < (1, 34):
-                    # They may fail to apply an entry without the optional key shareID, and report no cause.
+                    # These servers may fail to apply an entry without the optional key shareID, and report no cause.
                     self._put = api.epoch
                 elif is_allocation_change(error):
                     self._fallback.add(claim.uid)
@@ -109,6 +121,7 @@ class StatusWriter:
             "status": {"devices": entries} if entries else {},
         }
         query = {"fieldManager": self._driver, "force": "true"}
+
         try:
             raw = await self._client.request("PATCH", path, query=query, body=body, content_type=APPLY_PATCH)
         except ApiError as error:
@@ -122,29 +135,42 @@ class StatusWriter:
     def _entry(self, claim: ClaimRef, device: DeviceStatus) -> JsonObject:
         now = format_time(self._clock.now())
         key = device.driver, device.pool, device.device, device.share_id or ""
-        times = {c.type: self._times.time_of(claim.uid, key, c.type, c.status, now) for c in device.conditions}
+        times = {
+            condition.type: self._times.time_of(claim.uid, key, condition.type, condition.status, now)
+            for condition in device.conditions
+        }
         return entry_json(device, times)
 
     async def _learn(self, api: Api, claim: ClaimRef) -> None:
-        found = await get_claim(self._client, api, claim)
-        if found.metadata.uid != claim.uid:
+        """Read the claim, and record when its conditions last changed. Raises ``ApiError`` if it was recreated."""
+        current = await get_claim(self._client, api, claim)
+        if current.metadata.uid != claim.uid:
             raise replacement(claim)
-        self._times.learn(claim.uid, (found.status.devices if found.status else None) or ())
+        self._times.learn(claim.uid, (current.status.devices if current.status else None) or ())
 
     async def _still_allocated(self, api: Api, status: ClaimStatus) -> tuple[DeviceStatus, ...]:
-        found = await get_claim(self._client, api, status.claim)
-        if found.metadata.uid != status.claim.uid:
+        current = await get_claim(self._client, api, status.claim)
+        if current.metadata.uid != status.claim.uid:
             raise replacement(status.claim)
-        has = {(r.driver, r.pool, r.device, r.share_id or "") for r in found.allocated() or ()}
-        return tuple(d for d in status.devices if (d.driver, d.pool, d.device, d.share_id or "") in has)
+
+        allocated = {
+            (result.driver, result.pool, result.device, result.share_id or "") for result in current.allocated() or ()
+        }
+        return tuple(
+            device
+            for device in status.devices
+            if (device.driver, device.pool, device.device, device.share_id or "") in allocated
+        )
 
     def _after(self, api: Api, claim: ClaimRef, devices: tuple[DeviceStatus, ...], answer: ClaimObject) -> None:
+        """Record what the server has stored. Raises ``NotKept`` if it kept none of the entries that were sent."""
         entries = (answer.status.devices if answer.status else None) or []
         if not devices:
             self._times.forget(claim.uid)
             return
         self._times.learn(claim.uid, entries)
-        sent = {(d.driver, d.pool, d.device, d.share_id or "") for d in devices}
+
+        sent = {(device.driver, device.pool, device.device, device.share_id or "") for device in devices}
         self.warning = ""
         if sent.isdisjoint(map(entry_key, entries)):
             self._gate_off = api.epoch
@@ -156,19 +182,23 @@ class StatusWriter:
             raise NotKept(self.warning)
 
     def _gone(self, error: ApiError) -> bool:
+        """Return whether the error means that the claim was deleted or recreated."""
         replaced = error.status == 422 and any(cause.field == "metadata.uid" for cause in error.causes)
         return replaced or error.reason == REPLACED or (error.status == 404 and not error.not_served)
 
     def _refused(self, claim: ClaimRef, error: ApiError) -> Refused | ServerUnavailable:
+        """Convert a rejection: to ``Refused`` if the content is at fault, otherwise to an error that is retried."""
         what = f"the status of {claim} was refused"
         if error.status == 403:
             need = "get on resourceclaims, and patch and update on resourceclaims/status (resource.k8s.io)"
             return ServerUnavailable(f"{what}: {error.message}; the agent's account needs {need}", status=403)
+
         for cause in error.causes:
             if cause.reason == "FieldValueForbidden" and cause.field == "status.devices":
                 need = f"{_NODES_OWN} on resourceclaims/driver (resource.k8s.io) for the resource name {self._driver}"
                 text = f"{what}: {cause.message}; the agent's account needs the verbs {need}, {_BOUND}"
                 return ServerUnavailable(text, status=error.status)
+
         if error.status not in _FINAL:
             # A rejected token, or a server of another version behind the same address.
             return ServerUnavailable(f"{what}: {error}", status=error.status)

@@ -1,4 +1,7 @@
-"""Entries of ``status.devices`` within the limits of the API (KEP-4817; validation of resource.k8s.io/v1)."""
+"""Builds the JSON of an entry of a claim's ``status.devices``, and cuts it to the limits of the API.
+
+The limits are those of KEP-4817 and of the validation of resource.k8s.io/v1.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +32,9 @@ def entry_json(device: DeviceStatus, times: Mapping[str, str]) -> JsonObject:
     if device.share_id:
         entry["shareID"] = device.share_id
     conditions = {condition.type: condition for condition in device.conditions}
-    entry["conditions"] = [_condition(c, times[c.type]) for c in list(conditions.values())[:CONDITIONS]]
+    entry["conditions"] = [
+        _condition(condition, times[condition.type]) for condition in list(conditions.values())[:CONDITIONS]
+    ]
     if device.data:
         entry["data"] = bounded_data(device.data)
     if network := _network(device.network_data):
@@ -39,17 +44,19 @@ def entry_json(device: DeviceStatus, times: Mapping[str, str]) -> JsonObject:
 
 def bounded_data(data: JsonObject) -> JsonObject:
     """Cut the data to the limit: dispensable parts first, then the largest ones; ``truncated`` names them."""
-    result, gone = dict(data), []
+    result, removed = dict(data), []
     while encoded_size(result) > DATA_BYTES:
-        # Not named: an earlier release refuses an entry that has lost a part which it does not know.
+        # Warnings go first, and are not listed as cut: an earlier release refuses an entry that has lost a part which
+        # it does not know.
         if result.pop("warnings", None):
             continue
+
         parts = [key for key in result if key != CUT]
         dispensable = [key for key in DISPENSABLE if key in result]
         victim = dispensable[0] if dispensable else max(parts, key=lambda key: encoded_size(result[key]))
         del result[victim]
-        gone.append(victim)
-        result[CUT] = gone
+        removed.append(victim)
+        result[CUT] = removed
     return result
 
 
@@ -61,7 +68,7 @@ def encoded_size(value: Any) -> int:
 
 def canonical_ips(addresses: Iterable[str]) -> list[str]:
     """Return at most 16 distinct addresses in canonical CIDR form, without those that the API would reject."""
-    found: dict[str, None] = {}
+    canonical: dict[str, None] = {}
     for text in addresses:
         try:
             interface = ipaddress.ip_interface(text)
@@ -70,8 +77,8 @@ def canonical_ips(addresses: Iterable[str]) -> list[str]:
         if isinstance(interface, ipaddress.IPv6Interface) and interface.ip.ipv4_mapped:
             continue
         # Drops the zone of a link-local address.
-        found[f"{interface.ip}/{interface.network.prefixlen}"] = None
-    return list(found)[:IPS]
+        canonical[f"{interface.ip}/{interface.network.prefixlen}"] = None
+    return list(canonical)[:IPS]
 
 
 def _condition(condition: Condition, since: str) -> JsonObject:

@@ -38,7 +38,10 @@ def is_allocation_change(error: ApiError | ServerUnavailable) -> bool:
 
 
 class FallbackClaims:
-    """UIDs of the claims that apply cannot write. An evicted one costs one more rejected request."""
+    """A bounded set of the UIDs of claims that server-side apply cannot write.
+
+    A claim that was evicted from it costs one more rejected request.
+    """
 
     def __init__(self) -> None:
         self._uids: dict[str, None] = {}
@@ -90,18 +93,19 @@ def replaced(content: bytes, claim: ClaimRef, driver: str, entries: Sequence[Jso
 
     Raises ``ApiError`` if it has another UID, and ``ServerUnavailable`` if it cannot be parsed.
     """
-    envelope, found = claim_pb2.Unknown(), claim_pb2.ResourceClaim()
+    envelope, stored = claim_pb2.Unknown(), claim_pb2.ResourceClaim()
     try:
         envelope.ParseFromString(content.removeprefix(_MAGIC))
-        found.ParseFromString(envelope.raw)
+        stored.ParseFromString(envelope.raw)
     except DecodeError as error:
         raise ServerUnavailable(f"{claim} cannot be read as protobuf: {error}") from error
-    if found.metadata.uid != claim.uid:
+    if stored.metadata.uid != claim.uid:
         raise replacement(claim)
-    others = [entry for entry in found.status.devices if entry.driver != driver]
-    del found.status.devices[:]
-    found.status.devices.extend([*others, *map(_entry, entries)])
-    envelope.raw = found.SerializeToString()
+
+    others = [entry for entry in stored.status.devices if entry.driver != driver]
+    del stored.status.devices[:]
+    stored.status.devices.extend([*others, *map(_entry, entries)])
+    envelope.raw = stored.SerializeToString()
     return _MAGIC + envelope.SerializeToString()
 
 

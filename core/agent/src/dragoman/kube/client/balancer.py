@@ -23,7 +23,7 @@ _VALID_SECONDS: Final = 3600.0
 
 
 class Balancer:
-    """Shared by the watches of one process. All times are seconds."""
+    """What is known about a load balancer's idle timeout. The watches of a process share it. Times are in seconds."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock

@@ -1,4 +1,8 @@
-"""Turns the lists and watches of any collection into one stream of changes."""
+"""Follows any collection of API objects, and turns its lists and watches into one stream of changes.
+
+This is what ``Cluster.watch`` gives to plugins. ``Reflector`` runs the requests. When it has to list again, the list is
+compared with the versions already emitted, so the caller sees only what has changed.
+"""
 
 from __future__ import annotations
 
@@ -62,6 +66,7 @@ class _Changes:
         self._synced = False
 
     async def position(self) -> Position:
+        """List the collection, emit what differs from the known versions, and return where the watch begins."""
         gone: set[Key] = set()
         async for is_first, page in read_pages(self._client, self._path, Page[msgspec.Raw]):
             if is_first:
@@ -74,12 +79,14 @@ class _Changes:
                 self._update(item, version)
                 if self._drain and count % _BATCH == 0:
                     await self._drain()
+
         for key in sorted(gone):
             self._forget(key)
         self.known.note_list(page.version)
         if not self._synced:
             self._synced = True
             self._emit(SYNCED, {})
+
         path, selectors = split_query(self._path)
         return path, {**selectors, **watch_query(page.version)}
 

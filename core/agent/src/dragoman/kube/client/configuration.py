@@ -1,4 +1,4 @@
-"""Finds the API server and the identity to use there."""
+"""Finds the API server and the credentials for it, in a kubeconfig or a pod's service account, and connects to it."""
 
 from __future__ import annotations
 
@@ -37,6 +37,7 @@ def _runs_plugin(context: Context) -> bool:
 
 
 async def _load(access: Access, context: Context) -> credentials.Credentials:
+    """Load the credentials. A plugin may block, so it runs in a thread and with a timeout."""
     if not _runs_plugin(context):
         return credentials.load(context)
     what = "the kubeconfig's exec plugin"
@@ -47,6 +48,7 @@ async def _load(access: Access, context: Context) -> credentials.Credentials:
 
 
 def _context(access: Access) -> Context:
+    """Return the cluster and the user from the first source that applies, in the order that ``Access`` describes."""
     if access.server:
         return Context({"server": access.server}, socket=access.socket)
 

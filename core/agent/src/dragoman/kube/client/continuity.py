@@ -1,4 +1,4 @@
-"""Whether the API server still has the history that this process has seen. After a restore of etcd it does not.
+"""Notices when etcd was restored from a backup, so that the API server has lost changes that this process has seen.
 
 The server does not announce a restore. It accepts a watch from a version that it has not reached, and uses the lost
 version numbers again for other changes. But a restore needs a restart of all API servers, so it interrupts every watch.
@@ -43,10 +43,11 @@ MAX_SPREAD: Final = 60.0
 
 
 class Continuity:
-    """Shared by the clients of one process. ``restores`` counts the restores that it has noticed."""
+    """What the watches of one process know about outages and restores. All clients of the process share it."""
 
     def __init__(self, clock: Clock, *, runs_on_every_node: bool = False) -> None:
         self.restores = 0
+        """How many restores have been noticed."""
         self.balancer = Balancer(clock)
         self.watch_failures = WatchFailures(clock)
         self._runs_on_every_node = runs_on_every_node
@@ -89,6 +90,7 @@ class Continuity:
         if self._is_long_outage:
             self._settled_at = self._clock.monotonic() + SETTLE_SECONDS
         self._unreachable_since, self._is_long_outage = math.inf, False
+
         since, self._in_doubt_since = self._in_doubt_since, math.inf
         if since < math.inf:
             for callback in self._reconnect_listeners:

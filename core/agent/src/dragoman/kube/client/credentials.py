@@ -1,4 +1,8 @@
-"""Has the official client load a context's TLS settings and credentials, with client-go's order of precedence."""
+"""Loads the TLS settings and credentials of a kubeconfig context.
+
+The official Python client does the loading. This module adjusts its input, so that the order of precedence is that of
+client-go, and words its errors so that they contain no credentials.
+"""
 
 from __future__ import annotations
 
@@ -30,16 +34,18 @@ _LOG_IN = "log in again or use an exec plugin"
 
 @dataclass(frozen=True, slots=True, kw_only=True, repr=False)
 class Credentials:
-    """``authorization``: the header's value. ``expires``: epoch seconds.
-
-    ``certificate`` and ``authority`` are kept to notice new ones.
-    """
+    """What is needed to authenticate to the API server, and how long it is valid."""
 
     configuration: Any
+    """The ``Configuration`` of the official client."""
     authorization: str
+    """The value of the Authorization header."""
     certificate: bytes
+    """The client certificate, kept to notice a new one."""
     authority: str | None
+    """The certificate authority, kept to notice a new one."""
     expires: float
+    """When to load the credentials again, in seconds since the epoch."""
 
 
 class _User(msgspec.Struct, rename="kebab"):
@@ -54,18 +60,21 @@ def load(context: Context) -> Credentials:
     """Read the user's files or run its plugin, which may block for long. Raises ``AccessError``."""
     convert(context.user, _User, "the user")
     cluster, user, expires = dict(context.cluster), dict(context.user), time.time() + RELOAD_SECONDS
+
     if "token" in user and "tokenFile" in user:  # The official client would prefer the one that is never rotated.
         del user["token" if Path(user["tokenFile"]).is_file() else "tokenFile"]
     for entry in (cluster, user):
         for key in PATH_KEYS:
             if key in entry and f"{key}-data" not in entry:
                 _check_readable(key.replace("tokenFile", "token file"), entry[key])
+
     authority: Any = FileOrData(cluster, "certificate-authority").as_data()
     cluster.pop("certificate-authority", None)
     if (plugin := user.pop("exec", None)) and not _STATIC & user.keys():
         user, expires = exec_plugin.run(plugin, cluster | {"certificate-authority-data": authority})
     # The official client would copy it to a temporary file, and the root file system may be read-only.
     cluster.pop("certificate-authority-data", None)
+
     configuration = _configure(Context(cluster, user, context.save), authority)
     certificate = Path(configuration.cert_file).read_bytes() if configuration.cert_file else b""
     authorization = _authorization(configuration.api_key.get("BearerToken", ""), user)
@@ -89,6 +98,7 @@ def impersonation_headers(entry: JsonObject) -> list[tuple[str, str]]:
         headers.append(("Impersonate-User", user.as_user))
     elif headers:
         raise AccessError("as-uid, as-groups and as-user-extra need a user name in `as`")
+
     if not all(value.isprintable() for _, value in headers):
         raise AccessError("a name to impersonate contains a control character")
     # The server reads UTF-8, and http.client writes Latin-1.
@@ -96,9 +106,11 @@ def impersonation_headers(entry: JsonObject) -> list[tuple[str, str]]:
 
 
 def _configure(context: Context, authority: str | None) -> Any:
+    """Have the official client load a kubeconfig that holds only this context, and return its ``Configuration``."""
     entries = {"context": {"cluster": "-", "user": "-"}, "cluster": context.cluster, "user": context.user}
     config = {f"{section}s": [{"name": "-", section: entry}] for section, entry in entries.items()}
     configuration = Configuration(proxy="", no_proxy="")
+
     try:
         configuration.ca_cert_data = base64.b64decode(authority or "").decode("ascii", errors="ignore") or None
         KubeConfigLoader(config, "-", config_persister=context.save).load_and_set(configuration)
@@ -120,6 +132,7 @@ def _authorization(header: str, user: JsonObject) -> str:
     key = next((key for key in _TOKEN_SOURCES if key in user), None)
     if key is None:
         return header
+
     source = f"token file {user[key]}" if key == "tokenFile" else _TOKEN_SOURCES[key]
     if not (token := header.removeprefix("Bearer ").removeprefix("\ufeff").strip()):
         raise AccessError(f"{source} is empty" + (f"; {_LOG_IN}" if key == "auth-provider" else ""))

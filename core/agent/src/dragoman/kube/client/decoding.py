@@ -51,9 +51,10 @@ def read(json: bytes | msgspec.Raw, kind: type[T]) -> T:
     text = bytes(json)
     if _is_deep(text):
         flat = _flat(well_formed(text))
-        found = msgspec.json.decode(flat, type=kind)
+        decoded = msgspec.json.decode(flat, type=kind)
         _warn(flat)
-        return found
+        return decoded
+
     try:
         return msgspec.json.decode(text, type=kind)
     except msgspec.DecodeError:
@@ -89,12 +90,13 @@ def _flat(text: bytes) -> bytes:
 
 
 def _warn(text: bytes) -> None:
+    """Log a warning for each object in the response that had a value replaced with ``TOO_DEEP``."""
     # Some responses are not named objects.
     with contextlib.suppress(msgspec.DecodeError):
         shape = msgspec.json.decode(text, type=_Shape)
-        for each in map(bytes, shape.items or [shape.object or msgspec.Raw(text)]):
-            if _TOO_DEEP_JSON in each:
-                head = msgspec.json.decode(each, type=_Head)
+        for item in map(bytes, shape.items or [shape.object or msgspec.Raw(text)]):
+            if _TOO_DEEP_JSON in item:
+                head = msgspec.json.decode(item, type=_Head)
                 names = (str(head.metadata.get(name, "")) for name in ("namespace", "name", "uid"))
                 _warn_once(head.kind or shape.kind.removesuffix("List"), *names)
 

@@ -1,4 +1,8 @@
-"""Failures of API requests, typed by what the caller can do about them."""
+"""The errors of API requests, and how a response is converted into one.
+
+``ServerUnavailable`` means that a retry may help, ``ApiError`` that the server rejected the request, and
+``AccessError`` that the kubeconfig or the credentials are unusable.
+"""
 
 from __future__ import annotations
 
@@ -129,17 +133,19 @@ def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> 
     parsed = _parse(body)
     message = parsed.message or body[:200].decode(errors="replace").strip()
     details = parsed.details or _Details()
+
     if status == 429 or status >= 500:
         from_gateway = status in _GATEWAY and parsed.kind != "Status"
         who = "a proxy in front of the API server" if from_gateway else "the API server"
         text = ": ".join(filter(None, [what, f"{who} answered {status}", message]))
         return ServerUnavailable(text, status=None if from_gateway else status, retry_after=_retry_after(headers))
+
     if status == HTTPStatus.UNAUTHORIZED:
         message = f"{message} ({_UNAUTHORIZED})".lstrip()
     kind = details.kind or ""
     # The server's message names its subject only if it has a kind.
-    asked = "" if kind else what
-    return ApiError(status, parsed.reason or "", message, tuple(details.causes or ()), kind=kind, what=asked)
+    subject = "" if kind else what
+    return ApiError(status, parsed.reason or "", message, tuple(details.causes or ()), kind=kind, what=subject)
 
 
 def certificate_advice(error: Exception) -> str:

@@ -1,4 +1,7 @@
-"""Runs a kubeconfig's exec plugin. The official loader would only log a failure, and go on as an anonymous user."""
+"""Runs a kubeconfig's exec plugin, the external program that returns credentials, and reports why it failed.
+
+The official client's loader would only log a failure, and go on as an anonymous user.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +50,9 @@ def run(entry: JsonObject, cluster: JsonObject) -> tuple[JsonObject, float]:
     """Return the credentials as the keys of a kubeconfig user, and when they expire. Raises ``AccessError``."""
     plugin = convert(entry, _Plugin, "exec")
     provider: Any = ExecProvider(ConfigNode("exec", entry), None, ConfigNode("cluster", cluster))
-    # It lets the plugin prompt only if stdout is a terminal, which would hide a login behind `... -o json | jq`.
+
+    # The official client lets the plugin prompt only if stdout is a terminal. That would hide a login prompt behind
+    # `... -o json | jq`.
     is_piped = sys.stderr.isatty() and not sys.stdout.isatty()
     try:
         with contextlib.redirect_stdout(sys.stderr) if is_piped else contextlib.nullcontext():
@@ -61,6 +66,7 @@ def run(entry: JsonObject, cluster: JsonObject) -> tuple[JsonObject, float]:
         raise AccessError(f"exec plugin {plugin.command} {why}") from None
     except (ConfigException, TypeError, ValueError) as error:
         raise AccessError(f"exec plugin {plugin.command} {_failure(plugin, str(error))}") from None
+
     user = {"token": status.token} if status.token else {}
     if status.client_certificate_data and status.client_key_data:
         user["client-certificate-data"] = base64.b64encode(status.client_certificate_data.encode()).decode()
@@ -71,8 +77,12 @@ def run(entry: JsonObject, cluster: JsonObject) -> tuple[JsonObject, float]:
 
 
 def _failure(plugin: _Plugin, message: str) -> str:
+    """Describe the official client's error, with anything that may be a secret removed from the plugin's stderr."""
     if not (exited := re.fullmatch(r"exec: process returned (-?\d+)\.? ?(.*)", message, re.DOTALL)):
         return f"printed no ExecCredential ({message.removeprefix('exec: ')})"
-    secrets = [*(each.value for each in plugin.env or ()), *(arg.partition("=")[2] or arg for arg in plugin.args or ())]
+    secrets = [
+        *(variable.value for variable in plugin.env or ()),
+        *(arg.partition("=")[2] or arg for arg in plugin.args or ()),
+    ]
     stderr = _TOKEN_LIKE.sub(REDACTED, redact(exited[2].encode(), secrets).decode())
     return f"exited with {exited[1]}. {stderr[-_STDERR_CHARACTERS:]}"

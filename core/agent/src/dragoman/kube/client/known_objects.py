@@ -1,4 +1,6 @@
-"""The versions of a collection's objects as the API server showed them, and a spot check that it still agrees.
+"""Remembers the versions of a watched collection's objects, and spot-checks that the API server still agrees.
+
+This is how a restore of etcd is noticed (see ``continuity``).
 
 A restore undoes the newest changes first. So the check reads the object that was changed last, and those that were
 deleted after it. It uses lists by name, which need no right that the watch lacks. They name no version, and so come
@@ -26,7 +28,7 @@ _CHECKED_DELETIONS: Final = 3
 
 
 class Key(NamedTuple):
-    """``namespace`` is empty for a cluster-scoped object."""
+    """Identifies an object in a collection. ``namespace`` is empty for a cluster-scoped object."""
 
     namespace: str
     name: str
@@ -38,11 +40,12 @@ class Key(NamedTuple):
 
 
 class Version(NamedTuple):
-    """``digest`` is of the content: after a restore, an object can get a resourceVersion for the second time."""
+    """Identifies one state of an object."""
 
     uid: str
     resource_version: str
     digest: int
+    """A hash of the content: after a restore, an object can get the same resourceVersion for a second time."""
 
     @classmethod
     def of(cls, item: JsonObject) -> Version:
@@ -59,7 +62,10 @@ class Version(NamedTuple):
 
 
 class KnownObjects:
-    """The caller keeps ``versions`` current. Contradictions are reported to the client's ``Continuity``."""
+    """The last seen version of each object in a collection.
+
+    The caller keeps ``versions`` current. Contradictions are reported to the client's ``Continuity``.
+    """
 
     def __init__(self, client: KubeClient, path: str) -> None:
         self.versions: dict[Key, Version] = {}
@@ -96,6 +102,7 @@ class KnownObjects:
         self._revision = _revision(version)
         if not self._revision or not self.versions:
             return False  # Nothing can be compared, and an empty list costs no more than the check.
+
         newest = max(self.versions, key=lambda key: self.versions[key].revision)
         deleted = [key for key, revision in self._deletions if revision > self.versions[newest].revision]
         for key in (newest, *deleted):
@@ -104,23 +111,27 @@ class KnownObjects:
         return True
 
     async def _is_confirmed(self, key: Key) -> bool:
+        """Return whether the server agrees with what is known of this object."""
         known = self.versions.get(key)
-        found = await self._read(key, {})
+        on_server = await self._read(key, {})
         if self._is_outdated:
             return False
-        if found == known:
+        if on_server == known:
             return True
+
+        # The object may have changed since the watch stopped, so read it as it was then.
         try:
-            found = await self._read(key, {"resourceVersion": str(self._revision), "resourceVersionMatch": "Exact"})
+            on_server = await self._read(key, {"resourceVersion": str(self._revision), "resourceVersionMatch": "Exact"})
         except ApiError as error:
             if error.status != HTTPStatus.GONE:
                 raise
             return False
-        if known and not found:
+        if known and not on_server:
             self._report(f"{key.name} is missing from version {self._revision}")
-        return found == known
+        return on_server == known
 
     async def _read(self, key: Key, options: Mapping[str, str]) -> Version | None:
+        """Return the object's version on the server, or None if it does not exist, and check it for a restore."""
         path = self._path
         if key.namespace and "/namespaces/" not in path:
             # With the namespace in the path, the server reads one key instead of filtering all objects.
@@ -129,12 +140,13 @@ class KnownObjects:
         fields = [self._selectors.get("fieldSelector"), field_selector({"metadata.name": key.name})]
         query = {**self._selectors, **options, "fieldSelector": ",".join(filter(None, fields))}
         page = decode(f"list {path}", await self._client.get(path, query), Page[JsonObject])
+
         self._check_revision(page.version)
         if not page.items:
             return None
-        found = Version.of(page.items[0])
-        self.check_listed(key, found)
-        return found
+        version = Version.of(page.items[0])
+        self.check_listed(key, version)
+        return version
 
     def _check_revision(self, version: str) -> None:
         if 0 < _revision(version) < self._revision:
@@ -142,6 +154,7 @@ class KnownObjects:
 
     @property
     def _is_outdated(self) -> bool:
+        """Whether a restore was noticed since the last list."""
         return self._restores != self._client.continuity.restores
 
     def _report(self, evidence: str) -> None:

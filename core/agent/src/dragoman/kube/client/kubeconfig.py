@@ -26,11 +26,12 @@ PATH_KEYS = ("certificate-authority", "client-certificate", "client-key", "token
 
 @dataclass(frozen=True, slots=True, repr=False)
 class Context:
-    """The entries of a cluster and a user, with absolute paths. ``save`` stores a renewed auth-provider token."""
+    """A kubeconfig context: the entries of its cluster and its user, with absolute paths."""
 
     cluster: JsonObject
     user: JsonObject = field(default_factory=dict)
     save: Callable[[], None] | None = None
+    """Stores a renewed auth-provider token in the kubeconfig."""
     namespace: str = "default"
     socket: Path | None = None
 
@@ -38,6 +39,10 @@ class Context:
 class _Cluster(msgspec.Struct, rename="kebab"):
     """The official client checks no types: ``insecure-skip-tls-verify: "false"`` would turn verification off."""
 
+    """The keys of a cluster whose types are checked here.
+
+    The official client checks none: ``insecure-skip-tls-verify: "false"`` would turn verification off.
+    """
     server: str
     proxy_url: str = ""
     insecure_skip_tls_verify: bool = False

@@ -1,4 +1,4 @@
-"""Lists any collection page by page."""
+"""Lists a collection of API objects page by page, and starts over if the server's continue token expires."""
 
 from __future__ import annotations
 
@@ -57,7 +57,9 @@ async def read_pages(client: KubeClient, path: str, kind: type[Page[T]]) -> Asyn
                 raise
             query = {}  # An unpaginated list cannot expire.
             continue
+
         yield "continue" not in query, page
+
         if not (token := page.metadata.get("continue")):
             return
         page.items = None  # Or two pages would be in memory.

@@ -55,7 +55,9 @@ class _Versioned(msgspec.Struct):
 
 
 class Reflector:
-    """Calls ``position``, which lists the collection, then watches from there, and repeats when the watch ends.
+    """Keeps one collection watched, through outages, restarts and restores of the API server.
+
+    It calls ``position``, which lists the collection, then watches from there, and repeats when the watch ends.
 
     With ``can_resume``, the next watch continues from the last event or bookmark, and ``position`` is called only if
     that is impossible. It is asked with that version after an interruption. Leave it out if the end of a watch is the
@@ -90,19 +92,25 @@ class Reflector:
         self._on_end = on_end
         self._final = final
         self._backoff = Backoff(_FIRST_DELAY, _MAX_DELAY)
+
         self._continuity = client.continuity
         self._next: Position | None = None
+        """Where the next watch begins, or None if a list must come first."""
         self._restores = 0
         """How many restores were known at the last list."""
         self._was_interrupted = False
         self._was_resume_refused = False
+        """Whether the server answered 410 to a watch that resumed after an interruption."""
         self._relist_at = math.inf
+        """The monotonic time at which a watch that resumed after an interruption lists anyway."""
         self._unreachable_at = -math.inf
         self._interruptions: set[float] = set()
         """The ``silence_before_cut`` of each one since the last list."""
         self._previous_silence = 0.0
+        """The ``silence_before_cut`` of the previous request."""
         self._longest_request = math.inf
         self._silent_requests = 0
+        """How many requests in a row have ended in silence."""
 
     async def run(self) -> None:
         """Run until cancelled. Raises ``ApiError`` for a status in ``final``."""
@@ -115,7 +123,7 @@ class Reflector:
 
     async def _list_and_watch(self) -> None:
         while True:
-            shortest, resumable, began = 0.0, False, self._clock.monotonic()
+            retry_after, resumable, began = 0.0, False, self._clock.monotonic()
             try:
                 await self._list_if_needed()
                 resumable = await self._watch()
@@ -123,22 +131,25 @@ class Reflector:
             except ServerUnavailable as error:
                 self._note_interruption(began)
                 self._report_unavailable(error)
-                shortest, resumable = error.retry_after or 0.0, _is_resumable(error)
+                retry_after, resumable = error.retry_after or 0.0, _is_resumable(error)
             except (DragomanError, msgspec.DecodeError) as error:
                 resumable = self._handle_error(error)
             except Exception:  # noqa: BLE001 - without the watch, slices that a kubelet wiped would never return
                 logger.exception("the watch of {} failed; restarting it", self._what)
+
             if not (self._can_resume and resumable):
                 self._next = None
             self._on_end()
+
             delay = min(self._backoff.next(), MAX_DELAY_UNREACHABLE if self._was_just_unreachable() else _MAX_DELAY)
-            await self._clock.sleep(max(at_least(shortest), jittered(delay)))
+            await self._clock.sleep(max(at_least(retry_after), jittered(delay)))
 
     async def _list_if_needed(self) -> None:
         """Find where the next watch begins."""
         if self._was_resume_refused and self._restores == self._continuity.restores:
             await self._continuity.wait_to_list(self._size())
         self._was_resume_refused = False
+
         if self._next is None or await self._must_list(self._next[1]["resourceVersion"]):
             self._next = None  # A list that fails half way must be repeated.
             self._next = await self._position()
@@ -147,19 +158,26 @@ class Reflector:
         self._was_interrupted = False
 
     async def _must_list(self, version: str) -> bool:
+        """Return whether a list is needed, although the watch could resume from this version."""
         if self._was_interrupted and self._can_resume:
             if not await self._can_resume(version):
                 return True
             delay = random.uniform(*RELIST_WINDOW)  # noqa: S311 - jitter
             self._relist_at = min(self._relist_at, self._clock.monotonic() + delay)
+
+        # Interruptions by a load balancer's idle timeout are no sign of a restore.
         if all(map(self._continuity.balancer.explains, self._interruptions)):
             self._interruptions.clear()
             self._relist_at = math.inf
+
         is_due = self._clock.monotonic() >= self._relist_at - END_TOLERANCE
         return is_due or self._restores != self._continuity.restores
 
     async def _watch(self) -> bool:
-        """Return whether the watch worked. One that ends at once and without an event may do so for ever."""
+        """Watch for one period, in one or more requests, and return whether the watch worked.
+
+        A watch that ends at once and without an event has not worked: it may do so for ever.
+        """
         ends_at = min(self._clock.monotonic() + random.uniform(*PERIOD), self._relist_at)  # noqa: S311 - jitter
         while True:
             longest = min(self._longest_request, self._continuity.balancer.longest_watch)
@@ -176,15 +194,19 @@ class Reflector:
                     raise
                 self._handle_cut(timing, error)
                 return True
+
             if not timing.is_on_time:
                 self._handle_cut(timing)
                 return timing.has_events or timing.duration >= _SHORTEST_WATCH
+
             self._previous_silence = 0.0
             self._confirm()
             if self._clock.monotonic() >= ends_at - END_TOLERANCE or self._restores != self._continuity.restores:
                 return True
 
     async def _request(self, timing: WatchTiming) -> None:
+        """Send one watch request, pass on its events, and advance the position to resume from."""
+
         def on_open() -> None:
             timing.note_open()
             if self._silent_requests <= 1:  # After more, a proxy may be passing on nothing but the headers.
@@ -195,6 +217,7 @@ class Reflector:
         query = {**query, "timeoutSeconds": str(timing.seconds)}
         # A watch without a version begins with the existing objects, whose versions are old and in no order.
         has_version = query["resourceVersion"] not in ("", "0")
+
         async with self._client.watch(path, query, idle_timeout=self._idle_timeout, on_open=on_open) as events:
             with self._continuity.on_restore(events.stop):
                 async for event in events:
@@ -207,22 +230,26 @@ class Reflector:
                         self._next = path, {**query, "resourceVersion": version}
 
     def _confirm(self) -> None:
+        """Note that the watch works."""
         self._backoff.reset()
         self._silent_requests = 0
         self._continuity.watch_failures.discard(self)
 
     def _handle_silence(self, timing: WatchTiming, error: WatchSilent) -> None:
+        """Handle a request that got no data for the idle timeout."""
         if timing.has_bookmarks or timing.seconds <= _WITHOUT_BOOKMARKS:
             logger.warning("the watch of {} was interrupted: {}", self._what, error)
         else:
             logger.info("the watch of {} got no bookmark; renewing it every {:g} s", self._what, _WITHOUT_BOOKMARKS)
             self._longest_request = _WITHOUT_BOOKMARKS
+
         self._silent_requests += 1
         self._client.drop_idle_connections()
         self._note_interruption(timing.began)
         self._continuity.watch_failures.add(self, self._what, str(error), seconds_ago=self._idle_timeout)
 
     def _handle_cut(self, timing: WatchTiming, error: ServerUnavailable | None = None) -> None:
+        """Handle a request that did not end at the time that it had asked for."""
         silence = timing.silence_before_cut
         self._continuity.balancer.note_cut(silence, self._previous_silence)
         self._note_interruption(timing.began, silence)
@@ -242,6 +269,7 @@ class Reflector:
         may_be_starting = bool(self._can_resume and self._next) and self._was_just_unreachable()
         if status in self._final and not may_be_starting:
             raise error
+
         if status == 403:  # Older RBAC rules lack some watches, and ``position`` then polls.
             self._continuity.watch_failures.discard(self)
         if status == 410:
@@ -263,8 +291,9 @@ class Reflector:
 
 
 def _is_resumable(error: ServerUnavailable) -> bool:
-    """A lost connection or a busy server says nothing against the version, and a list would add to the load.
+    """Return whether a watch may resume from its version after this error.
 
+    A lost connection or a busy server says nothing against the version, and a list would add to the load.
     A 504 comes with Retry-After too, but can mean that the server's cache does not reach the version.
     """
     return error.status in (None, 429) or (error.retry_after is not None and error.status != 504)

@@ -1,4 +1,7 @@
-"""One shared connection to the API server: raw JSON in and out, blocking calls in a few daemon threads."""
+"""The asynchronous client through which all requests reach the API server.
+
+It sends and returns raw JSON. The ``Transport`` below it blocks, so requests run in a few daemon threads.
+"""
 
 from __future__ import annotations
 
@@ -52,10 +55,9 @@ T = TypeVar("T")
 class KubeClient:
     """An asynchronous client for raw API requests. Call ``connect`` first.
 
-    ``requests`` counts the requests sent. ``timeout`` limits each in seconds, including the wait for a thread. A
-    request raises ``ApiError`` if it is rejected, and ``ServerUnavailable`` if a retry may help.
-    A second client of a process takes the ``continuity`` of the first. ``server_time`` is the ``Date`` of the latest
-    successful answer, if it had one.
+    ``timeout`` limits each request in seconds, including the wait for a thread. A request raises ``ApiError`` if it is
+    rejected, and ``ServerUnavailable`` if a retry may help. A second client of a process takes the ``continuity`` of
+    the first.
     """
 
     def __init__(
@@ -71,7 +73,9 @@ class KubeClient:
         self._lock = threading.Lock()
         self._closed = False
         self.requests = 0
+        """How many requests were sent."""
         self.server_time: datetime | None = None
+        """The ``Date`` of the latest successful answer, if it had one."""
 
     async def connect(self) -> None:
         """Find the API server and load the credentials. Raises ``Refused`` without a usable configuration."""
@@ -109,7 +113,7 @@ class KubeClient:
         self.drop_idle_connections()
 
     def drop_idle_connections(self) -> None:
-        """Call it when a server has not answered. Each connection to that server would cost another timeout."""
+        """Close the idle connections, after a server has not answered. Each of them would cost another timeout."""
         if self._transport is not None:
             self._transport.close()
 
@@ -134,6 +138,7 @@ class KubeClient:
         """
         if self._closed:
             raise ServerUnavailable(f"{method} {path}: the connection to the API server was closed")
+
         timeout = min(_CONNECT_SECONDS, self._timeout), self._timeout
         what = f"{method} {path}"
         headers = {"Accept": accept} | ({} if body is None else {"Content-Type": content_type})
@@ -154,6 +159,7 @@ class KubeClient:
         return answer
 
     async def _repeat_as_asked(self, call: Callable[[], bytes], repeats: int) -> bytes:
+        """Run the call in a thread, and repeat it while the server's Retry-After fits into the timeout."""
         deadline = time.monotonic() + self._timeout
         for _ in range(repeats):
             try:
@@ -187,6 +193,8 @@ class KubeClient:
         assert self._transport is not None, "connect() comes first"
         _check_path(method, path)
         target = f"{path}{'&' if '?' in path else '?'}{urlencode(query)}" if query else path
+
+        # A GET is safe to repeat if the server had closed the keep-alive connection.
         tries = 2 if method == "GET" else 1
         while True:
             tries -= 1
@@ -210,7 +218,8 @@ class KubeClient:
 def _encode(body: object) -> bytes:
     """Encode with sorted keys and without spaces, as the server does.
 
-    It stores opaque parameters as they were sent. In another form, they make each apply of a claim's status fail.
+    The server stores opaque parameters as they were sent. In another form, they make each apply of a claim's status
+    fail.
     """
     return json.dumps(msgspec.to_builtins(body, enc_hook=dict), sort_keys=True, separators=(",", ":")).encode()
 
@@ -219,7 +228,7 @@ def _check_path(method: str, target: str) -> None:
     """Refuse a path that a plugin joined without ``api_path``, if a name in it would change what it addresses."""
     path = target.partition("?")[0]
     first, *segments = map(unquote, (path.removesuffix("/") if _DISCOVERY.fullmatch(path) else path).split("/"))
-    if first or "#" in target or any(each in ("", ".", "..") or "/" in each or "%" in each for each in segments):
+    if first or "#" in target or any(name in ("", ".", "..") or "/" in name or "%" in name for name in segments):
         why = "a name in it is empty, '.' or '..', or has '/', '%' or '#'; build it with api_path"
         raise ApiRefused(f"{method} {target!r} was not sent: {why}", status=400)
 

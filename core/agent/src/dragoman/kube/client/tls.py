@@ -1,4 +1,4 @@
-"""A TLS context that trusts what Go's does, whichever defaults this version of Python has."""
+"""Builds the TLS context for the API server. It trusts what Go clients such as kubectl trust, on any Python."""
 
 from __future__ import annotations
 
@@ -21,6 +21,7 @@ def create_context(configuration: Any) -> ssl.SSLContext:
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     # The default from Python 3.13 on. It refuses the authorities of older MicroK8s and EKS clusters.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+
     if configuration.verify_ssl:
         _load_authorities(context, configuration.ca_cert_data)
     if configuration.cert_file:
@@ -43,5 +44,5 @@ def _load_authorities(context: ssl.SSLContext, bundle: str | None) -> None:
 
 
 def _refuse_password() -> NoReturn:
-    """OpenSSL would ask on the terminal."""
+    """Refuse an encrypted key, for whose password OpenSSL would ask on the terminal."""
     raise AccessError("the client key must not be encrypted")

@@ -1,4 +1,7 @@
-"""Blocking requests through the official client, which by itself renews no credentials after a 401."""
+"""Sends blocking HTTP requests to the API server, through the connection pool of the official client.
+
+It adds what that client lacks: credentials are renewed when they expire, when TLS fails, and after a 401.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +41,7 @@ _SOCKET_OPTIONS = [
 
 
 class Transport:
-    """Thread-safe. ``reload`` returns fresh credentials; it is called when they expire or TLS fails, and after a 401.
+    """The thread-safe connection pool for one API server. ``reload`` returns fresh credentials.
 
     ``peer`` is the host and port that connections go to: the server, or its proxy. ``namespace`` is the context's.
     Raises ``AccessError`` for an unusable server, certificate, proxy or impersonation.
@@ -48,11 +51,12 @@ class Transport:
         self, context: Context, credentials: Credentials, reload: Callable[[], Credentials], *, connections: int
     ) -> None:
         self._server = _without_userinfo(_parse(context.cluster["server"], "the server's address", ("https", "http")))
-        chosen = context.cluster.get("proxy-url") or proxy.from_environment(self._server, os.environ)
+        proxy_url = context.cluster.get("proxy-url") or proxy.from_environment(self._server, os.environ)
         self._socket = context.socket
-        self._proxy, self._proxy_headers = _proxy(chosen) if chosen and not self._socket else ("", {})
+        self._proxy, self._proxy_headers = _proxy(proxy_url) if proxy_url and not self._socket else ("", {})
         peer = urlsplit(self._proxy or self._server)
         self.peer = peer.hostname or "", peer.port or {"https": 443, "http": 80}.get(peer.scheme, 1080)
+
         self.namespace = context.namespace
         self._headers = [("User-Agent", "dragoman"), *impersonation_headers(context.user)]
         self._connections = connections
@@ -60,13 +64,14 @@ class Transport:
         self._lock = threading.Lock()
         self._credentials = credentials
         self._client = self._open(credentials.configuration)
+
         if not credentials.configuration.verify_ssl:
             # The kubeconfig asks for this with insecure-skip-tls-verify, and urllib3 would warn at each request.
             warnings.filterwarnings("ignore", category=InsecureRequestWarning)
             logger.info("the certificate of {} is not verified, because of insecure-skip-tls-verify", self._server)
 
     def close(self) -> None:
-        """Give up the idle connections. A later request opens a new one."""
+        """Close the idle connections. A later request opens a new one."""
         self._client.close()
 
     def send(self, method: str, target: str, headers: Mapping[str, str], body: bytes | None, timeout: Timeouts) -> Any:
@@ -76,15 +81,15 @@ class Transport:
         """
 
         def attempt(credentials: Credentials) -> Any:
-            sent = HTTPHeaderDict([*self._headers, *headers.items()])
+            all_headers = HTTPHeaderDict([*self._headers, *headers.items()])
             if credentials.authorization:
-                sent["Authorization"] = credentials.authorization
+                all_headers["Authorization"] = credentials.authorization
             # ``call_api`` would encode a JSON body again, with spaces.
             return self._client.rest_client.pool_manager.request(
                 method,
                 self._server + target,
                 body=body,
-                headers=sent,
+                headers=all_headers,
                 timeout=Timeout(connect=timeout[0], read=timeout[1]),
                 preload_content=False,
             )
@@ -92,6 +97,7 @@ class Transport:
         used = self._credentials
         if used.expires <= time.time():
             used = self._renew_or_keep(used)
+
         try:
             response = attempt(used)
         except SSLError:
@@ -101,6 +107,7 @@ class Transport:
             if used.authority == distrusted or method != "GET":
                 raise
             response = attempt(used)
+
         if response.status == HTTPStatus.UNAUTHORIZED:
             response.read(cache_content=True)  # Frees the connection.
             rejected, used = used, self._renew(used)
@@ -108,6 +115,7 @@ class Transport:
                 response = attempt(used)
         if 200 <= response.status < 300:
             return response
+
         # The error page of a proxy may echo the request's headers.
         secrets = [used.authorization, *self._proxy_headers.values()]
         text = redact(response.data or b"", (secret.partition(" ")[2] for secret in secrets))
@@ -137,6 +145,7 @@ class Transport:
             return self._credentials
 
     def _open(self, configuration: Any) -> Any:
+        """Return an ``ApiClient`` of the official client for these credentials, with our TLS context and proxy."""
         uses_tls = self._server.startswith("https:") or self._proxy.startswith("https:")
         context = tls.create_context(configuration) if uses_tls else None
         # urllib3 would load them into the context again for each connection, while other threads use it.
@@ -148,6 +157,7 @@ class Transport:
         configuration.retries = False
         configuration.connection_pool_maxsize = self._connections
         configuration.socket_options = _SOCKET_OPTIONS
+
         try:
             client = ApiClient(configuration)
         except ImportError:

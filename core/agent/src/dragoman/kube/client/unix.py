@@ -1,4 +1,4 @@
-"""HTTP over a Unix socket, for urllib3."""
+"""Lets urllib3 reach an API server that listens on a Unix socket (``Access.socket``)."""
 
 from __future__ import annotations
 

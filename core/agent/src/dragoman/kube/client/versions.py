@@ -38,15 +38,16 @@ class _Server(msgspec.Struct):
 
 @dataclass(frozen=True, slots=True)
 class Api:
-    """A discovery result. ``server``: major and minor. ``release``: the gitVersion, or "".
-
-    ``epoch`` increments after each outage or upgrade. What is known about feature gates holds for one epoch.
-    """
+    """What discovery has found out about the API server."""
 
     version: str
+    """The version of resource.k8s.io to use, such as ``v1``."""
     server: tuple[int, int]
+    """The major and minor version of Kubernetes."""
     epoch: int
+    """Increments after each outage or upgrade. What is known about feature gates holds for one epoch."""
     release: str = ""
+    """The server's gitVersion, if it reports one."""
 
     @property
     def root(self) -> str:
@@ -60,7 +61,7 @@ class Api:
 
 
 class Versions:
-    """Discovers lazily; one discovery at a time."""
+    """Discovers the API version on first use, and caches it. Only one discovery runs at a time."""
 
     def __init__(self, client: KubeClient) -> None:
         self._client = client
@@ -97,17 +98,20 @@ class Versions:
         return await send(await self._discover(api))
 
     async def _discover(self, known: Api | None) -> Api:
+        """Discover, unless another caller has meanwhile replaced the outdated result ``known``."""
         async with self._lock:
             if self._api is None or self._api == known:
                 return await self._fetch()
             return self._api
 
     async def _fetch(self) -> Api:
+        """Ask the server. Begin a new epoch if it has changed, or was unavailable in between."""
         served, previous = await self._served(), self._api
-        version = next((v for v in DRA_VERSIONS if v in served), None)
+        version = next((candidate for candidate in DRA_VERSIONS if candidate in served), None)
         if version is None:
             names = ", ".join(sorted(served)) or "no version"
             raise ServerUnavailable(f"the API server offers {names} of {GROUP}; {' or '.join(DRA_VERSIONS)} is needed")
+
         number, release = await self._server()
         if (
             previous is not None
@@ -115,6 +119,7 @@ class Versions:
             and (version, release) == (previous.version, previous.release)
         ):
             return previous
+
         is_first = previous is None and not self._was_unavailable
         self._was_unavailable = False
         self._api = api = Api(version, number or _RELEASES[version], previous.epoch + 1 if previous else 1, release)
@@ -135,6 +140,7 @@ class Versions:
         return {entry.version for entry in group.versions or ()}
 
     async def _server(self) -> tuple[tuple[int, int] | None, str]:
+        """Return the server's major and minor version and its gitVersion, if it reveals them."""
         try:
             server = decode("/version", await self._client.get("/version"), _Server)
         except ApiError:

@@ -1,4 +1,7 @@
-"""One watch request: a daemon thread reads the stream and passes its events to asyncio."""
+"""Runs one watch request: a daemon thread reads the stream and passes its events to asyncio.
+
+``reflector`` decides what happens when the request ends.
+"""
 
 from __future__ import annotations
 
@@ -87,6 +90,7 @@ class WatchStream:
             self._stopped = True
 
     def _follow(self) -> None:
+        """Read the stream on the watch's thread, and queue its events and then its end."""
         # However this thread exits, the consumer must be woken.
         end: DragomanError | None = ServerUnavailable(f"{self._what}: the stream broke")
         try:

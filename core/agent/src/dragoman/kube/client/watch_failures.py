@@ -1,4 +1,4 @@
-"""The watches of a process that do not work, so that a node can report that it may be missing changes."""
+"""Tracks the watches of a process that do not work, so that a node can report that it may be missing changes."""
 
 from __future__ import annotations
 
@@ -21,23 +21,23 @@ class _Failure:
 
 
 class WatchFailures:
-    """``watch`` is any object that identifies one."""
+    """The failing watches, each with its latest error. The argument ``watch`` is any object that identifies one."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
         self._failures: dict[object, _Failure] = {}
 
     def add(self, watch: object, collection: str, error: str, *, seconds_ago: float = 0.0) -> None:
-        """Note an error. The first of a series says when the watch last worked."""
+        """Record an error of a watch. The first error of a series fixes the time at which the watch last worked."""
         first = _Failure(collection, self._clock.monotonic() - seconds_ago, error)
         self._failures.setdefault(watch, first).error = error
 
     def discard(self, watch: object) -> None:
-        """Note that it works, or is no longer needed."""
+        """Note that the watch works, or is no longer needed."""
         self._failures.pop(watch, None)
 
     def problem(self) -> Problem | None:
-        """Return one problem for all that have failed for ``REPORT_AFTER``."""
+        """Return one problem for all watches that have failed for at least ``REPORT_AFTER``."""
         now = self._clock.monotonic()
         lasting = [failure for failure in self._failures.values() if now - failure.since >= REPORT_AFTER]
         if not lasting:

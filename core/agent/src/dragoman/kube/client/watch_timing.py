@@ -1,4 +1,7 @@
-"""When one watch request got data and when it ended, which is all that shows why it ended."""
+"""Measures when a watch request got data and when it ended.
+
+Only these times show why it ended: as requested, by a restart of the server, or by a load balancer's idle timeout.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,10 @@ _CLOCK_RATE: Final = 0.99
 
 
 class WatchTiming:
-    """Of a request that begins now and asks for ``seconds``. Read the properties as soon as it has ended."""
+    """The timing of a watch request that begins now and asks to last for ``seconds``.
+
+    The properties use the present time, so read them as soon as the request has ended.
+    """
 
     def __init__(self, clock: Clock, seconds: int) -> None:
         self.seconds = seconds
@@ -38,22 +44,25 @@ class WatchTiming:
 
     @property
     def was_opened(self) -> bool:
-        """Whether the server has accepted it."""
+        """Whether the server has accepted the request."""
         return self._heard_at is not None
 
     @property
     def duration(self) -> float:
-        """In seconds."""
+        """The seconds since the request began."""
         return self._clock.monotonic() - self.began
 
     @property
     def is_on_time(self) -> bool:
-        """A server that shuts down ends its watches cleanly but early, and a process that was frozen sees that late."""
+        """Whether the request lasted as long as it asked for.
+
+        A server that shuts down ends its watches cleanly but early, and a process that was frozen sees that late.
+        """
         return self.seconds * _CLOCK_RATE <= self.duration <= self.seconds + END_TOLERANCE
 
     @property
     def silence_before_cut(self) -> float:
-        """The idle timeout that would explain its end, in seconds, or 0 if none would."""
+        """The idle timeout that would explain the request's end, in seconds, or 0 if none would."""
         silence = self._silence
         has_survived_more = self._longest_silence > silence and not are_alike(self._longest_silence, silence)
         return 0.0 if has_survived_more or self.duration >= self.seconds else silence

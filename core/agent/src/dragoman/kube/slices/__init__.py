@@ -1,1 +1,1 @@
-"""Publishes the ResourceSlices of this node."""
+"""Publishes the ResourceSlices of this node. Start reading at ``controller``."""

@@ -1,4 +1,4 @@
-"""The slices of this node and driver as the server has them: from lists, watches and own writes."""
+"""Caches this node's ResourceSlices as the API server has them, from lists, watch events and our own writes."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ class SliceList(msgspec.Struct):
 
 
 class SliceCache:
-    """Slices by name. The response to our own write is never overwritten by an older watch event.
+    """The stored slices by name. The response to our own write is never overwritten by an older watch event.
 
     ``changed(deleted)`` is called for each change by another client.
     """
@@ -45,7 +45,9 @@ class SliceCache:
         self._changed = changed
         self._slices: dict[str, StoredSlice] = {}
         self._deleted: set[str] = set()
+        """The UIDs of the slices that we have deleted since the last list. Late events for them are ignored."""
         self._held: dict[str, list[tuple[str, StoredSlice]]] = {}
+        """By slice name, the events that have arrived during our write."""
 
     def all(self) -> Collection[StoredSlice]:
         """Return all cached slices."""
@@ -86,6 +88,7 @@ class SliceCache:
         if held is not None:
             held.append((kind, slice_))
             return
+
         known = self._slices.get(slice_.name)
         same = known is not None and known.uid == slice_.uid
         if kind == "DELETED":

@@ -1,7 +1,7 @@
-"""Compares slices, and reports the fields that a server dropped.
+"""Compares a desired ResourceSlice with a stored one, and reports the fields that the API server dropped.
 
-The comparable form has the shape of v1 and parsed quantities. It omits nulls, empty lists and maps, a false sharing
-flag, and the timestamps of taints.
+Both are first converted to a *comparable form*. It has the shape of v1 and parsed quantities. It omits nulls, empty
+lists and maps, a false sharing flag, and the timestamps of taints.
 """
 
 from __future__ import annotations
@@ -61,7 +61,10 @@ def _capacity(capacity: JsonObject) -> JsonObject:
 
 def _counted(entry: JsonObject) -> JsonObject:
     counters = entry.get("counters") or {}
-    return {**entry, "counters": {name: {**c, "value": _value(c.get("value"))} for name, c in counters.items()}}
+    return {
+        **entry,
+        "counters": {name: {**counter, "value": _value(counter.get("value"))} for name, counter in counters.items()},
+    }
 
 
 def _allocatable(entry: JsonObject) -> JsonObject:
@@ -72,6 +75,7 @@ def _allocatable(entry: JsonObject) -> JsonObject:
 
 
 def _value(text: Any) -> Any:
+    """Parse a quantity, so that different spellings compare equal. Anything else is returned unchanged."""
     if text is None:
         return None
     try:
@@ -124,14 +128,15 @@ def dropped(wanted: JsonObject, stored: JsonObject) -> Iterator[SliceWarning]:
     ):
         if field in wanted and field not in stored:
             yield _dropped("", f"{field}: feature gate {gate} is off there")
-    kept = {device["name"]: device for device in stored.get("devices") or ()}
+
+    stored_devices = {device["name"]: device for device in stored.get("devices") or ()}
     for device in wanted.get("devices") or ():
-        other = kept.get(device["name"])
-        if other is None:
+        stored_device = stored_devices.get(device["name"])
+        if stored_device is None:
             yield _dropped(device["name"], "it")
             continue
         for field, gate, count in _GATED:
-            if count(other) < count(device):
+            if count(stored_device) < count(device):
                 yield _dropped(device["name"], f"{field}: feature gate {gate} is off there")
 
 

@@ -1,4 +1,8 @@
-"""The desired content of a pool's slices, adjusted to what the API server accepts."""
+"""Holds the desired content of the node's ResourceSlices, and adjusts it to what the API server accepts.
+
+A server may be too old for the layout, drop fields whose feature gate is off, or reject a slice. Slices are identified
+by their index in the pool. A *form* is the comparable form of a slice (see ``compare``).
+"""
 
 from __future__ import annotations
 
@@ -23,11 +27,14 @@ _HEAD = ("driver", "nodeName", "pool")
 
 @dataclass(slots=True)
 class ServerBehaviour:
-    """What a server does to our slices: (sent form, stored form) by index, and whether it drops list attributes."""
+    """What the API server has been seen to do to our slices."""
 
     epoch: int = 0
+    """The ``Api.epoch`` for which this holds."""
     adopted: dict[int, tuple[JsonObject, JsonObject]] = field(default_factory=dict)
+    """By slice index, the form that was sent and the different form that the server stored."""
     lists_off: bool = False
+    """Whether the server drops attributes that are lists."""
 
 
 class DesiredSlices:
@@ -54,6 +61,7 @@ class DesiredSlices:
         if self.behaviour.epoch != api.epoch:
             self.behaviour = ServerBehaviour(api.epoch)
         self._refused.clear()
+
         slices: Sequence[SliceSpec] = self.pool.slices
         self._omissions = []
         if api.server <= slice_legacy.LAST_RELEASE:
@@ -72,7 +80,7 @@ class DesiredSlices:
         return {"name": self.pool.name, "generation": generation, "resourceSliceCount": len(self._contents)}
 
     def content(self, index: int) -> JsonObject:
-        """Return the spec of a slice without its head."""
+        """Return the spec of a slice without driver, node and pool."""
         return self._contents[index]
 
     def same(self, index: int, stored: StoredSlice) -> bool:
@@ -126,6 +134,7 @@ class DesiredSlices:
                 yield from list(dropped(wanted, stored)) or [SliceWarning(why=why)]
 
     def _compare(self) -> None:
+        """Recompute the comparable forms after the contents have changed. Without devices, no slice is wanted."""
         # Cluster Autoscaler ignores the CPU and memory of a node that has any slice, even one without devices.
         if not any(content.get("devices") for content in self._contents.values()):
             self._contents = {}
@@ -142,6 +151,7 @@ class DesiredSlices:
                     self._omissions.append(SliceWarning(device=device["name"], what=what, why=why))
 
     def _still_wanted(self, index: int, stored: StoredSlice) -> JsonObject:
+        """Return the stored content without the devices that are no longer wanted."""
         wanted = {device["name"] for device in self._contents[index].get("devices") or ()}
         content = {key: value for key, value in stored.spec.items() if key not in _HEAD}
         if content.get("devices"):
@@ -149,11 +159,12 @@ class DesiredSlices:
         return content
 
     def _explain(self, index: int, cause: StatusCause) -> str:
-        found = _DEVICE_PATH.match(cause.field)
+        """Return the cause as text, with the name of the device if its field path points at one."""
+        match = _DEVICE_PATH.match(cause.field)
         devices = self._contents[index].get("devices") or []
-        if found is None or int(found[1]) >= len(devices):
+        if match is None or int(match[1]) >= len(devices):
             return str(cause)
-        return f"device {devices[int(found[1])]['name']}: {cause}"
+        return f"device {devices[int(match[1])]['name']}: {cause}"
 
 
 def _is_list(attribute: JsonObject) -> bool:

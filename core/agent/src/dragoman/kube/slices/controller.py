@@ -1,4 +1,8 @@
-"""Publishes this node's ResourceSlices and repairs changes by others."""
+"""Publishes this node's ResourceSlices, and repairs them when another client changes or deletes them.
+
+``publish`` sets the desired slices (``content``) and writes what differs (``sync``). A watch keeps the ``cache`` of the
+stored slices current, and each change by another client schedules a repair.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +40,7 @@ def _recreate_delay() -> float:
 
 
 class SlicePublisher:
-    """Implements ``SliceSink``.
+    """Keeps the node's ResourceSlices equal to the last published pool. Implements ``SliceSink``.
 
     ``recreate_delay`` returns the seconds before a deleted slice is recreated. ``idle_timeout`` is the watch's
     idle timeout in seconds.
@@ -60,6 +64,7 @@ class SlicePublisher:
         self._backoff = Backoff()
         self._reported: tuple[Sequence[str], Sequence[SliceWarning]] | None = None
         self._listeners: list[Callable[[], None]] = []
+
         self._versions = versions
         self._writer = SliceWriter(client, driver=driver, node=node)
         self._sync = SliceSync(self._writer, versions, SliceCache(self._changed), driver=driver, node=node)
@@ -87,6 +92,7 @@ class SlicePublisher:
                 self._wanted = DesiredSlices(pool, self._wanted)
             if self._watch_task is None:
                 self._watch_task = asyncio.create_task(self._reflector.run())
+
             self._reported = None
             await self._reconcile(self._wanted)
             self._reported = refusals, warnings = self._wanted.refusals(), self._wanted.warnings()
@@ -148,6 +154,7 @@ class SlicePublisher:
                 callback()
 
     async def _position(self) -> Position:
+        """Return where the watch begins. If a list is due, first discover the server again and sync the slices."""
         async with self._lock:
             if self._sync.position is None and self._wanted is not None:
                 await self._versions.renew()
@@ -161,11 +168,14 @@ class SlicePublisher:
         self._sync.cache.see(event.type, read(event.object, SliceObject).stored())
 
     def _changed(self, deleted: bool) -> None:
+        """Schedule the repair of a slice that another client has changed or deleted."""
         if not deleted:
             self._timer.schedule(_FOREIGN_CHANGE)
             return
+
         # If the Node was recreated, the garbage collector would delete a slice with its old UID again.
         self._writer.forget_owner()
+
         if (now := self._clock.monotonic()) > self._recreate_at:  # slices that are deleted together count once
             if pause := self._recreations.delay(self._wanted, now):
                 logger.warning("another program keeps deleting this node's ResourceSlices; waiting {:.0f} s", pause)

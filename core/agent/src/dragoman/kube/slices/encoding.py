@@ -1,4 +1,7 @@
-"""Devices and counter sets as the API writes them. Bare attribute names stay bare: the driver's domain is implied."""
+"""Converts devices and counter sets to the JSON of a ResourceSlice, and names the slices.
+
+Attribute names without a domain stay that way: the driver's domain is implied.
+"""
 
 from __future__ import annotations
 

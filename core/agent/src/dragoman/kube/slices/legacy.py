@@ -24,8 +24,12 @@ def rearrange(slices: Sequence[SliceSpec]) -> tuple[list[SliceSpec], list[SliceW
     """
     warnings: list[SliceWarning] = []
     trimmed = [[_trim_taints(device, warnings) for device in spec.devices] for spec in slices]
+
+    # Devices without counters stay in their slices.
     plain = [tuple(device for device in devices if not device.counters) for devices in trimmed]
     result = [SliceSpec(devices=devices) for devices in plain if devices]
+
+    # The others get one slice for each group of counter sets.
     consumers = sorted((device for devices in trimmed for device in devices if device.counters), key=lambda d: d.name)
     sets = {counter_set.name: counter_set for spec in slices for counter_set in spec.counter_sets}
     for names in _connected_sets(consumers):
@@ -56,6 +60,7 @@ def _connected_sets(devices: Iterable[Device]) -> list[list[str]]:
 
 
 def _fit(devices: Iterable[Device], sets: Sequence[CounterSet], warnings: list[SliceWarning]) -> tuple[Device, ...]:
+    """Return the devices that fit into one slice with these counter sets, and add a warning for each other device."""
     shared = sum(len(counter_set.counters) for counter_set in sets)
     kept: list[Device] = []
     consumed = 0

@@ -32,7 +32,7 @@ class StoredSlice:
 
     @property
     def resource_version(self) -> str:
-        """Its resourceVersion."""
+        """The resourceVersion of the object."""
         return str(self.metadata.get("resourceVersion"))
 
     @property
@@ -44,12 +44,14 @@ class StoredSlice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SlicePlan:
-    """Run deletes, then updates, then creates. Updates and creates carry ``generation``."""
+    """The writes to send: deletes, then updates, then creates. Updates and creates carry ``generation``."""
 
     generation: int
     deletes: tuple[StoredSlice, ...]
     updates: tuple[tuple[int, StoredSlice], ...]
+    """The index of each slice to update, with its stored version."""
     creates: tuple[int, ...]
+    """The indices of the slices to create."""
 
 
 def make_plan(
@@ -58,28 +60,32 @@ def make_plan(
     existing: Iterable[StoredSlice],
     same: Callable[[int, StoredSlice], bool],
 ) -> SlicePlan:
-    """Plan for slices with the given indices; ``same(index, slice)`` compares contents."""
+    """Plan the writes for the slices with the ``wanted`` indices. ``same(index, slice)`` compares contents."""
     stored = tuple(existing)
-    current = max((s.pool[1] for s in stored if s.pool[0] == pool), default=0)
+    generation = max((slice_.pool[1] for slice_ in stored if slice_.pool[0] == pool), default=0)
     matched = match(pool, wanted, stored)
-    header = (pool, current, len(wanted))
-    changed = {index for index, s in matched.items() if s.pool != header or not same(index, s)}
+
+    header = (pool, generation, len(wanted))
+    changed = {index for index, slice_ in matched.items() if slice_.pool != header or not same(index, slice_)}
     creates = tuple(sorted(set(wanted) - set(matched)))
-    bump = bool(creates) or len(changed) > 1
-    kept = {s.name for s in matched.values()}
+    new_generation = bool(creates) or len(changed) > 1
+
+    kept = {slice_.name for slice_ in matched.values()}
     return SlicePlan(
-        generation=current + 1 if bump else current,
-        deletes=tuple(s for s in stored if s.name not in kept),
-        updates=tuple((index, s) for index, s in sorted(matched.items()) if bump or index in changed),
+        generation=generation + 1 if new_generation else generation,
+        deletes=tuple(slice_ for slice_ in stored if slice_.name not in kept),
+        updates=tuple(
+            (index, slice_) for index, slice_ in sorted(matched.items()) if new_generation or index in changed
+        ),
         creates=creates,
     )
 
 
 def match(pool: str, wanted: Collection[int], existing: Iterable[StoredSlice]) -> dict[int, StoredSlice]:
     """Find for each index the slice of the pool that carries it: the newest generation, then the first name."""
-    found: dict[int, StoredSlice] = {}
-    for candidate in sorted(existing, key=lambda s: (-s.pool[1], s.name)):
+    by_index: dict[int, StoredSlice] = {}
+    for candidate in sorted(existing, key=lambda slice_: (-slice_.pool[1], slice_.name)):
         index = index_of(candidate.name)
         if index is not None and index in wanted and candidate.pool[0] == pool:
-            found.setdefault(index, candidate)
-    return found
+            by_index.setdefault(index, candidate)
+    return by_index

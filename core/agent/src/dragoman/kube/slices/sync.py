@@ -1,4 +1,7 @@
-"""One sync of the slices: list, compare and write until they match the desired state."""
+"""Brings the node's ResourceSlices to the desired state: lists, plans and writes until they match.
+
+If a write shows that the cache was stale, or the server rejects a slice, the plan is made again.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +26,7 @@ class _Replan(Exception):
 
 
 class SliceSync:
-    """Not safe for concurrent use: the publisher holds a lock."""
+    """Syncs the slices of one node and driver. It is not safe for concurrent use: the publisher holds a lock."""
 
     def __init__(self, writer: SliceWriter, versions: Versions, cache: SliceCache, *, driver: str, node: str) -> None:
         self.cache = cache
@@ -32,7 +35,9 @@ class SliceSync:
         self._names = (driver, node)
         self._listed: tuple[Api, str] | None = None
         self._attempts: dict[int, int] = {}
+        """By slice index, how many names were found to be taken."""
         self._probed: int | None = None
+        """The ``Api.epoch`` for which ``_probe`` has run."""
 
     @property
     def position(self) -> tuple[Api, str] | None:
@@ -96,9 +101,11 @@ class SliceSync:
         self._listed = None
 
     async def _round(self, api: Api, wanted: DesiredSlices) -> None:
+        """Plan the writes from the cache, and send them. Raises ``_Replan``."""
         if self._probed != api.epoch:
             await self._probe(api, wanted)
             self._probed = api.epoch
+
         plan = make_plan(wanted.pool.name, wanted.indices(), self.cache.all(), wanted.same)
         header = wanted.header(plan.generation)
         for stored in plan.deletes:
@@ -151,6 +158,7 @@ class SliceSync:
             wanted.learn(index, answer)
 
     async def _written(self, name: str, request: Awaitable[StoredSlice]) -> StoredSlice:
+        """Await a write, and put its response into the cache."""
         with self.cache.writing(name):
             answer = await request
             self.cache.wrote(answer)
@@ -164,6 +172,7 @@ class SliceSync:
     def _refusal(
         self, wanted: DesiredSlices, index: int, name: str, error: ApiError, stored: StoredSlice | None
     ) -> None:
+        """If the server rejected the content, fall back to other content and raise ``_Replan``."""
         if error.status == 422:
             wanted.refuse(index, name, error, stored)
             raise _Replan from error
@@ -177,7 +186,10 @@ class SliceSync:
 
 
 def _failed(error: ApiError) -> ServerUnavailable:
-    """Even a 403 is temporary: RBAC can be fixed, and a server that just started has not loaded it."""
+    """Convert a rejection into a temporary error.
+
+    Even a 403 is temporary: RBAC can be fixed, and a server that just started has not loaded it.
+    """
     if error.status == 403:
         need = (
             "the agent's account needs get, list, watch, create, update and delete on resourceslices (resource.k8s.io)"

@@ -1,4 +1,7 @@
-"""Requests about the slices of one node and driver."""
+"""Sends the API requests that list, create, update and delete the ResourceSlices of one node and driver.
+
+Slices are owned by the Node, so that Kubernetes deletes them with it.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from dragoman_hookspecs import JsonObject, api_path, field_selector
 
 
 class SliceWriter:
-    """Lists, creates, updates and deletes. Every method may raise ``ApiError`` or ``ServerUnavailable``."""
+    """The API requests for this node's slices. Every method may raise ``ApiError`` or ``ServerUnavailable``."""
 
     def __init__(self, client: KubeClient, *, driver: str, node: str) -> None:
         self._client = client
@@ -25,6 +28,7 @@ class SliceWriter:
         self._node = node
         self._owner: list[JsonObject] = []
         self._needs_owner = False
+        """Whether slices have had an owner before. If so, none is created without one."""
 
     @property
     def selector(self) -> str:
@@ -96,11 +100,12 @@ class SliceWriter:
 
 
 def collection(api: Api) -> str:
-    """Path of all slices."""
+    """Return the API path of all slices."""
     return f"{api.root}/resourceslices"
 
 
 def _with_times(content: JsonObject, spec: JsonObject) -> JsonObject:
+    """Return the new content, in which each taint that the stored ``spec`` has too keeps its ``timeAdded``."""
     times = {
         (device.get("name"), *_identity(taint)): taint["timeAdded"]
         for device in map(flat, spec.get("devices") or ())
