@@ -45,9 +45,10 @@ def query(read: Callable[[], object]) -> Handler:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeState:
-    """All ``problems``, those that block readiness first. An agent that is not ``active`` has no devices and pools."""
+    """The problems, devices and pools of a node. An agent that is not ``active`` has no devices and pools."""
 
     problems: Sequence[Problem]
+    """All problems, those that block readiness first."""
     active: bool = False
     devices: Sequence[DeviceView] = ()
     pools: tuple[PoolUsage, ...] = ()
@@ -56,7 +57,7 @@ class NodeState:
 
 @dataclass(frozen=True, slots=True)
 class Inspector:
-    """Computes from memory and never waits."""
+    """A read-only view of the running agent. It computes everything from memory, and never waits."""
 
     agent: Components
 
@@ -96,6 +97,7 @@ class Inspector:
             devices = self.devices()
         except Unavailable:
             return NodeState(problems=problems)
+
         chain = self.chain()
         return NodeState(
             problems=[*problems, *self.device_problems(devices), *chain.pool_problems, *self.claim_problems()],
@@ -134,19 +136,25 @@ class Inspector:
             unlisted={known.device.name for known in inventory.merged().devices if not known.seen},
             in_pod=bool(live.now.pod_uid),
         )
+
+        # The devices of ConfigFragments have their own pools.
         placement, own, added = live.placement(), list[Decision](), list[Decision]()
         for decision in facts.decisions:
             is_added = placement and placement.pools(decision.device, decision.manager)
             (added if is_added else own).append(decision)
         added_pools = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.pools()) or ()
-        of_agent = list(self._warnings())
+
+        agent_problems = list(self._warnings())
         if self.agent.devices.publisher.state.waits_for_kubelet:
-            of_agent.append(_NOT_REGISTERED)
-        found = diagnose(facts, Pools(live.now.pools, own), Pools(added_pools, added), of_agent)
-        return replace(found, notes=(*found.notes, *map(str, facts.losses)))
+            agent_problems.append(_NOT_REGISTERED)
+        result = diagnose(facts, Pools(live.now.pools, own), Pools(added_pools, added), agent_problems)
+        return replace(result, notes=(*result.notes, *map(str, facts.losses)))
 
     def _losses(self) -> Iterator[Loss]:
-        """Name what the user wrote. Without the NodeConfig's name, one message also stands for all nodes."""
+        """Yield the settings that a later layer overrides, with a NodeConfig's layer named as the user wrote it.
+
+        Without the NodeConfig's own name, one message also stands for all nodes.
+        """
         node_config = self.agent.live.node_config or {}
         source = text_at(node_config, "metadata", "annotations", SOURCE_ANNOTATION)
         name = f"{CLUSTER_CONFIG} {source}" if source else NODE_CONFIG
@@ -165,22 +173,26 @@ class Inspector:
         if self.agent.handover.state is State.ASKING:  # it has not tried the kubelet or the runtime yet
             yield Problem(reason="NotActive", message=self.agent.handover.reason, blocks_readiness=True)
             return
-        found = [("NotActive", "" if self.agent.handover.stands_by else self.agent.handover.reason, "")]
+
+        # Reason, message and advice. An empty message means that the check has passed.
+        checks = [("NotActive", "" if self.agent.handover.stands_by else self.agent.handover.reason, "")]
         with contextlib.suppress(Unavailable):
-            found.append(("Recovering", self.agent.current.engine.rebuild.reason, ""))
-            found.append(("Recovering", self.agent.current.engine.recovery.reason, ""))
+            checks.append(("Recovering", self.agent.current.engine.rebuild.reason, ""))
+            checks.append(("Recovering", self.agent.current.engine.recovery.reason, ""))
         registration, nri = self.agent.kubelet.registration.value, self.agent.nri.state
         if not registration.registered:
             message = f"{_NOT_REGISTERED.message}: {registration.reason}"
-            found.append((_NOT_REGISTERED.reason, message, _NOT_REGISTERED.advice))
+            checks.append((_NOT_REGISTERED.reason, message, _NOT_REGISTERED.advice))
         if not nri.connected:
             advice = "check that NRI is enabled and paths.nriSocket is its socket"
-            found.append(("RuntimeDisconnected", f"not connected to the runtime: {nri.reason}", advice))
-        for reason, message, advice in found:
+            checks.append(("RuntimeDisconnected", f"not connected to the runtime: {nri.reason}", advice))
+
+        for reason, message, advice in checks:
             if message:
                 yield Problem(reason=reason, message=message, advice=advice, blocks_readiness=True)
 
     def _warnings(self) -> Iterator[Problem]:
+        """Yield the agent's problems that do not block readiness."""
         live = self.agent.live
         if live.file_error:
             advice = "correct the file; dragoman config check FILE tests it"
@@ -192,10 +204,12 @@ class Inspector:
             message = f"a restart is needed for {', '.join(live.need_restart)}"
             advice = f"{'drain the node, then ' if 'driverName' in live.need_restart else ''}restart the agent"
             yield Problem(reason="RestartRequired", message=message, advice=advice)
+
         if error := self.agent.devices.publisher.state.error:
             advice = "check the API server and the agent's permissions"
             yield Problem(reason="PublishFailed", message=f"devices are not published: {error}", advice=advice)
         yield from diagnosis.publish_problems(self.agent.devices.publisher.warnings)
+
         yield from (problem for problem in self.agent.problems.current() if not problem.blocks_readiness)
         yield from self.agent.own_problems()
         for (name, _), reason in self.agent.builtins.failures.items():

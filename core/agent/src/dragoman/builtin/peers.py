@@ -1,4 +1,4 @@
-"""The built-ins that others call, through ``Builtins.use``.
+"""The keys with which one built-in calls another, through ``Builtins.use``.
 
 Their classes are imported only for type checks, so one that is blocked or cannot be imported takes no other with it.
 """

@@ -1,4 +1,7 @@
-"""The parts of API objects that the agent's reports write and the cluster's views read."""
+"""Typed records for the Kubernetes objects in which Dragoman reports its state, and which its commands read.
+
+They cover Dragoman's own kinds, its pods and its Lease, and ResourceSlices. Each has only the fields that are used.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +45,7 @@ class Condition(Record, frozen=True, kw_only=True):
 
 def condition(conditions: Iterable[Condition] | None, type_: str) -> Condition:
     """Find a condition; a missing one is ``Unknown``."""
-    return next((each for each in conditions or () if each.type == type_), Condition(type=type_, status="Unknown"))
+    return next((entry for entry in conditions or () if entry.type == type_), Condition(type=type_, status="Unknown"))
 
 
 # --- Dragoman's own kinds ------------------------------------------------------------------------------------------
@@ -207,13 +210,13 @@ class Pod(Record, frozen=True, kw_only=True):
     @property
     def exited(self) -> bool:
         """Whether all of its containers have stopped, or wait to be restarted."""
-        states = [each.state for each in self.status.container_statuses]
+        states = [container.state for container in self.status.container_statuses]
         return bool(states) and not any("running" in state for state in states)
 
     @property
     def daemon_set_name(self) -> str:
         """The name of its DaemonSet, or ""."""
-        return next((each.name for each in self.metadata.owner_references if each.kind == "DaemonSet"), "")
+        return next((owner.name for owner in self.metadata.owner_references if owner.kind == "DaemonSet"), "")
 
     @property
     def uninstalls(self) -> bool:
@@ -222,12 +225,12 @@ class Pod(Record, frozen=True, kw_only=True):
 
     def serves(self, driver: str) -> bool:
         """Return False if its environment names another driver, as that of a second Helm release does."""
-        variables = (each for container in self.spec.containers for each in container.env)
-        return all(each.value in {"", driver} for each in variables if each.name == "DRAGOMAN_DRIVER_NAME")
+        variables = (variable for container in self.spec.containers for variable in container.env)
+        return all(variable.value in {"", driver} for variable in variables if variable.name == "DRAGOMAN_DRIVER_NAME")
 
     def has_argument(self, argument: str) -> bool:
-        """Return whether a container's command line has it."""
-        return any(argument in (*each.command, *each.args) for each in self.spec.containers)
+        """Return whether a container's command line has this argument."""
+        return any(argument in (*container.command, *container.args) for container in self.spec.containers)
 
 
 class _LeaseSpec(Record, frozen=True, kw_only=True):

@@ -1,4 +1,4 @@
-"""What stops working for each entry of ``blockedPlugins``, and which entries do nothing."""
+"""Explains the setting ``blockedPlugins``: what stops working for each entry, and which entries have no effect."""
 
 from __future__ import annotations
 
@@ -82,6 +82,7 @@ def _advice(name: str, installed: Installed) -> str:
         return f"remove it: {part} is part of the core and is always on"
     if canonicalize_name(name) in _COMMANDS:
         return "it has only commands, which cannot be blocked"
+
     in_agent = list(EFFECTS)
     if meant := near_miss(name, [*installed.by_name, *in_agent, ALL]) or near_miss(ALL + name, in_agent):
         return f"did you mean {meant}?"

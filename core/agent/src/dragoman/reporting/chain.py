@@ -1,4 +1,9 @@
-"""Completes the managers' progress to the node's chain: which pools have no device, and at which step they lose it."""
+"""Explains why a device pool of a node has no device, for ``dragoman status`` and the NodeReport.
+
+A device passes a *chain* of steps on its way to the scheduler, from its manager being installed to being published. A
+*stop* names the step at which devices are lost, with the cause and advice. ``manager_progress`` finds the stops of each
+manager, and this module adds those of the pools and of the agent as a whole.
+"""
 
 from __future__ import annotations
 
@@ -50,16 +55,19 @@ class Pools(NamedTuple):
 
 
 class _Candidates(NamedTuple):
-    """The ``devices`` that a pool can take, the ``others``, and ``why_not`` those."""
+    """The node's devices from the point of view of one pool."""
 
     devices: Sequence[Decision]
+    """The devices that the pool can take."""
     others: Sequence[Decision]
+    """The devices that it cannot take, whatever its filter is."""
     why_not: Stop
+    """Why it cannot take the ``others``."""
 
 
 @dataclass(frozen=True, slots=True)
 class Diagnosis:
-    """The chain, and what ``status`` shows of it."""
+    """The node's chain, and the problems and notes that ``dragoman status`` shows of it."""
 
     chain: NodeChain
     pool_problems: Sequence[Problem] = ()
@@ -72,9 +80,11 @@ def diagnose(facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Ite
     facts = replace(facts, decisions=_without(leaving, facts.decisions))
     own = Pools(own.configs, _without(leaving, own.devices))
     of_fragments = Pools(of_fragments.configs, _without(leaving, of_fragments.devices))
+
     plugins = manager_progress.plugin_groups(facts.plugins)
     chain = NodeChain(plugins=plugins, managers=manager_progress.managers(facts), in_pod=facts.in_pod)
 
+    # A pool with a usable device has no stop. Find one for each other pool.
     publishing = {manager.type for manager in chain.managers if manager.publishes}
     served = {decision.pool for decision in facts.decisions if decision.is_usable and decision.manager in publishing}
     stops: dict[str, Stop | None] = dict.fromkeys(filter(None, served))
@@ -83,6 +93,7 @@ def diagnose(facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Ite
     for configs, candidates in ((own.configs, of_node), (of_fragments.configs, added)):
         stops |= {pool.name: _pool_stop(pool, candidates, chain) for pool in configs if pool.name not in stops}
     stops |= _replaced_pools(facts, [*own.configs, *of_fragments.configs])
+
     empty = [_empty_pool(pool, of_node, chain) for pool in own.configs if not _matching(pool.filter, own.devices)]
     pools = tuple(Pool(name, stops[name]) for name in sorted(stops)) if len(stops) <= _MAX_POOLS else None
     complete = msgspec.structs.replace(chain, pools=pools, stops=tuple(_stops_of_all(of_agent)))
@@ -94,6 +105,7 @@ def _without(names: Collection[str], decisions: Sequence[Decision]) -> list[Deci
 
 
 def _replaced_pools(facts: ManagerFacts, in_force: Sequence[PoolConfig]) -> dict[str, Stop]:
+    """Return a stop for each pool that was lost because a later layer of the settings replaced the list ``pools``."""
     stops: dict[str, Stop] = {}
     for loss in facts.replaced_lists:
         if loss.path == ("pools",):
@@ -114,6 +126,7 @@ def _notes(chain: NodeChain, facts: ManagerFacts, of_pools: Collection[Stop | No
     shown = {stop.cause for stop in of_pools if stop}
     shown |= {warning.message for warnings in facts.warnings.values() for warning in warnings}
     blocked = {plugin.distribution for plugin in facts.plugins if plugin.state is PluginState.BLOCKED}
+
     for manager in chain.managers:
         failure = chain.first_failure([manager.type]) if manager.used else None
         if failure is None or failure.message in shown:
@@ -123,10 +136,12 @@ def _notes(chain: NodeChain, facts: ManagerFacts, of_pools: Collection[Stop | No
 
 
 def _matching(pool_filter: PoolFilter | None, devices: Sequence[Decision]) -> Decision | None:
-    return next((each for each in devices if matches(pool_filter, each.device, each.manager)), None)
+    """Return the first device that the filter matches."""
+    return next((decision for decision in devices if matches(pool_filter, decision.device, decision.manager)), None)
 
 
 def _types(pool: PoolConfig, chain: NodeChain) -> Sequence[str]:
+    """Return the types of the managers whose devices the pool's filter can match."""
     return (pool.filter.device_managers or [manager.type for manager in chain.managers]) if pool.filter else ()
 
 
@@ -134,7 +149,11 @@ def _empty_pool(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> 
     stop = _why_empty(pool, candidates, chain)
     types = _types(pool, chain)
     # An explain of 0.1.3 finds the problem by these.
-    missing = [each.type for each in chain.managers if each.used and not each.settings_key and each.type in types]
+    missing = [
+        manager.type
+        for manager in chain.managers
+        if manager.used and not manager.settings_key and manager.type in types
+    ]
     return Problem(
         reason="EmptyPool",
         message=f"pool {pool.name} matches no device: {stop.cause}",
@@ -150,6 +169,7 @@ def _pool_stop(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> S
         stop = _why_empty(pool, candidates, chain)
         lead = f"pool {pool.name} matches no device: " if stop.step is Step.IN_POOL else ""
         return bounded_stop(stop.step, lead + stop.cause, stop.advice)
+
     if earlier := _before_pools(chain, [match.manager]):
         return earlier
     if match.refusal:
@@ -159,6 +179,7 @@ def _pool_stop(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> S
 
 
 def _before_pools(chain: NodeChain, types: Sequence[str], values: Sequence[str] = ()) -> Stop | None:
+    """Return why these managers lose their devices at a step before the pools, if they do."""
     failure = chain.first_failure(types, values)
     if failure and Step(failure.reason).position < Step.IN_POOL.position:
         return Stop(Step(failure.reason), failure.message, failure.advice)
@@ -166,21 +187,24 @@ def _before_pools(chain: NodeChain, types: Sequence[str], values: Sequence[str] 
 
 
 def _why_empty(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> Stop:
-    """Blame the filter only if its managers have come as far as the pools."""
+    """Return why a pool matches no device. Its filter is blamed only if its managers get as far as the pools."""
     advice = "compare its filter with dragoman devices"
     if pool.filter is None:
         return Stop(Step.IN_POOL, "it has no filter (filter: {} matches all)", advice)
     types = _types(pool, chain)
     if misspelt := _misspelt_manager(types, chain):
         return misspelt
+
     mismatch = _mismatch(pool.filter, [decision for decision in candidates.devices if decision.manager in types])
     if earlier := _before_pools(chain, types, mismatch.wanted):
         return earlier
+
     others = chain.other_failures(types)
     elsewhere = [decision for decision in candidates.others if decision.intended is not Intended.UNNEEDED]
     if match := _matching(pool.filter, elsewhere):
         cause = f"{match.device.name} fits its filter, but {candidates.why_not.cause}"
         return Stop(Step.IN_POOL, f"{others[0].message}; {cause}" if others else cause, candidates.why_not.advice)
+
     if others and not mismatch.looks_misspelt:
         advice += f"; if it is meant for those devices, {others[0].advice}"
         return Stop(Step.IN_POOL, f"{mismatch.text}, and {others[0].message}", advice)
@@ -188,7 +212,7 @@ def _why_empty(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> S
 
 
 def _misspelt_manager(types: Sequence[str], chain: NodeChain) -> Stop | None:
-    """Advice to install a plugin would mislead if the filter nearly names a known one."""
+    """Return a stop if the filter nearly names a known manager. Advice to install a plugin would then mislead."""
     known = [manager.type for manager in chain.managers]
     for type_ in types:
         if meant := near_miss(type_, known):
@@ -218,8 +242,9 @@ def _mismatch(pool_filter: PoolFilter, devices: Sequence[Decision]) -> _Mismatch
             (key,) = schema.encode(alone)
             values = {decision.device.filter_values.get(key) for decision in devices}
             present = sorted(value for value in values if type(value) is str and value)
-            found = f" (found: {some(present)})" if present else ""
-            return _Mismatch(f"none has {key} {some(wanted)}{found}", wanted, present)
+            alternatives = f" (found: {some(present)})" if present else ""
+            return _Mismatch(f"none has {key} {some(wanted)}{alternatives}", wanted, present)
+
     if not devices:
         return _Mismatch("its managers have none for it")
     return _Mismatch("no device matches all fields of the filter at once")

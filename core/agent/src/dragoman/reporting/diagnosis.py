@@ -1,4 +1,7 @@
-"""Works out what is wrong on a node. Pure functions over the agent's views."""
+"""Derives a node's problems from the state of its pools, plugins, devices and claims.
+
+Each function takes what the agent has already collected, does no I/O, and yields ``Problem``s with advice.
+"""
 
 from __future__ import annotations
 
@@ -47,6 +50,7 @@ def overlapping_pools(pools: Sequence[PoolConfig], decisions: Sequence[Decision]
     for decision in decisions:
         names = tuple(sorted(pool.name for pool in pools if matches(pool.filter, decision.device, decision.manager)))
         by_pools[names].append(decision.device.name)
+
     for names, devices in by_pools.items():
         if len(names) > 1:
             yield Problem(
@@ -69,21 +73,24 @@ def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[Problem]:
     for plugin in plugins:
         if problems := plugin.reported.problems:
             secrets = list(secrets_in(schema.encode(plugin.settings)))
-            for each in problems:
-                message = f"plugin {plugin.status.name}: {redact_text(each.message, secrets)}{note_on_cut(each)}"
-                advice = redact_text(each.advice, secrets)
-                has_facts = any((each.links, each.entries, each.evidence, each.pod_uids, each.addresses))
-                facts = Facts.of(each, secrets) if has_facts else NO_FACTS
-                yield Problem(reason=each.reason, message=message, advice=advice, facts=facts)
+            for problem in problems:
+                message = f"plugin {plugin.status.name}: {redact_text(problem.message, secrets)}{note_on_cut(problem)}"
+                advice = redact_text(problem.advice, secrets)
+                has_facts = any((problem.links, problem.entries, problem.evidence, problem.pod_uids, problem.addresses))
+                facts = Facts.of(problem, secrets) if has_facts else NO_FACTS
+                yield Problem(reason=problem.reason, message=message, advice=advice, facts=facts)
 
 
 def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iterator[Problem]:
     """Find plugins that do not work, and sections of the settings that no plugin reads."""
     yield from broken_plugins(plugins)
+
     installed = [plugin for plugin in plugins if plugin.state is not PluginState.NOT_AVAILABLE]
-    unimported = [each.name for each in installed if not each.settings_key and each.state is not PluginState.DUPLICATE]
-    manager_keys = [each.settings_key for each in installed if each.type]
-    other_keys = [each.settings_key for each in installed if not each.type]
+    unimported = [
+        plugin.name for plugin in installed if not plugin.settings_key and plugin.state is not PluginState.DUPLICATE
+    ]
+    manager_keys = [plugin.settings_key for plugin in installed if plugin.type]
+    other_keys = [plugin.settings_key for plugin in installed if not plugin.type]
     yield from _unread_sections(MANAGER_PART, settings, manager_keys, unimported)
     yield from _unread_sections(PLUGIN_PART, settings, other_keys, unimported)
 
@@ -91,12 +98,14 @@ def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iter
 def _unread_sections(
     part: str, settings: Settings, read: Sequence[str], unimported: Sequence[str]
 ) -> Iterator[Problem]:
+    """Find the sections under ``part`` whose key is not in ``read``. ``unimported`` names plugins that may read one."""
     sections = settings.device_manager_configs if part == MANAGER_PART else settings.plugin_configs
     # A plugin that was not imported has no known settings key. Most are named like their key.
     of_unimported = set(map(letters, unimported))
     for key, section in sections.items():
         if key in read or key.lower() in of_unimported or is_disabled(section):
             continue
+
         package = package_note(part, key)
         advice = how_to_install(PACKAGES.get(f"{part}.{key}", ""), in_pod=bool(settings.pod_uid))
         advice += ", or correct the key"
@@ -119,11 +128,13 @@ def device_problems(devices: Sequence[DeviceView], origins: Mapping[str, str] | 
             unhealthy.append(device)
         elif not device.published and not _is_intended(device):
             withheld.append(device)
+
     for (note, facts), subject in _by_cause(unhealthy, origins or {}):
         advice = "it recovers when that cause is gone; for a link, check the cable and ip link"
         if facts and facts.advice:
             advice = facts.advice
         yield Problem(reason="DeviceUnhealthy", message=f"{subject} unhealthy: {note}", advice=advice, facts=facts)
+
     for (note, facts), subject in _by_cause(withheld, origins or {}):
         message = f"{subject} not published: {note}"
         yield Problem(reason="DeviceWithheld", message=message, advice=WITHHELD_ADVICE, facts=facts)
@@ -136,9 +147,10 @@ def _is_intended(device: DeviceView) -> bool:
 def _by_cause(devices: Iterable[DeviceView], origins: Mapping[str, str]) -> Iterator[tuple[Explanation, str]]:
     """Yield each cause with the start of a sentence about its devices, such as ``a, b are``."""
     groups: dict[Explanation, list[str]] = defaultdict(list)
-    for each in devices:
-        title = f"the device of {origins[each.device]}" if each.device in origins else each.device
-        groups[Explanation(each.note, each.facts)].append(title)
+    for device in devices:
+        title = f"the device of {origins[device.device]}" if device.device in origins else device.device
+        groups[Explanation(device.note, device.facts)].append(title)
+
     for cause, titles in groups.items():
         distinct = list(dict.fromkeys(titles))
         yield cause, f"{some(distinct)} {'is' if len(distinct) == 1 else 'are'}"
@@ -161,6 +173,7 @@ def publish_problems(warnings: Sequence[SliceWarning]) -> Iterator[Problem]:
             devices = groups.setdefault((warning.kind, warning.text), [])
             if warning.device:
                 devices.append(warning.device)
+
     for (kind, text), devices in groups.items():
         advice = "selectors and requests cannot rely on it; correct the pool's attributes, the label or the device"
         if kind is WarningKind.DROPPED_BY_SERVER:

@@ -1,6 +1,8 @@
 """Follows each device manager from its package to its published devices, and records where it loses any.
 
-``dragoman_kit._chain`` describes the result. All of it is bounded, because every node writes it to the API server.
+Such a record is a *stop*: a step (such as "loaded" or "in a pool"), a cause and advice. ``chain`` uses the stops to
+explain empty pools, and ``dragoman_kit._chain`` defines the types. All of it is bounded in size, because every node
+writes it to the API server.
 """
 
 from __future__ import annotations
@@ -33,20 +35,24 @@ _NOT_LOADED: Final = (PluginState.BLOCKED, PluginState.FAILED, PluginState.INCOM
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ManagerFacts:
-    """``sections`` are by settings key, and ``warnings`` by the type of their manager. ``links`` are the host's.
-
-    ``unlisted`` are the names of the devices in use that their manager does not list.
-    """
+    """What the agent knows about its device managers."""
 
     plugins: Sequence[PluginStatus]
     sections: Mapping[str, Mapping[str, object]]
+    """The managers' settings, by settings key."""
     descriptors: Sequence[Descriptor] = ()
     decisions: Sequence[Decision] = ()
+    """For each device, whether it is published and in which pool."""
     warnings: Mapping[str, Sequence[Explanation]] = field(default_factory=dict)
+    """The warnings of the scans, by the type of their manager."""
     links: Collection[str] = ()
+    """The names of the host's links."""
     losses: Sequence[Loss] = ()
+    """The settings that a later layer overrides."""
     unlisted: Collection[str] = ()
+    """The names of the devices in use that their manager does not list."""
     in_pod: bool = False
+    """Whether the agent runs in a pod, which decides the advice."""
 
     @property
     def replaced_lists(self) -> list[ReplacedList]:
@@ -81,7 +87,10 @@ def managers(facts: ManagerFacts) -> tuple[Manager, ...]:
 
 
 def _not_imported(facts: ManagerFacts, imported: Sequence[Manager]) -> Iterator[Manager]:
-    """Only a standard plugin's type and settings key are known without its code. Most others are named like theirs."""
+    """Yield the managers whose code was not imported: standard ones, broken plugins, and sections without a reader.
+
+    Only a standard plugin's type and settings key are known without its code. Most other plugins are named like theirs.
+    """
     broken = [plugin for plugin in facts.plugins if not plugin.kind and plugin.state in _NOT_LOADED]
     read = {manager.settings_key for manager in imported}
     unread = {letters(key): key for key in facts.sections if key not in read and key not in MANAGER_TYPES}
@@ -97,15 +106,18 @@ def _not_imported(facts: ManagerFacts, imported: Sequence[Manager]) -> Iterator[
         if key not in read:
             package = PACKAGES[f"deviceManager.{type_}"]
             yield stopped(type_, key, package, by_package.get(package))
+
     for plugin in broken:
         if plugin.distribution not in PACKAGES.values():
             yield stopped(plugin.name, unread.pop(letters(plugin.name), ""), plugin.distribution, plugin)
+
     # Beside a broken third-party plugin, a section without a reader may be that plugin's.
     if by_package.keys() <= set(PACKAGES.values()):
         yield from (stopped(key, key, "", None) for key in unread.values())
 
 
 def _imported(plugin: PluginStatus, facts: ManagerFacts) -> Manager:
+    """Return the progress of a manager whose code was imported."""
     decisions = [decision for decision in facts.decisions if decision.manager == plugin.type]
     has_section = plugin.settings_key in facts.sections
     if stop := _plugin_stop(plugin, facts):
@@ -117,7 +129,8 @@ def _imported(plugin: PluginStatus, facts: ManagerFacts) -> Manager:
     if has_section and not publishes and not stops:
         advice = f"list devices that the node has in {MANAGER_PART}.{plugin.settings_key}"
         stops = [Stop(Step.FOUND, f"the device manager {plugin.type} finds no device with its settings", advice)]
-    declared = {each.type: each.attributes for each in facts.descriptors if isinstance(each, DeviceManager)}
+
+    declared = {manager.type: manager.attributes for manager in facts.descriptors if isinstance(manager, DeviceManager)}
     attributes = declared.get(plugin.type)
     return Manager(
         type=plugin.type,
@@ -131,6 +144,7 @@ def _imported(plugin: PluginStatus, facts: ManagerFacts) -> Manager:
 
 
 def _plugin_stop(plugin: PluginStatus, facts: ManagerFacts) -> Stop | None:
+    """Return why the manager does not run at all, or None if it does."""
     section = f"{MANAGER_PART}.{plugin.settings_key}"
     if plugin.state in _NOT_LOADED:
         return _not_loaded(plugin, facts)
@@ -154,7 +168,7 @@ def _not_loaded(plugin: PluginStatus, facts: ManagerFacts) -> Stop:
 
 
 def _for_section(stop: Stop, key: str, facts: ManagerFacts) -> Stop:
-    """Add the links that a section names. Its other values may be secrets."""
+    """Return the stop with the links that the section ``key`` names. The section's other values may be secrets."""
     links = [text for text in _strings(facts.sections.get(key)) if text in facts.links]
     return bounded_stop(stop.step, stop.cause, stop.advice, links)
 
@@ -189,6 +203,7 @@ def loss_stop(loss: ReplacedList, values: Iterable[str] = ()) -> Stop:
 
 
 def _replaced(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
+    """Yield a stop for each list in the manager's section that a later layer of the settings replaces."""
     losses = [loss for loss in facts.replaced_lists if loss.path[:2] == (MANAGER_PART, plugin.settings_key)]
     for loss in losses[:_MAX_STOPS]:
         links = [text for text in _strings(loss.items) if text in facts.links]
@@ -197,9 +212,11 @@ def _replaced(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
 
 
 def _not_found(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
+    """Yield why the manager's scans do not find devices: it does not work, or has warned."""
     if plugin.state is PluginState.DEGRADED:
         _, advice = PLUGIN_PROBLEMS[plugin.state]
         yield bounded_stop(Step.FOUND, f"the device manager {plugin.type} does not work: {plugin.reason}", advice)
+
     warnings = facts.warnings.get(plugin.type, ())
     for problem in inventory_problems(warnings[:_MAX_STOPS]):
         links, entries = (problem.facts.links, problem.facts.entries) if problem.facts else ((), ())
@@ -207,16 +224,19 @@ def _not_found(plugin: PluginStatus, facts: ManagerFacts) -> Iterator[Stop]:
         missing = [link for link in links if link not in facts.links]
         meant = [link for link in sorted(facts.links) if near_miss(link, missing)]
         yield bounded_stop(Step.FOUND, problem.message, problem.advice, [*links, *entries, *meant])
+
     if rest := warnings[_MAX_STOPS:]:
         names = (name for _, known in rest if known for name in (*known.links, *known.entries))
         yield _left_out(Step.FOUND, f"the device manager {plugin.type} has {len(warnings)} warnings", names)
 
 
 def _not_published(type_: str, decisions: Sequence[Decision]) -> Iterator[Stop]:
+    """Yield why devices that the manager has found are in no pool, or are withheld."""
     unpooled = [decision for decision in decisions if decision.intended is Intended.NO_POOL]
     if unpooled:
         advice = f"add a pool whose filter matches, such as deviceManagers: [{type_}], to the list pools"
         yield bounded_stop(Step.IN_POOL, f"no pool matches {_title(unpooled)}", advice, _values(unpooled))
+
     withheld: dict[str, list[Decision]] = defaultdict(list)
     for decision in decisions:
         if decision.refusal and not decision.intended:
@@ -244,5 +264,6 @@ def _title(decisions: Sequence[Decision]) -> str:
 
 
 def _values(decisions: Sequence[Decision]) -> list[str]:
+    """Return the devices' attribute values that are text or integers."""
     values = (value for decision in decisions for value in decision.device.attributes.values())
     return [str(value) for value in values if type(value) in (str, int)]

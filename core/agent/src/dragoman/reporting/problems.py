@@ -1,4 +1,4 @@
-"""Turns problems into events and conditions."""
+"""Turns problems into Kubernetes events and status conditions, without flooding the API server."""
 
 from __future__ import annotations
 
@@ -63,12 +63,13 @@ class ProblemEvents:
         by_reason: dict[str, list[Problem]] = defaultdict(list)
         for problem in problems:
             by_reason[problem.reason].append(problem)
+
         now = self._clock.monotonic()
-        for reason, found in by_reason.items():
+        for reason, current in by_reason.items():
             last = self._announced.get(reason)
-            new = [problem for problem in found if not last or problem not in last.problems]
+            new = [problem for problem in current if not last or problem not in last.problems]
             if new and (not last or now - last.at >= _EVENT_INTERVAL):
-                self._announced[reason] = _Announced(now, frozenset(found))
+                self._announced[reason] = _Announced(now, frozenset(current))
                 for problem in new[:_EVENTS_AT_ONCE]:
                     self._emit(problem_event(self._subject, reason, str(problem)))
 
@@ -83,13 +84,14 @@ class Persistence:
     def filter(self, problems: Sequence[Problem], seconds: float) -> list[Problem]:
         """Given all problems, leave out those of these kinds that have lasted for less than ``seconds``."""
         now = self._clock.monotonic()
-        keys = [key for each in problems if (key := _transient_key(each))]
+        keys = [key for problem in problems if (key := _transient_key(problem))]
         self._since = {key: self._since.get(key, now) for key in keys}
         young = {key for key, since in self._since.items() if now - since < seconds}
-        return [each for each in problems if _transient_key(each) not in young]
+        return [problem for problem in problems if _transient_key(problem) not in young]
 
 
 def _transient_key(problem: Problem) -> tuple[str, str] | None:
+    """Return what identifies a problem over time, if it is of a kind that is normal for a moment; else None."""
     if problem.reason == "EmptyPool":
         # A new pool is empty until its manager has been scanned. The cause may change while it lasts.
         return problem.reason, problem.facts.pool if problem.facts else ""
@@ -101,17 +103,21 @@ def summary(problems: Sequence[Problem], limit: int) -> tuple[ProblemView, ...]:
 
     The last message counts those that are left out.
     """
+    # The first problem of each reason ranks before any second one.
     seen: Counter[str] = Counter()
     ranks = []
     for index, problem in enumerate(problems):
         ranks.append((seen[problem.reason], index))
         seen[problem.reason] += 1
     kept = (problems[index] for index in sorted(index for _, index in sorted(ranks)[:limit]))
+
     shown = [
         msgspec.structs.replace(
-            ProblemView.of(each), message=redact_text(each.message)[:_MAX_MESSAGE], advice=each.advice[:_MAX_ADVICE]
+            ProblemView.of(problem),
+            message=redact_text(problem.message)[:_MAX_MESSAGE],
+            advice=problem.advice[:_MAX_ADVICE],
         )
-        for each in kept
+        for problem in kept
     ]
     if len(problems) > limit:
         rest = f" (only {limit} of {len(problems)} problems are listed)"

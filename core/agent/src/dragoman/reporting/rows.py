@@ -1,4 +1,4 @@
-"""What the command line shows of a running agent."""
+"""Builds the rows of ``dragoman plugins``, ``devices`` and ``allocations`` from the state of a running agent."""
 
 from __future__ import annotations
 
@@ -41,8 +41,10 @@ def device_views(
     """List all devices that are known, published or not, with who holds them. ``degraded`` is by type."""
     reports = {report.device: report for report in health}
     return [
-        _device(each, reports.get(each.device.name), degraded.get(each.manager), rows_of(each.device.name))
-        for each in decisions
+        _device(
+            decision, reports.get(decision.device.name), degraded.get(decision.manager), rows_of(decision.device.name)
+        )
+        for decision in decisions
     ]
 
 
@@ -56,7 +58,7 @@ def allocation_views(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> l
 
 def failures(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> Iterator[tuple[ClaimRef, str]]:
     """Yield claim and ``failure`` of the allocations that have one, without the cost of their views."""
-    failing = {*problems, *(each.key.allocation for each in ledger.attachments() if each.failure)}
+    failing = {*problems, *(attachment.key.allocation for attachment in ledger.attachments() if attachment.failure)}
     for row in ledger.allocations():
         if row.failure or (failing and row.key in failing):
             attachment = next(iter(ledger.attachments_of(row.key)), None)
@@ -71,6 +73,7 @@ def _with_scan_state(status: PluginStatus, degraded: Degraded | None) -> PluginS
 
 
 def _note(decision: Decision, report: HealthReport, degraded: Degraded | None) -> Explanation:
+    """Return the note of a device's row: why it is not published, or else what is known of its health."""
     of_health = Explanation(report.message, Facts.of(report.cause) if report.cause else NO_FACTS)
     if decision.intended is Intended.DRAINING and report.health is Health.UNHEALTHY:
         return of_health  # its holders are affected
@@ -88,13 +91,14 @@ def _device(
     holders = [row for row in rows if not row.admin_access]
     shares, driver = [row.consumed_capacity for row in holders], holders[0].key.driver if holders else ""
     note = _note(decision, report, degraded)
+
     return DeviceView(
         device=device.name,
         manager=decision.manager,
         pool=decision.pool,
         published=not decision.refusal,
         shareable=device.allow_multiple_allocations,
-        capacity={name: amount(name, each.value, shares, driver) for name, each in device.capacity.items()},
+        capacity={name: amount(name, capacity.value, shares, driver) for name, capacity in device.capacity.items()},
         pool_attributes={name: attribute_json(device.attributes[name]) for name in of_pool},
         health=report.health,
         holders=tuple(row.claim.path for row in holders),
@@ -110,8 +114,8 @@ def _allocation(
     return AllocationView(
         claim=row.claim.path,
         uid=row.claim.uid,
-        pods=(attachment.pod_name,) if attachment else tuple(each.name for each in row.reserved_for),
-        pod_uids=(attachment.pod_uid,) if attachment else tuple(each.uid for each in row.reserved_for),
+        pods=(attachment.pod_name,) if attachment else tuple(consumer.name for consumer in row.reserved_for),
+        pod_uids=(attachment.pod_uid,) if attachment else tuple(consumer.uid for consumer in row.reserved_for),
         request=row.key.request,
         device=row.key.device,
         pool=row.logical_pool,
@@ -129,5 +133,6 @@ def _allocation(
 
 
 def _failure(row: AllocationRow, attachment: AttachmentRow | None, problem: str) -> str:
+    """Return the failure to show: the recorded one first while the device is being freed, else the current problem."""
     recorded = row.failure or (attachment.failure if attachment else "")
     return recorded or problem if row.state is AllocationState.FREEING else problem or recorded

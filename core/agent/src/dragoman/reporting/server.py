@@ -25,21 +25,21 @@ MAX_CONNECTIONS: Final = 64
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Endpoints:
-    """What is served. Both functions are called in a thread.
-
-    ``unready`` returns why the process is not ready, or "". ``timeout``: seconds that a client may stay silent.
-    """
+    """What is served. Both functions are called in a thread."""
 
     metrics: Callable[[], str]
+    """Returns the metrics in the Prometheus text format."""
     unready: Callable[[], str]
+    """Returns why the process is not ready, or ""."""
     timeout: float = 10.0
+    """Seconds that a client may stay silent."""
 
 
 def listen(host: str, port: int) -> socket.socket:
     """Listen on a TCP address; without a host, on all addresses of both families. Raises ``OSError``."""
-    both = not host and socket.has_dualstack_ipv6()
-    family = socket.AF_INET6 if both or ":" in host else socket.AF_INET
-    return socket.create_server((host, port), family=family, dualstack_ipv6=both)
+    dual_stack = not host and socket.has_dualstack_ipv6()
+    family = socket.AF_INET6 if dual_stack or ":" in host else socket.AF_INET
+    return socket.create_server((host, port), family=family, dualstack_ipv6=dual_stack)
 
 
 async def serve(listener: socket.socket, endpoints: Endpoints) -> None:

@@ -1,4 +1,4 @@
-"""How full devices and pools are. The views of a node and of the cluster, and the metrics, all use these rules."""
+"""Computes how full devices and pools are, for the commands' views of a node and of the cluster, and for metrics."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def amount(name: str, total: str, shares: Iterable[Mapping[str, str]], driver: s
     try:
         free = parse(total)
         for consumed in shares:
-            free -= parse(next((consumed[each] for each in spellings if each in consumed), None))
+            free -= parse(next((consumed[spelling] for spelling in spellings if spelling in consumed), None))
     except InvalidQuantity:  # such a device is not published, but must not break the listing
         return Amount(total=total, free=total)
     return Amount(total=total, free=free.text)
@@ -25,7 +25,7 @@ def fraction_used(device: DeviceView) -> float:
     """Return 0 to 1 for a published device. A shared one is as full as its scarcest capacity."""
     if not device.shareable:
         return float(bool(device.holders))
-    amounts = [(parse(each.free).nanos, parse(each.total).nanos) for each in device.capacity.values()]
+    amounts = [(parse(capacity.free).nanos, parse(capacity.total).nanos) for capacity in device.capacity.values()]
     return min(1.0, max((1 - free / total for free, total in amounts if total), default=0.0))
 
 
@@ -36,8 +36,8 @@ def link_counts(device: DeviceView) -> tuple[int, int]:
     """
     free, total = int(not device.holders), 1
     if device.shareable and device.capacity:
-        smallest = min(device.capacity.values(), key=lambda each: parse(each.total).nanos)
-        free, total = (parse(each).nanos // 10**9 for each in (smallest.free, smallest.total))
+        smallest = min(device.capacity.values(), key=lambda capacity: parse(capacity.total).nanos)
+        free, total = (parse(quantity).nanos // 10**9 for quantity in (smallest.free, smallest.total))
     return 0 if device.health is Health.UNHEALTHY else max(free, 0), total
 
 
@@ -47,13 +47,14 @@ def pool_usage(pools: Iterable[str], devices: Iterable[DeviceView]) -> tuple[Poo
     for device in devices:
         if device.published:
             members.setdefault(device.pool or "", []).append(device)
+
     return tuple(
         PoolUsage(
             name=name,
-            devices=len(found),
-            in_use=sum(bool(device.holders) for device in found),
-            unhealthy=sum(device.health is Health.UNHEALTHY for device in found),
-            percent_used=round(100 * sum(map(fraction_used, found)) / max(len(found), 1)),
+            devices=len(in_pool),
+            in_use=sum(bool(device.holders) for device in in_pool),
+            unhealthy=sum(device.health is Health.UNHEALTHY for device in in_pool),
+            percent_used=round(100 * sum(map(fraction_used, in_pool)) / max(len(in_pool), 1)),
         )
-        for name, found in sorted(members.items())
+        for name, in_pool in sorted(members.items())
     )

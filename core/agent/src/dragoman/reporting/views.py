@@ -28,7 +28,7 @@ class ProblemView(Record, frozen=True, kw_only=True):
 
     @classmethod
     def of(cls, problem: Problem) -> ProblemView:
-        """Convert it."""
+        """Return the view of a problem. The UID of its claim becomes one of the facts."""
         facts = problem.facts
         if problem.claim:
             facts = msgspec.structs.replace(facts or Facts(), claim_uid=problem.claim)

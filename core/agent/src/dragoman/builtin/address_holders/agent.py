@@ -1,4 +1,8 @@
-"""Asks the network once for each link of a labelled pod, and writes the answers into an event."""
+"""Does the privileged part of a connectivity test: finds other hosts that have the addresses of a probe pod.
+
+A probe pod asks for this with a label. For each of its links, the agent asks the network once who has the link's
+addresses and gateways, and writes the answers into an event of the pod.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +34,8 @@ def extend_agent(agent: Components) -> object:
 
 
 class _AddressHolders:
+    """Starts one report for each link that is attached to a labelled pod."""
+
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._tasks: dict[tuple[str, str], asyncio.Task[None]] = {}
@@ -42,6 +48,7 @@ class _AddressHolders:
         running = context.sandboxes.running
         for key in [key for key in self._tasks if key[0] not in running]:
             self._tasks.pop(key).cancel()
+
         for row in context.ledger.of_claim(uid):
             attachment = context.ledger.attached(row.key)
             if not (attachment and attachment.attached and (pod := running.get(attachment.key.sandbox_id))):
@@ -58,6 +65,7 @@ class _AddressHolders:
     async def _report(self, sandbox: Sandbox, record: Record) -> None:
         if _BY_BROADCAST in sandbox.labels:  # Before the lock, to be done when the probe gets its first order.
             await asyncio.to_thread(_resolve_by_broadcast, self._agent.live.now.paths.proc, sandbox, record)
+
         try:
             async with self._one_at_a_time:
                 holders = await asyncio.to_thread(_ask, record)
@@ -65,6 +73,7 @@ class _AddressHolders:
         except (DeviceError, OSError) as error:
             logger.info("cannot ask who else has the addresses of {}: {}", sandbox, error)
             return
+
         answers = "; ".join(f"{address}: {', '.join(macs) or 'none'}" for address, macs in holders.items())
         message = f"other hosts with the addresses of the pod and its gateways: {answers or 'none'}"
         event = Event.on_pod(sandbox, "AddressesProbed", message)
@@ -74,6 +83,7 @@ class _AddressHolders:
 
 
 def _ask(record: Record) -> dict[str, list[str]]:
+    """Return the MACs of the other hosts that answer for the link's addresses and gateways, by address. Blocks."""
     from dragoman_kit.pod import address_holders  # noqa: PLC0415 - slow to import, and seldom needed
 
     assert record.netns

@@ -1,4 +1,7 @@
-"""The work on a probe's link. These functions block, and raise ``DeviceError`` or ``OSError``."""
+"""Changes and inspects the link of a connectivity test's probe pod, where that takes the agent's privileges.
+
+These functions block, and raise ``DeviceError`` or ``OSError``.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ _BY_BROADCAST: Final = {
     "ucast_solicit": 0,
 }
 _CILIUM_PREFIXES: Final = ("cil_", "bpf_netdev")
-"""Of its programs, such as ``cil_from_netdev``, and of the tc filters of its old releases."""
+"""Name prefixes of Cilium's programs, such as ``cil_from_netdev``, and of the tc filters of its old releases."""
 
 
 def resolve_by_broadcast(proc: Path, pod: Netns, interface: str) -> None:
@@ -38,18 +41,20 @@ def resolve_by_broadcast(proc: Path, pod: Netns, interface: str) -> None:
 def cilium_links(pod: Netns, interface: str) -> dict[str, int]:
     """Return the host links below a pod's link that have Cilium's programs, each with the VLAN on top of it or 0."""
     with netns.opened(pod) as handle, Netlink.inside(handle) as inside:
-        own = inside.link(interface)
-    if own is None or own.lower_elsewhere is None:
+        pod_link = inside.link(interface)
+    if pod_link is None or pod_link.lower_elsewhere is None:
         return {}  # The traffic of a NIC or VF passes no host link.
+
     with Netlink() as host:
-        top = host.link_at(own.lower_elsewhere[1])
-        if top and top.master and own.kind == "veth":
+        top = host.link_at(pod_link.lower_elsewhere[1])
+        if top and top.master and pod_link.kind == "veth":
             top = host.link_at(top.master)
         if top is None:
             return {}
+
         links = host.links()
         below = parents.below(top, links)
-        vlans = {link.name: own.vlan_id or 0 for link in below}
+        vlans = {link.name: pod_link.vlan_id or 0 for link in below}
         for link in below:
             if link.vlan_id:
                 vlans |= {lower.name: link.vlan_id for lower in parents.below(link, links) if lower != link}

@@ -1,4 +1,4 @@
-"""Connects the tracker to the kubelet's calls."""
+"""Passes the results of the kubelet's prepare and unprepare calls to the ``tracker`` of claim problems."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def extend_agent(agent: Components) -> object:
 
 
 class ClaimTracking:
-    """Keeps a tracker for the current engine."""
+    """Holds the ``ClaimProblems`` of the current engine. Other built-ins reach it as ``peers.CLAIM_PROBLEMS``."""
 
     def __init__(self, agent: Components) -> None:
         self._agent = agent

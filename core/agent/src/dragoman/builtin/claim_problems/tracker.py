@@ -1,4 +1,7 @@
-"""What is wrong with claims and pods, beyond the failures that their rows and attachments record."""
+"""Finds problems of claims and pods that the ledger does not record, for ``dragoman status`` and the metrics.
+
+Examples are a prepare that failed, parameters with a misspelt driver name, and a pod that waits for its devices.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +33,10 @@ class _FailedPrepare:
 
 
 class ClaimProblems:
-    """A failed prepare leaves no row, so it is remembered here until the kubelet succeeds or gives the claim up."""
+    """Lists the current problems of claims and pods.
+
+    A failed prepare leaves no ledger row, so it is remembered here until the kubelet succeeds or gives the claim up.
+    """
 
     def __init__(self, engine: Engine) -> None:
         self.engine = engine
@@ -38,6 +44,7 @@ class ClaimProblems:
         self._workers = engine.workers
         self._failed: dict[str, _FailedPrepare] = {}
         self._ignored: dict[str, str] = {}
+        """By claim UID, the warning about parameters with a misspelt driver name."""
 
     def prepare_ended(self, ref: ClaimRef, claim: Claim | None, failure: Failure | None) -> None:
         """Record the result. ``claim`` is None if it could not be read."""
@@ -57,12 +64,13 @@ class ClaimProblems:
         self._failed.pop(ref.uid, None)
         if claim is None or not (names := _misspelt_drivers(claim, self._context.driver)):
             return
+
         message = self._ignored[ref.uid] = (
             f"{ref}: the parameters for opaque.driver {some(names)} are ignored, locked and allowed included, "
             f"because this driver is {self._context.driver}"
         )
         logger.bind(claim=ref.label).warning("{}", message)
-        for pod in (each for each in claim.reserved_for if each.resource == "pods"):
+        for pod in (consumer for consumer in claim.reserved_for if consumer.resource == "pods"):
             subject = Subject(kind="Pod", namespace=ref.namespace, name=pod.name, uid=pod.uid)
             self._context.events.enqueue(Event(subject=subject, reason="ParametersIgnored", message=message))
 
@@ -78,10 +86,10 @@ class ClaimProblems:
     def pods_waiting(self) -> int:
         """Count the pods that lack a device or whose claim could not be prepared."""
         running = self._context.sandboxes.running
-        waiting = (id_ for worker in self._workers.values() for id_ in worker.reporter.waiting)
-        pods = {running[id_].sandbox.pod_uid for id_ in waiting if id_ in running}
+        waiting = (sandbox_id for worker in self._workers.values() for sandbox_id in worker.reporter.waiting)
+        pods = {running[sandbox_id].sandbox.pod_uid for sandbox_id in waiting if sandbox_id in running}
         for uid, failed in self._recent().items():
-            pods.update([each.uid for each in failed.consumers] or [uid])
+            pods.update([consumer.uid for consumer in failed.consumers] or [uid])
         return len(pods)
 
     def _recent(self) -> dict[str, _FailedPrepare]:
@@ -90,7 +98,7 @@ class ClaimProblems:
 
     def _of_claims(self) -> Iterator[Problem]:
         for failed in self._recent().values():
-            pods = some([each.name for each in failed.consumers])
+            pods = some([consumer.name for consumer in failed.consumers])
             yield Problem(
                 reason="PrepareFailed",
                 message=f"{failed.claim}{f' of {pods}' if pods else ''} cannot be prepared: {failed.reason}",
@@ -98,6 +106,7 @@ class ClaimProblems:
                 "so recreate the pod after correcting a class, a network or a claim",
                 claim=failed.claim.uid,
             )
+
         for uid, message in self._ignored.items():
             if self._context.ledger.of_claim(uid):
                 advice = "correct the name in the class or the claim, then recreate the claim"
@@ -115,24 +124,31 @@ class ClaimProblems:
             if not any(worker.reporter.warnings.values()):
                 continue
             for row in self._context.ledger.of_claim(uid):
-                for each in worker.reporter.warnings.get(row.key, ()):
-                    message = f"device {row.key.device} of {row.claim}: {each.message}"
+                for warning in worker.reporter.warnings.get(row.key, ()):
+                    message = f"device {row.key.device} of {row.claim}: {warning.message}"
                     yield Problem(
-                        reason=each.reason, message=message, advice=each.advice, claim=uid, facts=Facts.of(each)
+                        reason=warning.reason,
+                        message=message,
+                        advice=warning.advice,
+                        claim=uid,
+                        facts=Facts.of(warning),
                     )
 
     def _of_link_plugins(self) -> Iterator[Problem]:
         attachments, loaded = self._context.ledger.attachments(), self._context.hooks.link_plugins.loaded()
-        for type_ in sorted({plan.type for each in attachments for plan in each.link_plans} - loaded.keys()):
-            sandboxes = [each.sandbox for each in attachments if each.link_plan(type_)]
-            pods = some(sorted({each.label for each in sandboxes}))
+        for type_ in sorted(
+            {plan.type for attachment in attachments for plan in attachment.link_plans} - loaded.keys()
+        ):
+            sandboxes = [attachment.sandbox for attachment in attachments if attachment.link_plan(type_)]
+            pods = some(sorted({sandbox.label for sandbox in sandboxes}))
             yield Problem(
                 reason="LinkPluginMissing",
                 message=f"link plugin {type_} is not loaded, so nothing verifies or undoes its work for {pods}"
                 + package_note("linkPlugins", type_),
                 advice="install it again, or replace those pods; dragoman plugins shows why it is not loaded",
-                facts=Facts(pod_uids=tuple(sorted({each.pod_uid for each in sandboxes}))),
+                facts=Facts(pod_uids=tuple(sorted({sandbox.pod_uid for sandbox in sandboxes}))),
             )
+
         for type_, error in self.engine.verifier.link_errors.items():
             yield Problem(
                 reason="LinkPluginFailing",
@@ -156,7 +172,7 @@ def _misspelt_drivers(claim: Claim, driver: str) -> list[str]:
     """Return the near misses of ``driver`` in the configuration of its requests, except drivers that the claim uses."""
     results = claim.results or ()
     requests = {
-        name for each in results if each.driver == driver for name in (each.request, base_request(each.request))
+        name for result in results if result.driver == driver for name in (result.request, base_request(result.request))
     }
-    named = {each.driver for each in claim.config if not each.requests or requests.intersection(each.requests)}
-    return sorted(name for name in named - {each.driver for each in results} if near_miss(name, [driver]))
+    named = {config.driver for config in claim.config if not config.requests or requests.intersection(config.requests)}
+    return sorted(name for name in named - {result.driver for result in results} if near_miss(name, [driver]))

@@ -1,4 +1,4 @@
-"""Finds variables that two claims of one container set differently. The runtime keeps only one value."""
+"""Finds environment variables that two claims of one container set differently. The runtime keeps only one value."""
 
 from __future__ import annotations
 
@@ -10,25 +10,27 @@ from dragoman_kit.wording import some
 
 
 class RequestVariables(NamedTuple):
-    """What link plugins set for a device of a request or subrequest. ``claim`` is a name in ``spec.resourceClaims``."""
+    """The environment variables that link plugins set for a device of a request or subrequest."""
 
     claim: str
+    """The claim's name in the pod's ``spec.resourceClaims``."""
     request: str
     env: Mapping[str, str]
 
 
 def overwritten(spec: JsonObject, requests: Sequence[RequestVariables]) -> Problem | None:
-    """Return one warning about all containers in a pod's spec."""
+    """Return one warning about the conflicting variables of all containers in a pod's spec, or None."""
     containers, claims, variables = set[str](), set[str](), set[str]()
     for container in (*spec["containers"], *(spec.get("initContainers") or ())):
-        first: dict[str, RequestVariables] = {}
+        first_setter: dict[str, RequestVariables] = {}
         for request in _used_by(container, requests):
             for name, value in request.env.items():
-                other = first.setdefault(name, request)
+                other = first_setter.setdefault(name, request)
                 if other.claim != request.claim and other.env[name] != value:
                     containers.add(container["name"])
                     claims.update((other.claim, request.claim))
                     variables.add(name)
+
     if not variables:
         return None
     return Problem(
@@ -41,6 +43,6 @@ def overwritten(spec: JsonObject, requests: Sequence[RequestVariables]) -> Probl
 
 def _used_by(container: JsonObject, requests: Sequence[RequestVariables]) -> Iterator[RequestVariables]:
     for use in (container.get("resources") or {}).get("claims") or ():
-        for each in requests:
-            if use["name"] == each.claim and use.get("request") in (None, "", each.request.partition("/")[0]):
-                yield each
+        for request in requests:
+            if use["name"] == request.claim and use.get("request") in (None, "", request.request.partition("/")[0]):
+                yield request

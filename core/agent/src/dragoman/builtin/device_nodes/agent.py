@@ -1,4 +1,8 @@
-"""Looks at each new pod once it has its devices. Only a pod with device nodes costs a request."""
+"""Warns a new pod, with an event, if it will not get the device nodes (files in ``/dev``) of its claims as intended.
+
+That happens if no container references the claim, or if two claims set the same environment variable. Each pod is
+checked once, when it has its devices. Only a pod with device nodes costs a request to the API server.
+"""
 
 from __future__ import annotations
 
@@ -35,6 +39,8 @@ def extend_agent(agent: Components) -> object:
 
 
 class _PodWarnings:
+    """Starts one check for each new pod that has device nodes."""
+
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._seen: dict[str, asyncio.Task[None] | None] = {}
@@ -43,9 +49,10 @@ class _PodWarnings:
     @hookimpl
     def claim_reconciled(self, uid: str) -> None:
         context = self._agent.current.engine.context
-        for id_ in self._seen.keys() - context.sandboxes.running.keys():
-            if task := self._seen.pop(id_):
+        for sandbox_id in self._seen.keys() - context.sandboxes.running.keys():
+            if task := self._seen.pop(sandbox_id):
                 task.cancel()
+
         for running in context.sandboxes.users(context.ledger.of_claim(uid)):
             sandbox = running.sandbox
             # The previous agent has looked at a pod that already had containers.
@@ -60,7 +67,7 @@ class _PodWarnings:
 
     def _devices(self, sandbox: Sandbox) -> list[_Device] | None:
         """Return the pod's devices that have nodes, or None while it lacks a device."""
-        engine, found = self._agent.current.engine, []
+        engine, devices = self._agent.current.engine, []
         for row in engine.sandboxes.rows(sandbox):
             if row.admin_access:
                 continue
@@ -68,15 +75,16 @@ class _PodWarnings:
             if not is_ready or (paths := self._agent.clients.cdi.device_nodes(row)) is None:
                 return None
             if paths:
-                found.append(_Device(row.claim.name, row.key.request, paths))
-        return found
+                devices.append(_Device(row.claim.name, row.key.request, paths))
+        return devices
 
     async def _warn(self, sandbox: Sandbox, devices: Sequence[_Device]) -> None:
         if (pod := await self._read(sandbox)) is None:
             return
+
         nodes = [
-            device_nodes.RequestNodes(names=_names_in(pod, each.claim), request=each.request, paths=each.paths)
-            for each in devices
+            device_nodes.RequestNodes(names=_names_in(pod, device.claim), request=device.request, paths=device.paths)
+            for device in devices
         ]
         variables = await self._variables(sandbox, pod)
         for problem in filter(None, (device_nodes.unused(pod["spec"], nodes), overwritten(pod["spec"], variables))):
@@ -84,7 +92,7 @@ class _PodWarnings:
             self._agent.current.engine.context.events.enqueue(Event.on_pod(sandbox, problem.reason, message))
 
     async def _variables(self, sandbox: Sandbox, pod: JsonObject) -> list[RequestVariables]:
-        """Ask the link plugins, if the pod has several claims."""
+        """Return the environment variables that the link plugins set, if the pod has several claims."""
         engine = self._agent.current.engine
         claims: dict[str, list[AllocationRow]] = {}
         for row in engine.sandboxes.rows(sandbox):
@@ -92,7 +100,8 @@ class _PodWarnings:
                 claims.setdefault(row.claim.name, []).append(row)
         if len(claims) < 2:
             return []
-        found: list[RequestVariables] = []
+
+        variables: list[RequestVariables] = []
         for claim, rows in claims.items():
             try:
                 descriptions = await link_steps.describe(engine.context, rows)
@@ -100,8 +109,10 @@ class _PodWarnings:
                 logger.warning("cannot compare the variables of claim {} with others of {}: {}", claim, sandbox, error)
                 continue
             for name in _names_in(pod, claim):
-                found += (RequestVariables(name, key.request, each.env) for key, each in descriptions.items())
-        return found
+                variables += (
+                    RequestVariables(name, key.request, description.env) for key, description in descriptions.items()
+                )
+        return variables
 
     async def _read(self, sandbox: Sandbox) -> JsonObject | None:
         """Return the sandbox's pod, or None if it is gone. Retries until the API server answers."""
@@ -118,10 +129,11 @@ class _PodWarnings:
                 logger.debug("cannot read the containers of {}, will retry: {}", sandbox, error)
                 await self._agent.clock.sleep(jittered(backoff.next()))
             else:
-                return next((each for each in pods if each["metadata"]["uid"] == sandbox.pod_uid), None)
+                return next((pod for pod in pods if pod["metadata"]["uid"] == sandbox.pod_uid), None)
 
 
 def _names_in(pod: JsonObject, claim: str) -> list[str]:
+    """Return the names under which the pod's ``spec.resourceClaims`` refers to the ResourceClaim ``claim``."""
     generated = (pod.get("status") or {}).get("resourceClaimStatuses") or ()
     entries = (*(pod["spec"].get("resourceClaims") or ()), *generated)
-    return [each["name"] for each in entries if each.get("resourceClaimName") == claim]
+    return [entry["name"] for entry in entries if entry.get("resourceClaimName") == claim]

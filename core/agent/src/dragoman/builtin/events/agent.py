@@ -1,4 +1,4 @@
-"""Writes the agent's events."""
+"""Sends the Kubernetes events that the agent emits (the hook ``emit_event``) to the API server."""
 
 from __future__ import annotations
 

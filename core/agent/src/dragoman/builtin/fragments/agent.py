@@ -1,4 +1,9 @@
-"""Keeps the managers' settings extended by the fragments that select this node: the cluster's, and drop-ins."""
+"""Adds the devices of the ConfigFragments that select this node to the device managers' settings.
+
+Fragments come from the cluster (``client``) or from *drop-in* files beside the node's settings. Whenever they change,
+they are parsed (``fragment``) and passed to the core as a new ``FragmentExtension``. A fragment that is invalid, or
+that a manager refuses, is left out and reported as a problem.
+"""
 
 from __future__ import annotations
 
@@ -42,16 +47,16 @@ def extend_agent(agent: Components) -> object:
 
 
 class Fragments:
-    """Watches the fragments, and passes the core a new extension when this node's have changed."""
+    """Watches the fragments, and passes the core a new extension when those that select this node have changed."""
 
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._changed = Wakeup()
         self._client = FragmentClient(agent.side_client, agent.clock, self._changed.set)
         self._empty = self._extension(())
-        self._parsed = {each.name: each for each in self._in_force.fragments}
+        self._parsed = {fragment.name: fragment for fragment in self._in_force.fragments}
         self._refused: dict[Fragment, Sequence[Fault]] = {}
-        """Those that a manager's settings class accepts, but not the manager itself."""
+        """The fragments that a manager's settings class accepts, but the manager itself does not."""
         agent.devices.facts.on_change(self._changed.set)
 
     @property
@@ -75,7 +80,7 @@ class Fragments:
     def entry_origins(self) -> Mapping[str, str]:
         """Return what the user wrote, by the name of each entry that was generated from it."""
         added = self._in_force.compose(self._agent.live.now).added
-        return {name: origin for (_, name), each in added.items() if (origin := each.origin)}
+        return {name: origin for (_, name), addition in added.items() if (origin := addition.origin)}
 
     def pools(self) -> list[PoolConfig]:
         """Return the pools of the fragments in force."""
@@ -85,19 +90,21 @@ class Fragments:
         """Return why entries that were to be added to the settings reach no manager, by their name."""
         settings = self._agent.live.now
         composition = self._in_force.compose(settings)
-        found: dict[str, Explanation] = {}
+        reasons: dict[str, Explanation] = {}
         for fragment in self._in_force.fragments:
             for key in fragment.unknown:
-                found |= dict.fromkeys(fragment.entry_names, _plugin_missing(key))
+                reasons |= dict.fromkeys(fragment.entry_names, _plugin_missing(key))
             for entry in fragment.entries:
                 if not is_usable(settings, entry.manager):
                     section = f"{MANAGER_PART}.{entry.manager.settings_key}"
-                    found[entry.name] = Explanation(f"{section} is disabled or invalid in the node's settings")
+                    reasons[entry.name] = Explanation(f"{section} is disabled or invalid in the node's settings")
+
         for fragment, faults in {**composition.left_out, **self._refused}.items():
-            found |= dict.fromkeys(fragment.entry_names, Explanation(_why(fragment, faults)))
-        return found
+            reasons |= dict.fromkeys(fragment.entry_names, Explanation(_why(fragment, faults)))
+        return reasons
 
     async def _follow(self, tasks: Background) -> None:
+        """Put the fragments that select this node in force after each change, until cancelled."""
         agent = self._agent
         await agent.devices.facts.wait_first()  # without its labels, the node would match the wrong selectors
         self._changed.set()  # drop-ins do not wait for the cluster's fragments
@@ -107,10 +114,16 @@ class Fragments:
             await agent.clock.sleep(SETTLE)
             if (sources := self._sources()) is None:
                 continue
+
             self._parsed = await asyncio.to_thread(self._parse, sources)
-            selected = [each for each in self._parsed.values() if each.selector.matches(agent.devices.facts.labels)]
-            self._refused = {each: self._refused[each] for each in selected if each in self._refused}
-            wanted = sorted((each for each in selected if each not in self._refused), key=lambda each: each.age)
+            selected = [
+                fragment for fragment in self._parsed.values() if fragment.selector.matches(agent.devices.facts.labels)
+            ]
+            self._refused = {fragment: self._refused[fragment] for fragment in selected if fragment in self._refused}
+            wanted = sorted(
+                (fragment for fragment in selected if fragment not in self._refused), key=lambda fragment: fragment.age
+            )
+
             if wanted != list(self._in_force.fragments):
                 async with agent.changing_extension(tasks) as apply:
                     await self._change(wanted, apply)
@@ -128,9 +141,10 @@ class Fragments:
         return drop_ins | of_cluster
 
     def _parse(self, sources: Mapping[str, JsonObject]) -> dict[str, Fragment]:
+        """Parse the fragments. An unchanged one is reused, unless a manager for it has been installed since."""
         installed = self._agent.plugins.installed
-        keys = {each.settings_key for each in installed.descriptors}
-        known = {name: each for name, each in self._parsed.items() if keys.isdisjoint(each.unknown)}
+        keys = {descriptor.settings_key for descriptor in installed.descriptors}
+        known = {name: fragment for name, fragment in self._parsed.items() if keys.isdisjoint(fragment.unknown)}
         return {
             name: known[name] if name in known and known[name].source == source else parse(source, installed)
             for name, source in sources.items()
@@ -148,8 +162,9 @@ class Fragments:
     async def _add_one_by_one(self, wanted: Sequence[Fragment], apply: ApplyExtension) -> None:
         """Find out which of the new fragments a manager refuses, and put the others in force."""
         known = set(self._in_force.fragments)
-        accepted = [each for each in wanted if each in known]
+        accepted = [fragment for fragment in wanted if fragment in known]
         await apply(self._extension(accepted))
+
         for fragment in wanted:
             if fragment in known:
                 continue
@@ -159,7 +174,7 @@ class Fragments:
                 accepted.append(fragment)
 
     def _extension(self, fragments: Sequence[Fragment]) -> FragmentExtension:
-        return FragmentExtension(sorted(fragments, key=lambda each: each.age), self._agent.plugins.installed)
+        return FragmentExtension(sorted(fragments, key=lambda fragment: fragment.age), self._agent.plugins.installed)
 
     def _problems(self) -> Iterator[Problem]:
         settings, fragments = self._agent.live.now, self._in_force.fragments
@@ -171,6 +186,7 @@ class Fragments:
                 else "correct it; dragoman config check tests it"
             )
             yield Problem(reason=REASON, message=message, advice=advice)
+
         blocked = {canonicalize_name(name).removeprefix("dragoman-") for name in settings.blocked_plugins}
         for fragment in fragments:
             for key in fragment.unknown:
@@ -178,6 +194,7 @@ class Fragments:
                     message = f"{fragment.title} has entries for {key}, which no manager on this node reads"
                     message += package_note(MANAGER_PART, key)
                     yield Problem(reason=REASON, message=message, advice="install it, or narrow the nodeSelector")
+
         if self._client.denied and not all(fragment.is_drop_in for fragment in fragments):
             message = f"{KIND}s cannot be read, so the last ones stay in force"
             yield Problem(reason=REASON, message=message, advice="allow list and watch on configfragments")
@@ -189,4 +206,4 @@ def _plugin_missing(key: str) -> Explanation:
 
 def _why(fragment: Fragment, faults: Sequence[Fault]) -> str:
     """Join the faults. Leave out their paths if the fragment is generated, since its user has never seen it."""
-    return "; ".join(each.message if fragment.origin else str(each) for each in faults)
+    return "; ".join(fault.message if fragment.origin else str(fault) for fault in faults)

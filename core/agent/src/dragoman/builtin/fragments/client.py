@@ -23,7 +23,7 @@ _FIRST_RETRY, _MAX_RETRY = 2.0, 60.0
 
 
 class FragmentClient:
-    """``current``: the essentials of all fragments by name, None until they are known. ``denied``: access is."""
+    """Follows all ConfigFragments of the cluster, and calls ``changed`` after each change."""
 
     def __init__(self, client: KubeClient, clock: Clock, changed: Callable[[], None]) -> None:
         self._client = client
@@ -32,7 +32,9 @@ class FragmentClient:
         self._backoff = Backoff(_FIRST_RETRY, _MAX_RETRY)
         self._listed: dict[str, JsonObject] = {}
         self.current: dict[str, JsonObject] | None = None
+        """The ``essentials`` of all fragments by name, or None until they are known."""
         self.denied = False
+        """Whether the API server denies access to them."""
 
     async def watch(self) -> None:
         """Run until cancelled. A denied read is not a change: an API server that is starting denies everything."""

@@ -1,4 +1,7 @@
-"""Appends fragments to a node's settings. One that does not fit is left out, and costs no other."""
+"""Appends the entries of ConfigFragments to a node's settings.
+
+A fragment that does not fit, for example because an entry's name is taken, is left out without affecting the others.
+"""
 
 from __future__ import annotations
 
@@ -38,16 +41,19 @@ class Added:
     @property
     def origin(self) -> str:
         """What the fragments were generated from, or ""."""
-        return some(list(dict.fromkeys(each.origin for each in self.fragments if each.origin)))
+        return some(list(dict.fromkeys(fragment.origin for fragment in self.fragments if fragment.origin)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Composition:
-    """The extended ``settings``, what was ``added`` in the order of precedence, and why fragments are ``left_out``."""
+    """The result of adding fragments to a node's settings."""
 
     settings: Settings
+    """The extended settings."""
     added: Mapping[EntryKey, Added] = field(default_factory=dict)
+    """The entries that were added, in the order of precedence."""
     left_out: Mapping[Fragment, Sequence[Fault]] = field(default_factory=dict)
+    """The fragments that were not added, each with the reasons."""
 
     def on_top_of(self, loaded: Loaded) -> Loaded:
         """Return the extended settings, with the origins of what was added."""
@@ -61,12 +67,15 @@ class Composition:
 
 def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:
     """Add the fragments in order. Their entries for a manager that is disabled or misconfigured are ignored."""
-    managers = {entry.manager.type: entry.manager for each in fragments for entry in each.entries}
-    usable = {type_: own_entries(settings, each) for type_, each in managers.items() if is_usable(settings, each)}
-    left_out: dict[Fragment, Sequence[Fault]] = {each: each.faults for each in fragments if each.faults}
+    managers = {entry.manager.type: entry.manager for fragment in fragments for entry in fragment.entries}
+    usable = {
+        type_: own_entries(settings, manager) for type_, manager in managers.items() if is_usable(settings, manager)
+    }
+    left_out: dict[Fragment, Sequence[Fault]] = {fragment: fragment.faults for fragment in fragments if fragment.faults}
     accepted, result = list[Fragment](), Composition(settings=settings)
+
     # A manager judges only a whole section. Halving finds the few bad fragments without decoding it once for each.
-    batches = [[each for each in fragments if not each.faults]]
+    batches = [[fragment for fragment in fragments if not fragment.faults]]
     while batches:
         batch = batches.pop()
         try:
@@ -82,15 +91,15 @@ def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:
 
 def own_entries(settings: Settings, manager: DeviceManager) -> dict[str, Any]:
     """Return the named entries of a manager's section, decoded as those of a fragment are."""
-    section, found = settings.device_manager_configs.get(manager.settings_key) or {}, {}
+    section, by_name = settings.device_manager_configs.get(manager.settings_key) or {}, {}
     for key, cls in entry_classes(manager).items():
         items = section.get(key)
         for item in items if isinstance(items, list | tuple) else ():
             if isinstance(item, Mapping) and item.get("name"):
                 with contextlib.suppress(InvalidConfig):
                     value: Any = schema.decode(cls, as_added(cls, dict(item)))
-                    found[str(value.name)] = value
-    return found
+                    by_name[str(value.name)] = value
+    return by_name
 
 
 def is_usable(settings: Settings, manager: DeviceManager) -> bool:
@@ -110,10 +119,12 @@ def _combine(settings: Settings, usable: Mapping[str, Mapping[str, Any]], fragme
     for fragment in fragments:
         if faults := [*_add_entries(added, usable, fragment), *_add_pools(pools, fragment)]:
             raise InvalidConfig(faults)
+
+    # Append the entries to the managers' lists, and check that each extended section still decodes.
     sections = {key: dict(section) for key, section in settings.device_manager_configs.items()}
     lists: dict[tuple[str, str], list[Entry]] = {}
-    for each in added.values():
-        lists.setdefault((each.entry.manager.settings_key, each.entry.key), []).append(each.entry)
+    for addition in added.values():
+        lists.setdefault((addition.entry.manager.settings_key, addition.entry.key), []).append(addition.entry)
     for (manager, key), entries in lists.items():
         section = sections.setdefault(manager, {})
         section[key] = [*(section.get(key) or ()), *(entry.raw for entry in entries)]
@@ -128,7 +139,8 @@ def _combine(settings: Settings, usable: Mapping[str, Mapping[str, Any]], fragme
 def _add_entries(
     added: dict[EntryKey, Added], usable: Mapping[str, Mapping[str, Any]], fragment: Fragment
 ) -> Iterator[Fault]:
-    for entry in (each for each in fragment.entries if each.manager.type in usable):
+    """Put the fragment's entries into ``added``, and yield a fault for each whose name a different entry has."""
+    for entry in (entry for entry in fragment.entries if entry.manager.type in usable):
         if entry.name in (own := usable[entry.manager.type]):
             other, source = own[entry.name], _OWN
         else:
@@ -140,6 +152,7 @@ def _add_entries(
 
 
 def _add_pools(pools: dict[str, tuple[PoolConfig | None, str]], fragment: Fragment) -> Iterator[Fault]:
+    """Put the fragment's pools into ``pools``, and yield a fault for each whose name a different pool has."""
     for index, pool in enumerate(fragment.pools):
         other, source = pools.setdefault(pool.name, (pool, f"{KIND} {fragment.name}"))
         if other != pool:
@@ -148,7 +161,7 @@ def _add_pools(pools: dict[str, tuple[PoolConfig | None, str]], fragment: Fragme
 
 def _in_fragment(fault: Fault, key: str, first: int, entries: Sequence[Entry]) -> Fault:
     """Turn a path in the combined list, whose added ``entries`` begin at index ``first``, into one in the fragment."""
-    found = re.search(rf"\.{re.escape(key)}\[(\d+)\](.*)", fault.path)
-    if found and 0 <= int(found[1]) - first < len(entries):
-        return Fault(entries[int(found[1]) - first].path + found[2], fault.message)
+    match = re.search(rf"\.{re.escape(key)}\[(\d+)\](.*)", fault.path)
+    if match and 0 <= int(match[1]) - first < len(entries):
+        return Fault(entries[int(match[1]) - first].path + match[2], fault.message)
     return fault

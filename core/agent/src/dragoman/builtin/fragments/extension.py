@@ -1,4 +1,4 @@
-"""A set of fragments as the core's ``SettingsExtension``."""
+"""Presents a set of ConfigFragments to the agent's core, which knows them only as a ``SettingsExtension``."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Reads one ConfigFragment, and finds the errors that it has on any node."""
+"""Parses one ConfigFragment, and finds the errors that it would have on any node.
+
+A fragment's *source* is the part of its object or file that matters. An *entry* is one named item that it adds to a
+list in a device manager's settings.
+"""
 
 from __future__ import annotations
 
@@ -50,25 +54,30 @@ class FragmentSpec:
 
 
 class Entry(NamedTuple):
-    """An item of the list ``key`` in a manager's section. ``value`` is decoded, and ``path`` leads to it."""
+    """One named item that a fragment adds to a list in a manager's section."""
 
     manager: DeviceManager
     key: str
+    """The key of the list in the manager's section."""
     name: str
     raw: JsonObject
     value: Any
+    """The item, decoded by the manager's settings class."""
     path: str
+    """Where the item is in the fragment."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
 class Fragment:
-    """``source`` is the part of the object that matters. ``unknown``: sections that no installed manager reads."""
+    """A parsed ConfigFragment, from the cluster or from a drop-in file."""
 
     source: JsonObject
+    """The part of the object that matters, from ``essentials`` or ``of_drop_in``."""
     selector: LabelSelector = field(default_factory=LabelSelector)
     entries: tuple[Entry, ...] = ()
     pools: tuple[PoolConfig, ...] = ()
     unknown: tuple[str, ...] = ()
+    """The keys of the sections that no installed manager reads."""
     faults: tuple[Fault, ...] = ()
 
     @property
@@ -96,21 +105,23 @@ class Fragment:
         """The names of all its entries, also of those that are invalid or that no manager reads."""
         match self.source["spec"]:
             case {"spec": {"deviceManagerConfigs": dict(sections)}}:
-                lists = (each for part in sections.values() if isinstance(part, dict) for each in part.values())
-                items = (item for each in lists if isinstance(each, list) for item in each)
-                return [str(each["name"]) for each in items if isinstance(each, dict) and "name" in each]
+                lists = (
+                    value for section in sections.values() if isinstance(section, dict) for value in section.values()
+                )
+                items = (item for value in lists if isinstance(value, list) for item in value)
+                return [str(item["name"]) for item in items if isinstance(item, dict) and "name" in item]
         return []
 
     @property
     def age(self) -> tuple[str, str]:
-        """Sorts the oldest first."""
+        """A sort key that puts the oldest fragment first."""
         return str(self.source["created"]), self.name
 
 
 def essentials(body: JsonObject) -> JsonObject:
     """Return the ``source`` of a fragment, without the parts of its object whose change means nothing."""
-    metadata = found if isinstance(found := body.get("metadata"), Mapping) else {}
-    annotations = found if isinstance(found := metadata.get("annotations"), Mapping) else {}
+    metadata = value if isinstance(value := body.get("metadata"), Mapping) else {}
+    annotations = value if isinstance(value := metadata.get("annotations"), Mapping) else {}
     created = f"{annotations.get(PRECEDENCE_ANNOTATION) or ''} {metadata.get('creationTimestamp') or ''}".strip()
     origin = {"origin": annotations[ORIGIN_ANNOTATION]} if annotations.get(ORIGIN_ANNOTATION) else {}
     return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}, **origin}
@@ -129,16 +140,18 @@ def parse(source: JsonObject, installed: Installed) -> Fragment:
         fragment = Fragment(source=source, selector=schema.decode(LabelSelector, selector or {}))
     except InvalidConfig:
         fragment = Fragment(source=source)
+
     try:
         additions = schema.decode(FragmentSpec, spec, "spec").spec
     except InvalidConfig as error:
         return dataclasses.replace(fragment, faults=tuple(error.faults))
-    managers = {each.settings_key: each for each in installed.descriptors if isinstance(each, DeviceManager)}
+
+    managers = {plugin.settings_key: plugin for plugin in installed.descriptors if isinstance(plugin, DeviceManager)}
     entries, faults, unknown = list[Entry](), list[Fault](), list[str]()
     for key, section in additions.device_manager_configs.items():
         if key in managers:
-            for each in _entries(managers[key], section):
-                entries.append(each) if isinstance(each, Entry) else faults.append(each)
+            for outcome in _entries(managers[key], section):
+                entries.append(outcome) if isinstance(outcome, Entry) else faults.append(outcome)
         elif fault := spelling.misspelt_section(MANAGER_PART, key, installed):
             faults.append(Fault(f"spec.spec.{fault.path}", fault.message))
         else:
@@ -149,11 +162,9 @@ def parse(source: JsonObject, installed: Installed) -> Fragment:
 
 
 def entry_classes(manager: DeviceManager) -> dict[str, type]:
-    """Return the lists of named entries in a manager's section, by key."""
-    items = (
-        (key, each) for key in schema.keys(manager.settings) for each in schema.types_at(manager.settings, [key, 0])
-    )
-    return {key: each for key, each in items if isinstance(each, type) and "name" in schema.keys(each)}
+    """Return the class of the items of each list of named entries in a manager's section, by the list's key."""
+    items = ((key, cls) for key in schema.keys(manager.settings) for cls in schema.types_at(manager.settings, [key, 0]))
+    return {key: cls for key, cls in items if isinstance(cls, type) and "name" in schema.keys(cls)}
 
 
 def as_added(cls: type, item: JsonObject) -> JsonObject:
@@ -180,10 +191,11 @@ def _entries(manager: DeviceManager, section: Mapping[str, Any]) -> Iterator[Ent
 def _entry(manager: DeviceManager, key: str, cls: type, item: Any, path: str) -> Entry:
     if not isinstance(item, Mapping) or not item.get("name"):
         raise InvalidConfig.at(path, "needs a name, by which its devices are known")
-    if paths := [schema.below(path, schema.dotted(each)) for each in host_only_paths(cls, item)]:
+    if paths := [schema.below(path, schema.dotted(keys)) for keys in host_only_paths(cls, item)]:
         raise InvalidConfig(
-            Fault(each, "can only be set in the node's settings files or environment") for each in paths
+            Fault(host_only, "can only be set in the node's settings files or environment") for host_only in paths
         )
+
     raw = as_added(cls, dict(item))
     value: Any = schema.decode(cls, raw, path)
     if getattr(value, "link_count", 0) > MAX_DEVICES and not getattr(value, "shared", False):

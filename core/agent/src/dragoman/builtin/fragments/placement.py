@@ -1,4 +1,8 @@
-"""Keeps the devices of fragments out of the node's own pools, and out of the way of its own devices."""
+"""Decides which devices from ConfigFragments are offered, and in which pools.
+
+They go into their fragment's pools, never into the node's own. The node's own devices have precedence, and then those
+of older fragments: a device that conflicts with an earlier one is not offered.
+"""
 
 from __future__ import annotations
 
@@ -27,13 +31,16 @@ Lists = Mapping[str, Inventory]
 
 
 class Placement:
-    """The rules for one composition. ``settings`` are the node's own."""
+    """The ``DevicePlacement`` for one composition of fragments. ``settings`` are the node's own."""
 
     def __init__(self, settings: Settings, composition: Composition, installed: Installed) -> None:
         self._pools = settings.pools
         self._added = composition.added
-        managers = (each for each in installed.descriptors if isinstance(each, DeviceManager) and entry_classes(each))
-        self._own = {each.type: own_entries(settings, each).keys() for each in managers}
+        managers = (
+            plugin for plugin in installed.descriptors if isinstance(plugin, DeviceManager) and entry_classes(plugin)
+        )
+        self._own = {manager.type: own_entries(settings, manager).keys() for manager in managers}
+        """The names of the node's own entries, by manager."""
         self._last: tuple[object, Lists] = (None, {})
 
     def pools(self, device: Device, manager: str) -> Sequence[PoolConfig]:
@@ -51,19 +58,26 @@ class Placement:
         return self._last[1]
 
     def _key(self, device: Device, manager: str) -> EntryKey | None:
-        """Every entry that is not the node's own counts: a list outlives a deleted fragment until the next scan."""
+        """Return the key of the added entry that the device comes from, or None for one of the node's own.
+
+        Every entry that is not the node's own counts: a list outlives a deleted fragment until the next scan.
+        """
         name = device.attributes.get(ATTRIBUTE)
         is_added = isinstance(name, str) and manager in self._own and name not in self._own[manager]
         return (manager, str(name)) if is_added else None
 
     def _adjust(self, lists: Lists, held: Iterable[AllocationRow], topology: Topology | None) -> Lists:
         kept, by_entry = self._split(lists)
+
+        # Devices in use and the node's own devices come first.
         earlier = _Earlier(topology or Topology(), self._origins(by_entry))
         for row in held:
             earlier.occupancy.add(row.manager, row.device)
         for manager, devices in kept.items():
             for device in devices:
                 earlier.add_own(manager, device, in_pool=not assign(device, manager, self._pools).refusal)
+
+        # Then admit the fragments' devices, entry by entry.
         causes: dict[str, list[Problem]] = {manager: [] for manager in lists}
         for key, devices in by_entry.items():
             manager, _ = key
@@ -72,7 +86,8 @@ class Placement:
             if key in self._added:
                 causes[manager] += (self._conflict(key, why) for why in conflicts)
         return {
-            manager: self._listing(manager, each, kept[manager], causes[manager]) for manager, each in lists.items()
+            manager: self._listing(manager, listing, kept[manager], causes[manager])
+            for manager, listing in lists.items()
         }
 
     def _split(self, lists: Lists) -> tuple[dict[str, list[Device]], dict[EntryKey, list[Device]]]:
@@ -104,12 +119,12 @@ class Placement:
     def _listing(
         self, manager: str, listed: Inventory, kept: Sequence[Device], conflicts: Sequence[Problem]
     ) -> Inventory:
-        causes = [self._with_origin(manager, each) for each in listed.causes]
+        causes = [self._with_origin(manager, cause) for cause in listed.causes]
         rest = replace(listed, devices=tuple(kept), warnings=text_only_warnings(listed), causes=())
         return rest.with_causes([*causes, *conflicts])
 
     def _with_origin(self, manager: str, cause: Problem) -> Problem:
-        """The user has never seen the name of a generated device, so name what it was generated from."""
+        """Reword a cause to name what its device was generated from. The user has never seen the device's name."""
         if cause.device and cause.evidence:
             for entry in cause.entries:
                 added = self._added.get((manager, entry))
@@ -130,7 +145,10 @@ class _Earlier:
         self._owners: dict[tuple[str, str], str] = {}
 
     def add_own(self, manager: str, device: Device, *, in_pool: bool) -> None:
-        """One that is never published, such as an uplink that a wildcard matches, keeps only its name and hardware."""
+        """Add one of the node's own devices.
+
+        One that is never published, such as an uplink that a wildcard matches, reserves only its name and hardware.
+        """
         self._own_hardware(device)
         if in_pool and not host_conflict(device, self._topology):
             self.occupancy.add(manager, device, also_untagged=True)
@@ -145,6 +163,7 @@ class _Earlier:
                 admitted.append(device)
             elif conflict not in conflicts:
                 conflicts.append(conflict)
+
         # Only now: the devices of one entry are not compared with each other.
         for device in admitted:
             self._own_hardware(device)
@@ -153,6 +172,7 @@ class _Earlier:
         return admitted, conflicts
 
     def _conflict(self, manager: str, device: Device) -> str:
+        """Return why the device conflicts with an earlier one or with the host, or ""."""
         for kind, value in _hardware(device):
             if owner := self._owners.get((kind, value)):
                 return f"{kind} {value} belongs to {self._title(owner)}"
@@ -170,5 +190,6 @@ class _Earlier:
 
 
 def _hardware(device: Device) -> list[tuple[str, str]]:
+    """Return what only one device can have, as pairs of the word for messages and the value."""
     link = moved_link(device)
     return [*([("link", link)] if link else []), ("the name", device.name), ("hardware", device.identity)]

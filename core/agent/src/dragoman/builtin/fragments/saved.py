@@ -1,4 +1,4 @@
-"""A copy of the fragments in force, with which the agent starts. It needs no API server to offer their devices."""
+"""Saves the ConfigFragments in force to the state folder, so that a restart without the API server keeps them."""
 
 from __future__ import annotations
 
@@ -19,7 +19,9 @@ def read(state_dir: Path, installed: Installed) -> tuple[Fragment, ...]:
     """Return the saved fragments; none if the file is missing or damaged."""
     try:
         saved = json.loads((state_dir / FILE).read_bytes())
-        return tuple(parse(each | {key: each[key] for key in ("name", "created", "spec")}, installed) for each in saved)
+        return tuple(
+            parse(source | {key: source[key] for key in ("name", "created", "spec")}, installed) for source in saved
+        )
     except (FileNotFoundError, NotADirectoryError):
         return ()
     except (OSError, ValueError, KeyError, TypeError) as error:
@@ -31,7 +33,7 @@ def write(state_dir: Path, fragments: Sequence[Fragment]) -> None:
     """Replace the copy, or remove it. A failure is logged: the fragments are in force either way."""
     try:
         if fragments:
-            write_atomic(state_dir / FILE, json.dumps([each.source for each in fragments]).encode(), mode=0o600)
+            write_atomic(state_dir / FILE, json.dumps([fragment.source for fragment in fragments]).encode(), mode=0o600)
         else:
             (state_dir / FILE).unlink(missing_ok=True)
     except OSError as error:

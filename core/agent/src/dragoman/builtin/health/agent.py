@@ -1,4 +1,4 @@
-"""Connects the health board to the agent."""
+"""Connects the ``HealthBoard``, which knows the health of every device, to the rest of the agent."""
 
 from __future__ import annotations
 
@@ -61,6 +61,7 @@ class DeviceHealth:
         return self.board.taints()
 
     def _users(self, device: str) -> list[Sandbox]:
+        """Return the pod sandboxes that have the device now."""
         try:
             context = self._agent.current.engine.context
         except Unavailable:

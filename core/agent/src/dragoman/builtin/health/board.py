@@ -1,4 +1,4 @@
-"""Device health, for the kubelet's health stream and for taints.
+"""Works out the health of each device, for the kubelet's health stream and for the taints in the ResourceSlices.
 
 A device is unhealthy if its pod lost it or its scan says so. Otherwise its manager's ``watch_health`` decides, until
 the report times out. Without that hook, a device is healthy while scans list it and the links it depends on work.
@@ -33,11 +33,14 @@ _FLAPPING = ""
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HealthTimes:
-    """Seconds until a recovery is reported, between unchanged reports, and for which a scan's verdict is valid."""
+    """The intervals of health reporting, in seconds."""
 
     settle: float = 10.0
+    """The delay until a recovery is reported."""
     resend: float = 10.0
+    """The time between unchanged reports."""
     lease: float = 120.0
+    """How long a scan's verdict is valid."""
 
 
 class ReportStore(Protocol):
@@ -56,7 +59,7 @@ class _Entry(NamedTuple):
 
 
 class HealthBoard:
-    """Collects health and satisfies the kubelet plugin's ``HealthSource``."""
+    """Collects the health of all devices from scans, managers and pods. It is the health streams' ``HealthSource``."""
 
     def __init__(
         self,
@@ -76,14 +79,21 @@ class HealthBoard:
         self._store = last
         self._saved: Mapping[tuple[str, str], float] = {}
         self._taint = Taint(key=f"{driver}/unhealthy", value="true", effect="NoSchedule")
+
         self._entries: dict[tuple[str, str], _Entry] = {}
+        """The managers' latest reports, by manager and device."""
         self._failed: set[str] = set()
+        """The managers whose health watch has failed."""
         self._lost: Mapping[str, str] = {}
         self._missed: Counter[tuple[str, str]] = Counter()
+        """The outages that were too short to be reported, by manager and device."""
+
         self._debouncer = Debouncer(self._times.settle, on_outage)
         self._shown: dict[str, Health] = {}
+        """The health of each device at the last notification."""
         self._latest: tuple[MergedInventory | None, tuple[HealthReport, ...]] = (None, ())
         self._touched: frozenset[str] = frozenset()
+
         self._changed = Wakeup()
         self._watchers: set[Wakeup] = set()
         self._listeners: list[Callable[[], None]] = []
@@ -102,7 +112,7 @@ class HealthBoard:
             now = self._clock.monotonic()
             deadlines = (*self._debouncer.deadlines(), *(entry.expires for entry in self._entries.values()))
             await self._changed.wait(
-                self._clock, min((at - now for at in deadlines if now < at < math.inf), default=None)
+                self._clock, min((deadline - now for deadline in deadlines if now < deadline < math.inf), default=None)
             )
 
     def receive(self, manager: str, reports: Sequence[HealthReport] | None) -> None:
@@ -111,8 +121,9 @@ class HealthBoard:
         if reports is None:
             self._failed.add(manager)
             self._entries = {key: entry for key, entry in self._entries.items() if key[0] != manager}
-        for given in reports or ():
-            report = given if given.timeout > 0 else replace(given, timeout=DEFAULT_TIMEOUT)
+
+        for received in reports or ():
+            report = received if received.timeout > 0 else replace(received, timeout=DEFAULT_TIMEOUT)
             self._entries[manager, report.device] = _Entry(report, self._clock.monotonic() + report.timeout)
             self._missed[manager, report.device] += max(report.missed_outages, 0)
         self._changed.set()
@@ -129,9 +140,10 @@ class HealthBoard:
         observed = [self._observe(item, degraded.get(item.manager)) for item in merged.devices if not item.withheld]
         debounced = self._debouncer.update(merged, observed, self._clock.monotonic())
         self._missed.clear()
+
         reports = tuple(
-            self._unhealthy(each.item, self._lost[report.device]) if report.device in self._lost else report
-            for each, report in zip(observed, debounced, strict=True)
+            self._unhealthy(observation.item, self._lost[report.device]) if report.device in self._lost else report
+            for observation, report in zip(observed, debounced, strict=True)
         )
         self._latest = merged, reports
         return reports
@@ -156,7 +168,11 @@ class HealthBoard:
             reports = self.reports()
             while True:
                 self._touched &= {report.device for report in reports}
-                yield [replace(r, timeout=max(r.timeout, 1) + 1) if r.device in self._touched else r for r in reports]
+                yield [
+                    replace(report, timeout=max(report.timeout, 1) + 1) if report.device in self._touched else report
+                    for report in reports
+                ]
+
                 shortest = min((report.timeout for report in reports), default=DEFAULT_TIMEOUT)
                 await changed.wait(self._clock, min(shortest / 3, self._times.resend))
                 # ``run`` recomputes after every change, except those of the ledger.
@@ -181,6 +197,7 @@ class HealthBoard:
         return Observation(item, report, by_links=by_links, in_pod=in_pod, missed=missed)
 
     def _report(self, item: NodeDevice, degraded: Degraded | None, *, by_links: bool, in_pod: bool) -> HealthReport:
+        """Return the device's present health, by the first source that applies. See ``Observation`` for the flags."""
         name, manager = item.device.name, item.manager
         if item.device.unhealthy:
             return self._unhealthy(item, item.device.unhealthy, current_cause(item.device))
@@ -216,6 +233,7 @@ class HealthBoard:
         self._save(now)
         if shown == self._shown:
             return
+
         for report in reports:
             if report.health is Health.UNHEALTHY and self._shown.get(report.device) is not Health.UNHEALTHY:
                 logger.bind(device=report.device).warning("device {} is unhealthy: {}", report.device, report.message)
@@ -233,17 +251,19 @@ class HealthBoard:
                 self._entries.setdefault((manager, report.device), _Entry(report, now + report.timeout))
 
     def _save(self, now: float) -> None:
-        bad = {
+        """Store the unhealthy and the flapping devices, if they have changed."""
+        unhealthy = {
             key: report
             for key, (report, expires) in self._entries.items()
             if now < expires and (report.health is Health.UNHEALTHY or self._debouncer.is_unhealthy(report.device))
         }
         for name, hold in self._debouncer.flapping(now).items():
-            bad[_FLAPPING, name] = HealthReport(device=name, health=Health.UNHEALTHY, timeout=hold)
-        timeouts = {key: report.timeout for key, report in bad.items()}
+            unhealthy[_FLAPPING, name] = HealthReport(device=name, health=Health.UNHEALTHY, timeout=hold)
+
+        timeouts = {key: report.timeout for key, report in unhealthy.items()}
         if self._store and timeouts != self._saved:
             try:
-                self._store.save([(key[0], bad[key]) for key in sorted(bad)])
+                self._store.save([(key[0], unhealthy[key]) for key in sorted(unhealthy)])
                 self._saved = timeouts
             except DragomanError as error:
                 logger.warning("cannot save which devices are unhealthy: {}", error)

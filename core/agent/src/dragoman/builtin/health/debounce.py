@@ -24,17 +24,16 @@ _RETURN_GRACE = 30.0
 
 
 class Observation(NamedTuple):
-    """A device's health at this moment.
-
-    ``by_links``: the host's links count. ``in_pod``: its manager watches it where scans cannot see it.
-    ``missed``: the outages that were too short for that manager to report.
-    """
+    """A device's health at this moment, before any delay."""
 
     item: NodeDevice
     report: HealthReport
     by_links: bool
+    """Whether the state of the host's links counts for its health."""
     in_pod: bool = False
+    """Whether its manager watches it inside a pod, where scans cannot see it."""
     missed: int = 0
+    """How many outages were too short for that manager to report."""
 
 
 class Outage(NamedTuple):
@@ -48,20 +47,26 @@ class Outage(NamedTuple):
 
 @dataclass(slots=True)
 class _History:
-    """``last_failure`` is when the device was last known to fail. ``hold`` is 0 unless it flaps."""
+    """The recent failures of one device."""
 
     last_failure: float = -math.inf
+    """When the device was last known to fail."""
     failing: bool = False
     settling: bool = False
+    """Whether it fails, or has only just recovered."""
     failures: int = 0
     hold: float = 0.0
+    """The seconds for which it must be stable. It is 0 unless the device flaps."""
     cause: str = ""
     outage: Outage | None = None
+    """The outage that has been announced and has not ended."""
 
     def count(self, failures: int, now: float, settle: float) -> None:
+        """Record new failures, and set ``hold`` if they show that the device flaps."""
         stable = 0.0 if self.failing else now - self.last_failure
         if stable > MAX_HOLD:
             self.failures, self.hold = 0, 0.0
+
         gap = stable if self.failures else 0.0
         self.failures += failures
         if self.failures > _BOUNCES or gap >= settle:
@@ -72,6 +77,7 @@ class _History:
         return bool(self.hold) and (self.failing or now < self.last_failure + self.hold)
 
     def delay_recovery(self, report: HealthReport, now: float, settle: float) -> HealthReport:
+        """Return the report, changed to unhealthy while the device flaps or has only just recovered."""
         if self.is_flapping(now):
             # One message for both states of the link, so that a flap does not rewrite the pod's status.
             message = f"it is flapping, and stays unhealthy until it has been stable for {self.hold:.0f} s"
@@ -84,6 +90,7 @@ class _History:
             advice = "wait; it recovers by itself"
         else:
             return report
+
         cause = report.cause if self.failing else Problem(reason="NotYetStable", message=message, advice=advice)
         return replace(report, health=Health.UNHEALTHY, message=message, cause=cause)
 
@@ -101,14 +108,17 @@ class Debouncer:
         self._merged = MergedInventory()
         self._present: set[str] = set()
         self._released: dict[str, float] = {}
+        """When each device was last held by a claim, within ``_RETURN_GRACE``."""
 
     def update(self, merged: MergedInventory, observed: Sequence[Observation], now: float) -> list[HealthReport]:
         """Record the observations of all devices, and return what to report for each."""
         missed = {} if merged is self._merged else missed_outages(self._merged.links, merged.links)
         self._released = {name: at for name, at in self._released.items() if now < at + _RETURN_GRACE}
         self._released |= dict.fromkeys(self._merged.held | merged.held, now)
-        reports = [self._debounce(each, missed if each.by_links else {}, now) for each in observed]
+
+        reports = [self._debounce(observation, missed if observation.by_links else {}, now) for observation in observed]
         self._merged, self._present = merged, {report.device for report in reports}
+
         for name, history in list(self._histories.items()):
             if name not in self._present:
                 history.failing = history.settling = False
@@ -123,7 +133,7 @@ class Debouncer:
 
     def flapping(self, now: float) -> dict[str, float]:
         """Return the devices that flap, each with the seconds for which it must be stable."""
-        return {name: each.hold for name, each in self._histories.items() if each.is_flapping(now)}
+        return {name: history.hold for name, history in self._histories.items() if history.is_flapping(now)}
 
     def restore(self, device: str, hold: float, now: float) -> None:
         """Continue with a device that flapped before a restart. It must be stable for the whole time again."""
@@ -136,10 +146,12 @@ class Debouncer:
                 yield from (history.last_failure + self._settle, history.last_failure + history.hold)
 
     def _debounce(self, observation: Observation, missed: Mapping[str, int], now: float) -> HealthReport:
+        """Add one observation to the device's history, and return what to report."""
         report = observation.report
         failing = report.health is Health.UNHEALTHY
         if not (failing or missed or observation.missed or report.device in self._histories):
             return report
+
         history = self._histories.setdefault(report.device, _History())
         failures, cause = self._new_failures(observation, missed, was_failing=history.failing)
         if failures:
@@ -147,21 +159,25 @@ class Debouncer:
             history.cause = cause
         elif failing and not history.failing and not history.is_flapping(now):
             history.failures, history.hold = 0, 0.0  # an outage that was to be expected must not revive older ones
+
         if failing or history.failing:
             history.last_failure = now
         recent = report.health is Health.HEALTHY and now < history.last_failure + self._settle
         history.failing, history.settling = failing, failing or (history.settling and recent)
+
         delayed = history.delay_recovery(report, now, self._settle)
         self._follow_outage(history, delayed, now, has_failed=bool(failures))
         return delayed
 
     def _follow_outage(self, history: _History, report: HealthReport, now: float, *, has_failed: bool) -> None:
+        """Call ``on_outage`` if this report begins or ends an outage, or a failure was too short to be reported."""
         outage = history.outage
         if report.health is Health.UNHEALTHY:
             if outage is None:
                 history.outage = Outage(report.device, report.message, now)
                 self._on_outage(history.outage)
             return
+
         history.outage = None
         if outage and report.health is Health.HEALTHY:
             cause = "; ".join(filter(None, (history.cause, "it was flapping"))) if history.hold else outage.cause
@@ -176,17 +192,19 @@ class Debouncer:
         device, report = observation.item.device, observation.report
         if device.name not in self._present:
             return 0, ""
-        own = moved_link(device)
-        moved = own is not None and device.name in self._released
+
+        own_link = moved_link(device)
+        moved = own_link is not None and device.name in self._released
         expected = moved and not (observation.in_pod or observation.item.link_problem)
-        links = (*device.depends_on, *(() if moved or own is None else (own,)))
+        links = (*device.depends_on, *(() if moved or own_link is None else (own_link,)))
+
         # The largest count, not the sum: a VF loses its carrier with its PF, and both may show in the report.
-        found = [(missed[name], f"host link {name} lost its carrier") for name in links if name in missed]
+        counts = [(missed[name], f"host link {name} lost its carrier") for name in links if name in missed]
         if report.health is Health.UNHEALTHY and not was_failing and not expected:
-            found.append((1 + observation.missed, report.message))
+            counts.append((1 + observation.missed, report.message))
         elif observation.missed:
-            found.append((observation.missed, "it lost its link"))
-        return max(found, default=(0, ""))
+            counts.append((observation.missed, "it lost its link"))
+        return max(counts, default=(0, ""))
 
 
 def missed_outages(before: Mapping[str, HostLink], after: Mapping[str, HostLink]) -> dict[str, int]:

@@ -25,7 +25,7 @@ class _Start(NamedTuple):
 
 
 class OutageEvents:
-    """``users`` returns the sandboxes that have a device now."""
+    """Emits an event when a device's outage begins or ends. ``users`` returns the sandboxes that have a device now."""
 
     def __init__(self, clock: Clock, users: Callable[[str], Sequence[Sandbox]], emit: Callable[[Event], None]) -> None:
         self._clock = clock
@@ -36,10 +36,11 @@ class OutageEvents:
     def report(self, outage: Outage) -> None:
         """Emit the start or the end of an outage."""
         device, cause = outage.device, outage.cause[:_MAX_CAUSE].encode(errors="replace").decode()
-        pods = {each.pod_uid: each for each in self._users(device)}
+        pods = {sandbox.pod_uid: sandbox for sandbox in self._users(device)}
         start = self._starts.get(device)
         if start is None or start.monotonic != outage.began:
             start = self._starts[device] = _Start(outage.began, self._time(outage.began), set(pods))
+
         ended = "" if outage.ended is None else self._time(outage.ended)
         for uid in start.pod_uids & pods.keys():
             self._emit(_event(pods[uid], DeviceOutage(device=device, cause=cause, began=start.time, ended=ended)))

@@ -1,4 +1,4 @@
-"""The unhealthy devices, kept in the ledger's ``meta`` table: a restart does not take their taints away."""
+"""Saves the unhealthy devices in the ledger's ``meta`` table, so that a restart does not remove their taints."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ class _Entry(msgspec.Struct):
 
 
 class LastHealth:
-    """Satisfies the health board's ``ReportStore`` over ``Ledger.meta`` and ``Ledger.set_meta``."""
+    """The health board's ``ReportStore``, on top of ``Ledger.meta`` and ``Ledger.set_meta``."""
 
     def __init__(self, meta: Callable[[str], str | None], set_meta: Callable[[str, str], None]) -> None:
         self._meta = meta
         self._set_meta = set_meta
 
     def load(self) -> Sequence[tuple[str, HealthReport]]:
-        """Return what was saved last, by manager; nothing where it cannot be read any more."""
+        """Return the saved reports, each with its manager; none if they cannot be read."""
         try:
             entries = msgspec.json.decode(self._meta(_KEY) or "[]", type=list[_Entry])
         except msgspec.MsgspecError as error:
@@ -44,6 +44,6 @@ class LastHealth:
         ]
 
     def save(self, reports: Sequence[tuple[str, HealthReport]]) -> None:
-        """Keep the reports of unhealthy devices, by manager."""
+        """Save the reports of unhealthy devices, each with its manager."""
         entries = [_Entry(manager, report.device, report.message, report.timeout) for manager, report in reports]
         self._set_meta(_KEY, msgspec.json.encode(entries).decode())

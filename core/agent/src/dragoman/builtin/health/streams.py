@@ -1,4 +1,7 @@
-"""The health services v1 and v1alpha1: equal payloads, one watch of the source for each stream."""
+"""The gRPC services that stream the health of the node's devices to the kubelet.
+
+The versions v1 and v1alpha1 have equal payloads. Each stream has its own watch of the ``HealthSource``.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +45,7 @@ def health_services(source: HealthSource, pool: str, clock: Clock, stopping: asy
 
 
 class _HealthStreams:
-    """One version."""
+    """The health service of one API version, whose protobuf module is ``messages``."""
 
     def __init__(self, messages: Any, source: HealthSource, pool: str, clock: Clock, stopping: asyncio.Event) -> None:
         self._messages = messages
@@ -84,8 +87,9 @@ class _HealthStreams:
 
     def _response(self, reports: Sequence[HealthReport]) -> Any:
         if list(reports) != self._encoded[0]:  # most responses only renew the timestamps
-            devices = self._messages.NodeWatchResourcesResponse(devices=[self._device(each) for each in reports])
+            devices = self._messages.NodeWatchResourcesResponse(devices=[self._device(report) for report in reports])
             self._encoded = list(reports), devices.SerializeToString()
+
         response, now = self._messages.NodeWatchResourcesResponse.FromString(self._encoded[1]), int(self._clock.now())
         for device in response.devices:
             device.last_updated_time = now

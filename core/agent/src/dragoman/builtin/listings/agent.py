@@ -1,4 +1,4 @@
-"""The control methods that list what the agent has."""
+"""Answers ``dragoman devices``, ``allocations``, ``plugins`` and ``config show`` on the agent's control socket."""
 
 from __future__ import annotations
 

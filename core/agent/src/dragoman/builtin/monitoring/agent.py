@@ -79,12 +79,14 @@ class Monitoring:
         return await asyncio.to_thread(self._metrics.text, self._snapshot())
 
     def _snapshot(self) -> Snapshot:
+        """Collect the state from which a scrape computes its metrics."""
         agent, live, state = self._agent, self._agent.live, self._inspector.state()
         ledger = agent.ledger.opened
         held_devices = self._held_devices()
         waiting = None
         if state.active:
             waiting = agent.builtins.use(peers.CLAIM_PROBLEMS, lambda claims: claims.tracker().pods_waiting())
+
         return Snapshot(
             problems=state.problems,
             plugins=self._inspector.plugins(),
@@ -95,9 +97,9 @@ class Monitoring:
             api_requests=agent.clients.kube.client.requests,
             links=list(pod_links(ledger)) if ledger and live.now.monitoring.traffic_counters else (),
             plugin_metrics=[
-                Source(each.status.name, each.metrics, partial(render, held_devices))
-                for each in agent.plugins
-                if each.cluster.is_open and (render := each.metrics.render)
+                Source(plugin.status.name, plugin.metrics, partial(render, held_devices))
+                for plugin in agent.plugins
+                if plugin.cluster.is_open and (render := plugin.metrics.render)
             ],
         )
 
@@ -113,7 +115,7 @@ class Monitoring:
         def convert() -> Sequence[HeldDevice]:
             devices = []
             for row, attachment, sandboxes in held:
-                pods = tuple(sorted({each.pod_name for each in sandboxes}))
+                pods = tuple(sorted({sandbox.pod_name for sandbox in sandboxes}))
                 devices.append(HeldDevice(record=context.record(row, attachment), manager=row.manager, pods=pods))
             return devices
 

@@ -1,4 +1,8 @@
-"""Where the agent serves its endpoints: a TCP port that follows the active agent, and a socket for its own pod."""
+"""Opens the sockets on which the agent serves its metrics and probes.
+
+The TCP port belongs to the active agent, and moves to the new one in a handover. A Unix socket always answers the
+probes of this agent's own pod (see ``probe``).
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,9 @@ _LOOP_TIMEOUT = 30.0
 
 
 class Listeners:
-    """``address`` returns the ``monitoring.listen`` in force. All three functions are called on the event loop.
+    """The metrics port and the probe socket.
+
+    ``address`` returns the ``monitoring.listen`` in force. All three functions are called on the event loop.
 
     A port that is taken never stops the agent: it is shown in ``problem`` and retried.
     """
@@ -72,6 +78,7 @@ class Listeners:
             if listener is None:
                 await self._changed.wait(self._clock, _RETRY if self.problem else None)
                 continue
+
             with listener:
                 async with asyncio.TaskGroup() as tasks:
                     serving = tasks.create_task(server.serve(listener, self._endpoints))
@@ -83,9 +90,11 @@ class Listeners:
         return "off" if self._passive else self._address()
 
     def _bind(self, wanted: str) -> socket.socket | None:
+        """Listen on the address. Return None if it is off, or cannot be bound, which sets ``problem``."""
         previous, self.problem, self.port = self.problem, None, None
         if (address := listen_address(wanted)) is None:
             return None
+
         try:
             listener = server.listen(*address)
         except OSError as error:
@@ -99,6 +108,8 @@ class Listeners:
         return listener
 
     def _on_loop(self, function: Callable[[], T]) -> T:
+        """Call a function on the event loop from a server thread, and return its result."""
+
         async def call() -> T:
             return function()
 

@@ -18,14 +18,14 @@ from dragoman.reconcile.engine import CurrentEngine
 
 
 class MeasuredClaims:
-    """Implements ``Claims``. A call that the kubelet gives up on counts as an error for each of its claims."""
+    """Measures the kubelet's calls to ``Claims``. A call that it gives up on counts as an error for each claim."""
 
     def __init__(self, inner: Claims, metrics: AgentMetrics) -> None:
         self._inner = inner
         self._metrics = metrics
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
-        """Measure it as ``prepare``."""
+        """Prepare the claims, and record that as the operation ``prepare``."""
         started, errors = time.monotonic(), len(claims)
         try:
             answers = await self._inner.prepare(claims)
@@ -35,7 +35,7 @@ class MeasuredClaims:
             self._metrics.observe("prepare", time.monotonic() - started, errors)
 
     async def unprepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, str]:
-        """Measure it as ``unprepare``."""
+        """Unprepare the claims, and record that as the operation ``unprepare``."""
         started, errors = time.monotonic(), len(claims)
         try:
             answers = await self._inner.unprepare(claims)
@@ -46,7 +46,10 @@ class MeasuredClaims:
 
 
 class MeasuredSandboxes:
-    """Implements ``Sandboxes``. Pods without devices are not measured: they would hide the latency of the others."""
+    """Measures the runtime's calls to ``Sandboxes``.
+
+    Pods without devices are not measured: they would hide the latency of the others.
+    """
 
     def __init__(self, inner: Sandboxes, current: CurrentEngine, metrics: AgentMetrics) -> None:
         self._inner = inner
@@ -54,9 +57,10 @@ class MeasuredSandboxes:
         self._metrics = metrics
 
     async def run_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Measure it as ``attach``."""
+        """Attach the sandbox's devices, and record that as the operation ``attach``."""
         started = time.monotonic()
         await self._inner.run_sandbox(sandbox, budget)
+
         with logger.catch(message="cannot measure an attach"), contextlib.suppress(Unavailable):
             engine = self._current.engine
             ledger = engine.context.ledger
@@ -66,7 +70,7 @@ class MeasuredSandboxes:
                 self._metrics.observe("attach", time.monotonic() - started, failed)
 
     async def stop_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Measure it as ``detach``."""
+        """Detach the sandbox's devices, and record that as the operation ``detach``."""
         started, had_devices = time.monotonic(), bool(self._attachments(sandbox))
         await self._inner.stop_sandbox(sandbox, budget)
         if had_devices:

@@ -82,6 +82,7 @@ class AgentMetrics:
         self._plugins = PluginMetrics(plugin_timeout)
         self._registry = CollectorRegistry()
         ProcessCollector(registry=self._registry)
+
         labels, description = FAMILIES[_DURATIONS]
         self._durations = Histogram(_DURATIONS, description, labels, buckets=_BUCKETS, registry=self._registry)
         labels, description = FAMILIES[_ERRORS]
@@ -101,6 +102,7 @@ class AgentMetrics:
         for recorded in self._registry.collect():
             recorded.samples = [sample for sample in recorded.samples if not sample.name.endswith("_created")]
             yield recorded
+
         for name, samples in self._samples(snapshot).items():
             labels, description = FAMILIES[name]
             family = (CounterMetricFamily if name.endswith("_total") else GaugeMetricFamily)(
@@ -117,29 +119,32 @@ class AgentMetrics:
         return generate_latest(_Collected(own)).decode() + of_plugins
 
     def _samples(self, state: Snapshot) -> dict[str, _Samples]:
+        """Return the samples of each metric that is computed from the snapshot, by their label values."""
         groups: dict[tuple[str, ...], list[DeviceView]] = collections.defaultdict(list)
         for device in state.devices:
             if device.published:
                 groups[device.pool or "", device.manager].append(device)
-        enabled = [each for each in state.plugins if each.state not in _TURNED_OFF]
-        down = {each.name for each in enabled if each.state is not PluginState.LOADED}
+        enabled = [plugin for plugin in state.plugins if plugin.state not in _TURNED_OFF]
+        down = {plugin.name for plugin in enabled if plugin.state is not PluginState.LOADED}
+
         return {
             "dragoman_build_info": {(self._version,): 1},
             "dragoman_ready": {(): not any(problem.blocks_readiness for problem in state.problems)},
             "dragoman_problems": collections.Counter((problem.reason,) for problem in state.problems),
             "dragoman_config_valid": {(): state.config_valid},
-            "dragoman_plugin_up": {(each.name,): each.name not in down for each in enabled},
+            "dragoman_plugin_up": {(plugin.name,): plugin.name not in down for plugin in enabled},
             "dragoman_devices": {
-                (*group, health.value): sum(each.health is health for each in found)
-                for group, found in groups.items()
+                (*group, health.value): sum(member.health is health for member in members)
+                for group, members in groups.items()
                 for health in Health
             },
             "dragoman_devices_in_use": {
-                group: sum(bool(each.holders) for each in found) for group, found in groups.items()
+                group: sum(bool(member.holders) for member in members) for group, members in groups.items()
             },
-            "dragoman_devices_consumed": {group: sum(map(fraction_used, found)) for group, found in groups.items()},
+            "dragoman_devices_consumed": {group: sum(map(fraction_used, members)) for group, members in groups.items()},
             "dragoman_allocations": {
-                (each.value,): sum(row.state is each for row in state.allocations) for each in AllocationState
+                (allocation_state.value,): sum(row.state is allocation_state for row in state.allocations)
+                for allocation_state in AllocationState
             },
             "dragoman_pods_waiting": {(): state.pods_waiting},
             "dragoman_api_requests_total": {(): state.api_requests},
@@ -149,6 +154,8 @@ class AgentMetrics:
 
 @dataclass(frozen=True, slots=True)
 class _Collected:
+    """Metrics that are already collected, in the form that ``generate_latest`` takes."""
+
     families: Iterable[Metric]
 
     def collect(self) -> Iterable[Metric]:

@@ -1,4 +1,7 @@
-"""The metrics of node plugins. One that fails, hangs or takes another's name loses only its own."""
+"""Collects the Prometheus metrics of plugins for a scrape of the agent.
+
+A plugin that fails, hangs or takes another's metric name loses only its own metrics.
+"""
 
 from __future__ import annotations
 
@@ -20,11 +23,13 @@ TIMEOUT = 2.0
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Source:
-    """A running plugin's name, and its function. ``key`` is the same for as long as the plugin object is."""
+    """A running plugin that has metrics."""
 
     plugin: str
     key: object
+    """Identifies the source for as long as the plugin object stays the same."""
     render: Callable[[], str]
+    """Returns the plugin's metrics in the Prometheus text format."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +51,8 @@ class PluginMetrics:
         """Return the texts that Prometheus can read together. ``reserved``: the names of the agent's metrics."""
         with self._lock:
             running = {key: call for key, call in self._calls.items() if not call.done()}
-            self._calls = calls = {each.key: running.get(each.key) or _start(each) for each in sources}
+            self._calls = calls = {source.key: running.get(source.key) or _start(source) for source in sources}
+
         deadline, owners = time.monotonic() + self._timeout, dict.fromkeys(reserved, "the agent")
         texts, errors = [], []
         for source in sources:
@@ -56,6 +62,7 @@ class PluginMetrics:
             else:
                 owners |= dict.fromkeys(call.result().names, f"plugin {source.plugin}")
                 texts.append(call.result().text)
+
         with self._lock:
             self._warnings.update(errors)
         return "".join(texts)
@@ -72,8 +79,8 @@ def metric_names(families: Iterable[Metric]) -> frozenset[str]:
     """Return the names that the text format has for these families and their samples."""
     return frozenset(
         name
-        for each in families
-        for name in (each.name + "_total" * (each.type == "counter"), *(sample.name for sample in each.samples))
+        for family in families
+        for name in (family.name + "_total" * (family.type == "counter"), *(sample.name for sample in family.samples))
     )
 
 

@@ -65,6 +65,7 @@ def read(links: Iterable[PodLink]) -> dict[str, dict[tuple[str, ...], int]]:
 
 
 def _table(namespace: Netns) -> dict[str, list[str]]:
+    """Return the columns of ``/proc/net/dev`` in a network namespace, by link name; nothing if it is gone."""
     try:
         with netns.opened(namespace) as handle, netns.entered(handle):
             lines = Path("/proc/thread-self/net/dev").read_text("utf-8", errors="replace").split("\n")[2:]

@@ -1,4 +1,7 @@
-"""Reads the NodeConfig at start, and offers each later version to the settings."""
+"""Reads the node's NodeConfig at start, and passes each later version to the agent's settings for a reload.
+
+The last applied one is saved on disk, so that the agent can start while the API server is down.
+"""
 
 from __future__ import annotations
 

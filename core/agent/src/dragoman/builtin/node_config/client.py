@@ -28,14 +28,16 @@ _FIRST_RETRY, _MAX_RETRY = 2.0, 60.0
 
 
 class NodeConfigClient:
-    """``current`` is the object as last seen, None if there is none. ``forbidden``: the last read was denied."""
+    """Keeps a copy of this node's NodeConfig."""
 
     def __init__(self, client: KubeClient, clock: Clock, node: str) -> None:
         self._client = client
         self._clock = clock
         self._selector = {"fieldSelector": field_selector({"metadata.name": node})}
         self.current: JsonObject | None = None
+        """The object as last seen, or None if there is none."""
         self.forbidden = False
+        """Whether the last read was denied."""
 
     async def fetch(self) -> str | None:
         """Update ``current``; return the list's version, or None without the CRD. Raises as ``KubeClient.get``."""

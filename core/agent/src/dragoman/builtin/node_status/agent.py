@@ -1,4 +1,4 @@
-"""Runs the writer of the node's status, and reports a start that fails."""
+"""Runs the ``writer`` that reports the node's problems to the cluster, and reports a start of the agent that fails."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""What the cluster needs to know to say why a node offers no usable device. A note names what does not fit."""
+"""Builds the part of a NodeReport that says why the node offers no usable device, for ``explain`` and controllers.
+
+It lists the node's links, its unhealthy devices, and the settings entries that have no published device. Each list is
+bounded, and a note says what did not fit.
+"""
 
 from __future__ import annotations
 
@@ -30,20 +34,25 @@ def device_causes(
     warnings: Sequence[Explanation],
     left_out: Mapping[str, Explanation],
 ) -> DeviceCauses:
-    """``links`` are the host's, and ``warnings`` the managers'. ``left_out`` has the entries that no manager got."""
+    """Return the causes for the NodeReport.
+
+    ``links`` are the host's, and ``warnings`` the managers'. ``left_out`` has the entries that no manager got.
+    """
     unhealthy = {
-        each.device: Explanation(each.note, each.facts)
-        for each in devices
-        if each.published and each.health is Health.UNHEALTHY
+        device.device: Explanation(device.note, device.facts)
+        for device in devices
+        if device.published and device.health is Health.UNHEALTHY
     }
     withheld = _withheld_entries(decisions, warnings, left_out)
     notes = [*_left_out(unhealthy, "unhealthy devices"), *_left_out(withheld, "entries without a device")]
+
     own_links = None if links is None else _own_links(links, decisions, warnings)
     if own_links and len(own_links) > _MAX_LINKS:
         own_links = None  # Readers would take the links beyond a cut for missing.
         notes.append(
             f"the NodeReport cannot list more than {_MAX_LINKS} links, so a network's events may not name a missing one"
         )
+
     return DeviceCauses(
         notes=tuple(notes),
         links=own_links,
@@ -57,11 +66,13 @@ def device_causes(
 
 
 def _own_links(links: Sequence[str], decisions: Sequence[Decision], warnings: Sequence[Explanation]) -> tuple[str, ...]:
-    created = {each.device.attributes.get("kernelIfName") for each in decisions}
-    names = {each for each in links if each not in created and not _OF_A_POD.fullmatch(each)}
-    names |= {link for each in decisions if (link := moved_link(each.device))}
+    """Return the names of the node's own links, without those that were created for pods."""
+    created = {decision.device.attributes.get("kernelIfName") for decision in decisions}
+    names = {name for name in links if name not in created and not _OF_A_POD.fullmatch(name)}
+    names |= {link for decision in decisions if (link := moved_link(decision.device))}
+
     # A link that a manager names is the node's own, even if its name ends like a hash, as br-100200 does.
-    parents = {link for each in decisions for link in each.device.depends_on}
+    parents = {link for decision in decisions for link in decision.device.depends_on}
     at_fault = {link for _, facts in warnings if facts for link in facts.links}
     names |= (parents | at_fault).intersection(links)
     return tuple(sorted(names))
@@ -78,24 +89,29 @@ def _withheld_entries(
             causes[entry] = Explanation(decision.refusal)
         else:
             offered.add(entry)
+
     for message, facts in warnings:
         if facts:
             # Without its entries, a cause that many share takes up one place in the report.
             shared = Explanation(facts.evidence or message, msgspec.structs.replace(facts, entries=()))
             causes |= dict.fromkeys(facts.entries, shared)
+
     causes |= left_out
     return {entry: cause for entry, cause in causes.items() if entry and entry not in offered}
 
 
 def _left_out(causes: Mapping[str, Explanation], what: str) -> Iterator[str]:
+    """Yield a note if the causes do not all fit into the report."""
     if count := len(causes) - sum(len(names) for _, _, names in _grouped(causes)):
         yield f"the NodeReport has no room for the causes of {count} of {len(causes)} {what}; run dragoman status there"
 
 
 def _grouped(causes: Mapping[str, Explanation]) -> Iterator[tuple[str, OptionalFacts, tuple[str, ...]]]:
+    """Yield the message, the facts and the names of each cause, as far as the report has room."""
     groups = defaultdict(list)
     for name in sorted(causes):
         groups[causes[name]].append(name)
+
     # A cause with many names takes several places, but only once every other cause has one.
     places = [(start, cause) for cause, names in groups.items() for start in range(0, len(names), _MAX_NAMES)]
     for start, cause in sorted(places, key=lambda place: place[0])[:_MAX_CAUSES]:

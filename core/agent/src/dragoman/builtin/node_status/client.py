@@ -1,4 +1,4 @@
-"""Writes this node's NodeReport."""
+"""Sends the API requests that write this node's NodeReport, the object in which an agent reports its problems."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _MAX_NAME: Final = 253
 
 
 class NodeReportClient:
-    """Needs only the rights to create and patch: the agent never reads a report."""
+    """Patches the NodeReport of one node and driver. It needs only the rights to create and patch, not to read."""
 
     def __init__(self, client: KubeClient, *, node: str, driver: str) -> None:
         self._client = client

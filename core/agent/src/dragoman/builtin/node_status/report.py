@@ -1,7 +1,7 @@
-"""Decides when the node's NodeReport is written, and with what.
+"""Decides when the node's NodeReport, in which the agent reports its problems to the cluster, is written and with what.
 
 It is written when its content changes, and every ``monitoring.heartbeat`` seconds. Edits by others are not watched. Its
-``notes`` hold only while ``notesTime`` equals ``renewTime``.
+``notes`` hold only while ``notesTime`` equals ``renewTime``. An agent that is not active writes only the ``candidate``.
 """
 
 from __future__ import annotations
@@ -51,7 +51,10 @@ _NO_CAUSES: Final = DeviceCauses()
 
 
 class NodeReportWriter:
-    """Call it as often as you like. ``problem`` is set while writes fail, unless the CRD or the right is missing."""
+    """Writes the NodeReport when a write is due, however often it is called.
+
+    ``problem`` is set while writes fail, unless the CRD or the right is missing.
+    """
 
     def __init__(
         self, client: NodeReportClient, clock: Clock, settings: Callable[[], Settings], notes: tuple[str, ...] = ()
@@ -87,6 +90,7 @@ class NodeReportWriter:
         first = not self._conditions
         chain, notes = (diagnosis.chain, self._notes + diagnosis.notes) if diagnosis else (None, self._notes)
         notes += causes.notes
+
         at_once = first or _outline(chain) != _outline(self._chain)
         if report := self._due(problems, at_once=at_once, reworded=(causes, chain) != (self._causes, self._chain)):
             conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
@@ -98,6 +102,7 @@ class NodeReportWriter:
                 notes_time=report.renew_time if notes else None,
                 candidate=None if first else msgspec.UNSET,
             )
+
             body = msgspec.to_builtins(causes) | msgspec.to_builtins(status)
             if chain:
                 body |= {"chain": _with_defaults(chain), "chainTime": body["renewTime"]}
@@ -110,6 +115,7 @@ class NodeReportWriter:
             await self._send({"candidate": msgspec.to_builtins(report)}, report)
 
     def _due(self, problems: Sequence[Problem], *, at_once: bool = False, reworded: bool = False) -> AgentReport | None:
+        """Return the report to write now, or None if none is due. ``reworded``: other parts of it have changed."""
         settings, now, shown = self._settings(), self._clock.monotonic(), summary(problems, _MAX_PROBLEMS)
         heartbeat = settings.monitoring.heartbeat or (_HEARTBEAT_IN_POD if settings.pod_uid else _HEARTBEAT)
         if at_once or self._written is None or _reasons(shown) != _reasons(self._written):
@@ -118,6 +124,7 @@ class NodeReportWriter:
             interval = heartbeat if shown == self._written and not reworded else min(heartbeat, _REWORD)
         if now < max(self._retry_at, min(self._written_at + interval, self._repeat_at)):
             return None
+
         return AgentReport(
             pod_uid=settings.pod_uid,
             renew_time=dt.datetime.fromtimestamp(round(self._clock.now()), dt.UTC),
@@ -126,6 +133,7 @@ class NodeReportWriter:
         )
 
     async def _send(self, status: JsonObject, report: AgentReport) -> bool:
+        """Write the status, and return whether that worked. A failure delays the next attempt."""
         try:
             await self._client.write(status)
         except DragomanError as error:
@@ -141,6 +149,7 @@ class NodeReportWriter:
                 self._refusals.next() if isinstance(error, ApiError) else self._outages.next(error)
             )
             return False
+
         self._written, self._written_at, self.problem = report.problems, self._clock.monotonic(), None
         self._repeat_at = math.inf
         self._log.update([])
@@ -157,6 +166,7 @@ async def report_exit(settings: Settings, error: DragomanError, driver: str = ""
     problem = Problem(reason="StartFailed", message=f"the agent does not start: {error}", advice="see its log")
     access, clock = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig), SystemClock()
     node, driver = settings.node, driver or settings.driver_name
+
     with contextlib.suppress(DragomanError, TimeoutError):
         async with asyncio.timeout(_EXIT_TIMEOUT), KubeClient(access, threads=2) as client:
             events = EventWriter(client, clock, driver=driver, node=node)
@@ -181,6 +191,8 @@ def _outline(chain: NodeChain | None) -> object:
     """Return what changes when an administrator fixes a step. The rest may change with each pod, and can wait."""
     if chain is None:
         return None
-    managers = [(each.type, each.publishes or [stop.step for stop in each.stops]) for each in chain.managers]
+    managers = [
+        (manager.type, manager.publishes or [stop.step for stop in manager.stops]) for manager in chain.managers
+    ]
     pools = [(pool.name, pool.stop and pool.stop.step) for pool in chain.pools or ()]
     return managers, pools, [stop.step for stop in chain.stops]

@@ -1,4 +1,4 @@
-"""Takes the node's problems to the API server: as events, in its NodeReport, and in the status of its NodeConfig.
+"""Reports the node's problems to the API server: as events, in its NodeReport, and in the status of its NodeConfig.
 
 Problems are polled, so that a check needs no notification of its own. Only changes and the heartbeat cause a write.
 
@@ -43,7 +43,7 @@ from dragoman_kit.netlink import Netlink
 from dragoman_kit.timestamps import format_time
 
 _DEBOUNCE, _POLL = 1.0, 1.0
-"""Seconds between two looks at least, so that a burst of pods causes one write; and how many more at rest."""
+"""The least seconds between two checks, so that a burst of pods causes one write; and how many more at rest."""
 _RETRY, _REFRESH = 4.0, 60.0
 """Seconds until a write is retried while the API server is away; and until devices are looked at without a change."""
 _SETTLE, _SETTLE_HANDOVER = 2.5, 7.0
@@ -54,7 +54,10 @@ _MAX_PROBLEMS: Final = 10
 
 
 class NodeStatusWriter:
-    """Runs for the agent's whole lifetime. An agent that has handed the node over writes nothing."""
+    """The loop that polls the agent's problems and writes them, for the agent's whole lifetime.
+
+    An agent that has handed the node over writes nothing.
+    """
 
     def __init__(self, agent: Components) -> None:
         self._agent = agent
@@ -66,7 +69,7 @@ class NodeStatusWriter:
         agent.side_client.continuity.on_reconnect(lambda _: self.report.repeat_soon())
         self.events = ProblemEvents(node_subject(settings.node), agent.enqueue, clock)
         self.node_config: JsonObject | None = None
-        """As last read, with its status."""
+        """The NodeConfig as last read, with its status."""
         self._persistence = Persistence(clock)
         self._changed = Wakeup()
         self._devices_due = self._config_due = 0.0
@@ -104,8 +107,9 @@ class NodeStatusWriter:
                 await self._write_as_candidate()
 
     async def _write_as_candidate(self) -> None:
-        found = [each for each in self._inspector.agent_problems() if each.reason not in _OF_EVERY_START]
-        problems = self._persistence.filter(found, _SETTLE_HANDOVER)
+        """Report why an agent that is not active cannot take the node, once that has lasted."""
+        current = [problem for problem in self._inspector.agent_problems() if problem.reason not in _OF_EVERY_START]
+        problems = self._persistence.filter(current, _SETTLE_HANDOVER)
         if any(problem.blocks_readiness for problem in problems):
             self.events.announce(problems, self._agent.problems.current())
             await self.report.write_candidate(problems)
@@ -117,10 +121,12 @@ class NodeStatusWriter:
             if self._agent.handover.state not in (State.ACTIVE, State.DRAINING):
                 return
             self._look_at_devices(links)
+
         problems = self._persistence.filter(
             [*self._inspector.agent_problems(), *self._of_devices, *self._inspector.claim_problems()], settle
         )
         self.events.announce(problems, self._agent.problems.current())
+
         # Once the write succeeds, this is no longer true.
         problems = [problem for problem in problems if problem.reason != "ReportFailed"]
         await self._write_node_config(problems)
@@ -132,14 +138,16 @@ class NodeStatusWriter:
         return self._clock.monotonic() >= self._devices_due or published is not self._published
 
     def _look_at_devices(self, links: Sequence[str] | None) -> None:
-        """This is the part whose cost grows with the node."""
+        """Recompute what is reported about devices and pools. This is the part whose cost grows with the node."""
         self._devices_due, self._published = self._clock.monotonic() + _REFRESH, self._agent.devices.publisher.state
         devices = self._inspector.devices()
         self._diagnosis = self._inspector.chain()
         self._of_devices = [*self._inspector.device_problems(devices), *self._diagnosis.pool_problems]
+
         decisions = self._agent.devices.advertised.publication().decisions
         withheld = self._agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.withheld_entries()) or {}
         self._causes = device_causes(links, decisions, devices, self._agent.devices.inventory.warnings(), withheld)
+
         pools = pool_usage((pool.name for pool in self._agent.live.now.pools), devices)
         counts = DeviceCounts(
             discovered=len(devices),
@@ -150,14 +158,16 @@ class NodeStatusWriter:
         self._counted = ConfigStatus(devices=counts, pools=pools)
 
     async def _write_node_config(self, problems: Sequence[Problem]) -> None:
+        """Write the status of the NodeConfig that was last tried, if it differs from the stored status."""
         live = self._agent.live
         if not self.node_config or not live.observed or self._clock.monotonic() < self._config_due:
             return
         current, metadata = msgspec.convert(self.node_config, Config), msgspec.convert(live.observed, Config).metadata
         if current.metadata.uid != metadata.uid:
             return
+
         # The status is compared with the stored one, so a field that the CRD prunes would be written again and again.
-        shown = tuple(each.without_facts() for each in summary(problems, _MAX_PROBLEMS))
+        shown = tuple(problem.without_facts() for problem in summary(problems, _MAX_PROBLEMS))
         old, now = current.status.conditions, format_time(self._clock.now())
         applied = new_condition("Applied", *self._not_applied(), old=old, now=now, generation=metadata.generation)
         healthy = health(shown, old=old, now=now, generation=metadata.generation)
@@ -170,12 +180,14 @@ class NodeStatusWriter:
         )
         if status == current.status:
             return
+
         path = api_path(PATH, live.now.node, "status")
         body = {"metadata": {"uid": metadata.uid}, "status": msgspec.to_builtins(status)}
         content = metadata.uid, timeless(body["status"])
         if self._repairs.delay(content, self._clock.monotonic()):
             self._warn.update([f"another program keeps changing the status of NodeConfig {metadata.name}"])
             return
+
         try:
             await self._agent.side_client.request("PATCH", path, body=body, content_type=MERGE_PATCH)
         except DragomanError as error:
@@ -183,6 +195,7 @@ class NodeStatusWriter:
             delay = self._outages.next(error) if isinstance(error, Unavailable) else _REFRESH
             self._config_due = self._clock.monotonic() + delay
             return
+
         self._outages.reset()
         self._repairs.record(content, self._clock.monotonic())
         if applied.status == "False" and applied not in old:
@@ -190,6 +203,7 @@ class NodeStatusWriter:
             self._agent.enqueue(Event(subject=subject, reason=applied.reason, message=applied.message))
 
     def _not_applied(self) -> tuple[str, str]:
+        """Return the reason and the message why the NodeConfig is not fully applied. The message is "" if it is."""
         live = self._agent.live
         if live.node_config_error:
             return "InvalidSpec", live.node_config_error

@@ -1,4 +1,7 @@
-"""Asks the kubelet for the CPUs of each pod that has a NIC or VF, and writes the event."""
+"""Warns a pod, with an event, if its exclusive CPUs are on another NUMA node than its NIC or VF.
+
+It asks the kubelet for the CPUs of each such pod. On a machine with one NUMA node it does nothing.
+"""
 
 from __future__ import annotations
 
@@ -49,15 +52,15 @@ class _NumaCheck:
         clock, engine = self._agent.clock, self._agent.current.engine
         while True:
             running = dict(engine.context.sandboxes.running)
-            self._due = {id_: self._due.get(id_, 0) for id_ in running}
-            for id_, pod in running.items():
-                if self._due[id_] <= clock.monotonic():
+            self._due = {sandbox_id: self._due.get(sandbox_id, 0) for sandbox_id in running}
+            for sandbox_id, pod in running.items():
+                if self._due[sandbox_id] <= clock.monotonic():
                     seconds = await self._check(pod.sandbox, _nics(engine.sandboxes.rows(pod.sandbox)))
-                    self._due[id_] = clock.monotonic() + seconds
+                    self._due[sandbox_id] = clock.monotonic() + seconds
             await self._wakeup.wait(clock, _RETRY_SECONDS)
 
     async def _check(self, sandbox: Sandbox, nics: dict[str, int]) -> float:
-        """Return the seconds until the next check."""
+        """Check one pod, and return the seconds until its next check."""
         if not nics:
             return _RETRY_SECONDS  # the pod of a shared claim gets its devices later
         try:
@@ -65,6 +68,7 @@ class _NumaCheck:
         except Unavailable as error:
             logger.debug("cannot compare the NUMA nodes of {}: {}", sandbox, error)
             return _RETRY_SECONDS
+
         if message := "; ".join(mismatches(containers, nics, self._cpu_nodes)):
             self._agent.enqueue(Event.on_pod(sandbox, "NumaMisaligned", message))
         return _RENEW_SECONDS if containers else _RETRY_SECONDS

@@ -28,12 +28,13 @@ def mismatches(
     taken not to use those that are near another container.
     """
     pinned: dict[str, set[int]] = {}
-    for container in [each for each in containers if each.has_claims] or containers:
+    for container in [container for container in containers if container.has_claims] or containers:
         if nodes := {cpu_nodes[cpu] for cpu in container.exclusive_cpus if cpu in cpu_nodes}:
             pinned[container.name] = nodes
-    of_pod = set[int]().union(*pinned.values())
-    for name, own in pinned.items():
-        near = own if own.isdisjoint(nics.values()) else of_pod
+
+    pod_nodes = set[int]().union(*pinned.values())
+    for name, own_nodes in pinned.items():
+        near = own_nodes if own_nodes.isdisjoint(nics.values()) else pod_nodes
         if distant := [f"{nic} is on NUMA node {node}" for nic, node in nics.items() if node not in near]:
-            place = " and ".join(f"NUMA node {node}" for node in sorted(own))
+            place = " and ".join(f"NUMA node {node}" for node in sorted(own_nodes))
             yield f"the exclusive CPUs of container {name} are on {place}, while {' and '.join(distant)}"

@@ -1,4 +1,4 @@
-"""Runs the checks before the agent serves, and while it is active."""
+"""Runs the preflight ``checks`` of the node's set-up before the agent serves, and repeats them while it is active."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ class _Checks:
             agent.live.now.paths,
             sandboxes=lambda: agent.current.engine.sandboxes.running(),  # noqa: PLW0108 - the engine changes
             nri=lambda: agent.nri.state,
-            report=lambda found: agent.problems.report("preflight", found),
+            report=lambda problems: agent.problems.report("preflight", problems),
             clock=agent.clock,
         )
 

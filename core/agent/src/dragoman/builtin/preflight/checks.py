@@ -1,4 +1,7 @@
-"""Runs the checks at start, and again as pods start and the runtime restarts."""
+"""Checks the node's set-up: the agent's ``mounts``, the container ``runtime``'s use of CDI, and that the kubelet runs.
+
+The checks run at start, and again as pods start and the runtime restarts.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,10 @@ _SETTLE = 1.0
 
 
 class Preflight:
-    """``sandboxes`` lists the running sandboxes, and ``report`` receives the problems of each run."""
+    """Runs all preflight checks.
+
+    ``sandboxes`` lists the running sandboxes, and ``report`` receives the problems of each run.
+    """
 
     def __init__(
         self,
@@ -49,11 +55,14 @@ class Preflight:
     async def check(self) -> None:
         """Check once and report the result."""
         await self._check_runtime()
-        found = [*await self._namespaces(), *self._runtime, *mounts.sysctl_problems(self._paths.proc)]
-        self._report([*found, *self._kubelet()])
+        problems = [*await self._namespaces(), *self._runtime, *mounts.sysctl_problems(self._paths.proc)]
+        self._report([*problems, *self._kubelet()])
 
     def _kubelet(self) -> list[Problem]:
-        """A kubelet that stops does not deregister its plugins. One that never ran shows as ``NotRegistered``."""
+        """Report a kubelet that has stopped, which does not deregister its plugins.
+
+        One that never ran shows as ``NotRegistered``.
+        """
         socket = self._paths.kubelet_root / "pod-resources" / "kubelet.sock"
         if is_listening(socket):
             self._kubelet_seen = True
@@ -63,23 +72,28 @@ class Preflight:
         return []
 
     async def _check_runtime(self) -> None:
+        """Check the runtime once for each NRI connection, and again while the result is unverified."""
         nri, paths = self._nri(), self._paths
         if nri.connected and nri.since != self._checked_connection:
-            found = await runtime.check(paths.runtime_socket, paths.cdi_dir, nri.runtime_name, nri.runtime_version)
-            self._runtime = found
-            if not any(problem.reason == runtime.UNVERIFIED for problem in found):
+            problems = await runtime.check(paths.runtime_socket, paths.cdi_dir, nri.runtime_name, nri.runtime_version)
+            self._runtime = problems
+            if not any(problem.reason == runtime.UNVERIFIED for problem in problems):
                 self._checked_connection = nri.since
 
     async def _namespaces(self) -> list[Problem]:
+        """Report running pods whose network namespace the agent cannot see."""
         pods = self._pods()
         self._visible = {path for path in pods if path in self._visible or mounts.is_visible(path)}
         if not (hidden := pods.keys() - self._visible):
             return []
+
+        # A sandbox may have just stopped, so wait for the runtime to report that.
         await self._clock.sleep(_SETTLE)
         pods = {path: pod for path, pod in self._pods().items() if path in pods}
         return mounts.namespace_problems(hidden & pods.keys(), pods)
 
     def _pods(self) -> dict[str, str]:
+        """Return the name of each running pod by the path of its network namespace."""
         # Without the runtime, the list may hold sandboxes that have stopped since.
         running = self._sandboxes() if self._nri().connected else ()
         return {sandbox.netns_path: sandbox.label for sandbox in running if sandbox.netns_path}

@@ -21,12 +21,14 @@ async def check(socket: Path | None, cdi_dir: Path, name: str, version: str) -> 
     if socket is None:
         off_by_default = name == "containerd" and version.removeprefix("v").startswith("1.")
         return [_unverified(f"containerd {version} has it off by default")] if off_by_default else []
+
     try:
         config = await _config(socket)
     except grpc.aio.AioRpcError as error:
         return [_unverified(f"{socket} does not answer ({error.code().name})")]
     except ValueError:
         return [_unverified(f"the runtime at {socket} does not report its configuration")]
+
     if name == "cri-o" and "cdiSpecDirs" in config:
         return [_unverified(f"{socket} is containerd's, but the node runs CRI-O")]
     return config_problems(config, cdi_dir)
@@ -66,6 +68,7 @@ def config_problems(config: Mapping[str, Any], cdi_dir: Path) -> list[Problem]:
                 blocks_readiness=True,
             )
         ]
+
     if (folders := _spec_folders(config)) and not reads(config, cdi_dir):
         name = "CRI-O" if "crio" in config else "containerd"
         return [
@@ -87,6 +90,7 @@ def _spec_folders(config: Mapping[str, Any]) -> list[str]:
 
 
 async def _config(socket: Path) -> Mapping[str, Any]:
+    """Read the runtime's configuration with the CRI call ``Status``. Raises ``AioRpcError`` or ``ValueError``."""
     options = [("grpc.default_authority", "localhost"), ("grpc.use_local_subchannel_pool", 1)]
     async with grpc.aio.insecure_channel(f"unix:{socket}", options=options) as channel:
         status = channel.unary_unary(

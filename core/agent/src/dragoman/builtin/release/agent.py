@@ -1,4 +1,4 @@
-"""The control method ``release``."""
+"""Answers ``dragoman allocations release`` on the agent's control socket: frees the devices of a claim by hand."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ class _Release:
 
     async def _release(self, call: Call) -> ReleaseResult:
         """Release claim ``uid``, a UID or ``namespace/name``; from a running pod only with ``force``."""
-        named, force = str(call.params.get("uid", "")), call.params.get("force") is True
-        async with self._agent.gate.operation(f"release {named}"):
-            released = await self._agent.current.engine.claims.release(named, from_pods=force)
-        taken = tuple(TakenDevice(pod=each.pod, device=each.device) for each in released.taken)
+        claim, force = str(call.params.get("uid", "")), call.params.get("force") is True
+        async with self._agent.gate.operation(f"release {claim}"):
+            released = await self._agent.current.engine.claims.release(claim, from_pods=force)
+        taken = tuple(TakenDevice(pod=device.pod, device=device.device) for device in released.taken)
         return ReleaseResult(claim=released.claim, released=tuple(released.devices), taken=taken)

@@ -1,4 +1,7 @@
-"""The control methods ``status`` and ``overview``."""
+"""Answers ``dragoman status`` (method ``overview``) and ``dragoman agent status`` (``status``) on the control socket.
+
+It also reports two kinds of problem: devices that are configured but not offered, and changed ``packages``.
+"""
 
 from __future__ import annotations
 

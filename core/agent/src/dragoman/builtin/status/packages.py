@@ -22,7 +22,7 @@ _CORE: Final = ("dragoman", "dragoman-allocator", "dragoman-hookspecs", "dragoma
 
 
 async def watch_packages(agent: Components) -> None:
-    """Report such packages until cancelled."""
+    """Report packages that are removed or replaced while the agent runs, until cancelled."""
     checked = previous = _folder_times()
     core = await asyncio.to_thread(lambda: {name: _version(name) for name in _CORE})
     while True:
@@ -30,7 +30,9 @@ async def watch_packages(agent: Components) -> None:
         current = _folder_times()
         # In the middle of an upgrade, a package seems to be removed.
         if current != checked and current == previous:
-            running = core | {each.distribution: each.version for each in agent.plugins.statuses if each.distribution}
+            running = core | {
+                plugin.distribution: plugin.version for plugin in agent.plugins.statuses if plugin.distribution
+            }
             agent.problems.report("packages", await asyncio.to_thread(changed_packages, running))
             checked = current
         previous = current
@@ -45,6 +47,7 @@ def changed_packages(running: Mapping[str, str]) -> list[Problem]:
             removed.append(f"{name} {version}")
         elif installed != version:
             replaced.append(f"{name} {version} (now {installed})")
+
     if removed:
         message = f"the agent still runs what was uninstalled: {some(removed)}"
         advice = "install it again, or end the pods that use it and then restart the agent"

@@ -1,4 +1,7 @@
-"""Checks that the agent has the capabilities, folders, kubelet and API rights that it needs, without using them."""
+"""Checks that a new agent has the capabilities, folders, kubelet and API rights that it needs, before it takes over.
+
+The checks only ask whether the access exists, and do not use it.
+"""
 
 from __future__ import annotations
 
@@ -58,12 +61,14 @@ def host_problems(settings: Settings) -> Iterator[Problem]:
             message=f"no kubelet runs in {root}",
             advice="set paths.kubeletRoot (chart: host.preset or host.kubeletRoot) to the kubelet's root folder",
         )
+
     if not (paths.proc / "sys" / "kernel" / "random" / "boot_id").exists():
         advice = "mount the host's /proc/sys/kernel/random there, or correct paths.proc"
         yield Problem(reason="MountMissing", message=f"{paths.proc} has no boot id", advice=advice)
     if not (paths.sys / "class" / "net").is_dir():
         advice = "mount the host's /sys there, or correct paths.sys"
         yield Problem(reason="MountMissing", message=f"{paths.sys} lists no links", advice=advice)
+
     kubelet = root / "plugins_registry", root / "plugins" / settings.driver_name
     for folder in (paths.cdi_dir, paths.state_dir, paths.run_dir, *kubelet):
         if not _can_write(folder):
@@ -80,12 +85,14 @@ async def api_problems(client: KubeClient, node: str) -> list[Problem]:
             return []  # it offers no reviews; a missing right then shows after the handover
         advice = "check its address (chart: apiServer.host) and the agent's credentials"
         return [Problem(reason="PublishFailed", message=f"the API server cannot be used: {error}", advice=advice)]
+
     denied = [f"{verb} {resource}" for (verb, _, resource), may in zip(_RIGHTS, allowed, strict=True) if not may]
     message, advice = f"the agent may not {', '.join(denied)}", "bind its account to the agent's ClusterRole"
     return [Problem(reason="PublishFailed", message=message, advice=advice)] if denied else []
 
 
 async def _may(client: KubeClient, node: str, verb: str, group: str, resource: str) -> bool:
+    """Return whether the agent has this right, according to a SelfSubjectAccessReview."""
     resource, _, subresource = resource.partition("/")
     attributes = {"verb": verb, "group": group, "resource": resource, "subresource": subresource}
     body = {
@@ -101,6 +108,6 @@ async def _may(client: KubeClient, node: str, verb: str, group: str, resource: s
 
 
 def _can_write(folder: Path) -> bool:
-    """A missing folder is created when it is needed, so its nearest parent decides."""
+    """Return whether the agent can write to the folder. A missing one is created later, so its parent decides."""
     existing = next(path for path in (folder, *folder.parents) if os.path.exists(path))  # noqa: PTH110 - never raises
     return existing.is_dir() and os.access(existing, os.W_OK)

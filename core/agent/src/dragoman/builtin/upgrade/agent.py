@@ -1,4 +1,8 @@
-"""Both sides of an upgrade: the new agent's proof, and the old agent's report of why it is held up."""
+"""Connects both sides of an upgrade to the agent. During an upgrade, an old and a new agent run on the node.
+
+As the new agent, it proves that it can serve before it takes the node (``takeover``). As the old agent, it answers the
+new one's questions and shows why that one is held up (``succession``, ``namespace_check``).
+"""
 
 from __future__ import annotations
 
@@ -52,7 +56,7 @@ class _Upgrade:
     @hookimpl
     def control_methods(self) -> Mapping[str, Handler]:
         return {
-            **succession.handlers(lambda found: self._agent.problems.report("successor", found)),
+            **succession.handlers(lambda problems: self._agent.problems.report("successor", problems)),
             **namespace_check.handlers(self._agent.clients.links, self._attachments),
         }
 

@@ -28,7 +28,10 @@ class FailedAttempt(msgspec.Struct, frozen=True):
 
 
 class Attempts:
-    """An attempt is recorded as failed before it begins, because a crash leaves no time for that. Nothing raises."""
+    """The file with the last failed takeover. No method raises.
+
+    An attempt is recorded as failed before it begins, because a crash leaves no time for that.
+    """
 
     def __init__(self, run_dir: Path) -> None:
         self._path = run_dir / "takeover.json"

@@ -1,4 +1,7 @@
-"""Rules for whether a new agent would serve the node worse than the old one does."""
+"""Decides whether a new agent would serve the node worse than the old one does.
+
+The *baseline* is what the old agent reports about itself. A problem that both agents have does not block an upgrade.
+"""
 
 from __future__ import annotations
 
@@ -36,20 +39,20 @@ class KnownPlugin:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Baseline:
-    """How the old agent serves the node.
-
-    ``reasons`` are those of its problems. ``paths`` is None if it does not report its settings. ``offering`` and
-    ``holding`` are the types of the managers that have published and prepared devices.
-    """
+    """How the old agent serves the node."""
 
     driver: str = ""
     ready: bool = True
     reasons: frozenset[str] = frozenset()
+    """The reasons of its problems."""
     need_restart: Sequence[str] = ()
     paths: Mapping[str, str | None] | None = None
+    """Its settings ``paths``, or None if it does not report its settings."""
     plugins: Sequence[KnownPlugin] = ()
     offering: frozenset[str] = field(default_factory=frozenset)
+    """The types of the managers that have published devices."""
     holding: frozenset[str] = field(default_factory=frozenset)
+    """The types of the managers that have prepared devices."""
 
     def shares(self, problem: Problem, moved: frozenset[str]) -> bool:
         """Return whether the old agent has the problem too. ``moved``: keys of ``paths`` that differ in the new one."""
@@ -65,15 +68,17 @@ def lost_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[Prob
     for before in old.plugins:
         if before.state not in _WORKING or before.kind not in _NODE_KINDS:
             continue
+
         # A manager may have moved to another entry point.
-        same = [each for each in plugins if each.name == before.name or (before.type and each.type == before.type)]
+        successors = [new for new in plugins if new.name == before.name or (before.type and new.type == before.type)]
         # An image that was refused has no entry points.
-        same += [
+        successors += [
             new for new in plugins if new.distribution and new.distribution == before.distribution and not new.kind
         ]
-        if any(each.state in _WORKING and each.type == before.type for each in same):
+        if any(new.state in _WORKING and new.type == before.type for new in successors):
             continue
-        broken = next((each for each in same if each.state not in {*_WORKING, "not-available"}), None)
+
+        broken = next((new for new in successors if new.state not in {*_WORKING, "not-available"}), None)
         if broken is None:
             needed = before.type in old.offering | old.holding or before.kind != "manager"
             what = "is not installed"
@@ -103,9 +108,10 @@ def broken_images(old: Baseline, plugins: Sequence[KnownPlugin], from_images: Co
 def failing_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[Problem]:
     """Find plugins that do not start or scan in the new agent, although the node uses them in the old one."""
     used = {
-        each.name
-        for each in old.plugins
-        if each.state in {"loaded", "disabled"} and (each.kind != "manager" or each.type in old.offering | old.holding)
+        before.name
+        for before in old.plugins
+        if before.state in {"loaded", "disabled"}
+        and (before.kind != "manager" or before.type in old.offering | old.holding)
     }
     for plugin in plugins:
         if plugin.state == "degraded" and plugin.name in used:

@@ -1,4 +1,7 @@
-"""The checks that a new agent runs beside the old one. They change nothing on the node."""
+"""The checks that a new agent, the *candidate*, runs beside the old one before it takes over.
+
+They cover its driver name, folders, rights and the container runtime, and change nothing on the node.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +56,10 @@ class _Observer:
 
 
 class CandidateChecks:
-    """Registers with the runtime as a plugin of another name at the first ``problems``, and stays until ``close``."""
+    """Finds what would keep a new agent from serving.
+
+    The first call of ``problems`` connects to the runtime as an NRI plugin of another name, until ``close``.
+    """
 
     def __init__(self, settings: Settings, client: KubeClient, clock: Clock) -> None:
         self._settings = settings
@@ -85,12 +91,14 @@ class CandidateChecks:
         await self._connection.stop()
 
     def _identity(self, old: Baseline) -> Iterator[Problem]:
+        """Yield a problem if the driver name or the state folder is not the old agent's."""
         driver, state = self._settings.driver_name, self._settings.paths.state_dir
         # An old agent that has the new name too waits for a restart. The ledger then decides, as at any restart.
         if old.driver not in {"", driver} and "driverName" not in old.need_restart:
             message = f"driverName is {driver}, but the node is served as {old.driver}"
             advice = "set it back, or drain the node and delete the old agent's pod"
             yield Problem(reason="DriverChanged", message=message, advice=advice)
+
         if "stateDir" in moved_paths(self._settings.paths, old) or (old.paths is None and self._is_unlocked(state)):
             message = f"the old agent does not keep its ledger in {state}"
             advice = f"set paths.stateDir (chart: host.stateDir) back, {_FORCE}"
@@ -104,21 +112,23 @@ class CandidateChecks:
             lock.release()
 
     async def _runtime(self) -> list[Problem]:
+        """Run the preflight checks over this object's own connection to the runtime."""
         nri, paths = self._nri or await self._connect(), self._settings.paths
         if not nri.state.runtime_name:
             message = f"not connected to the runtime: {nri.state.reason}"
             advice = "set paths.nriSocket (chart: host.nriSocket) to the runtime's NRI socket"
             return [Problem(reason="RuntimeDisconnected", message=message, advice=advice)]
-        found: list[Problem] = []
+
+        problems: list[Problem] = []
         await Preflight(
             paths,
             sandboxes=lambda: self._observer.running.values(),  # noqa: PLW0108 - the dict is replaced
             nri=lambda: nri.state,
-            report=found.extend,
+            report=problems.extend,
             clock=self._clock,
         ).check()
         # Without a socket, the operator has turned that check off.
-        return [each for each in found if each.reason != runtime.UNVERIFIED or paths.runtime_socket]
+        return [problem for problem in problems if problem.reason != runtime.UNVERIFIED or paths.runtime_socket]
 
     async def _connect(self) -> NriPlugin:
         settings, clock = self._settings, self._clock
@@ -140,6 +150,7 @@ class CandidateChecks:
                 moved = not await CdiFolder(paths.cdi_dir, old.driver).present()
         if not moved or runtime.reads(config, paths.cdi_dir):
             return []
+
         message = (
             f"{paths.cdi_dir} is not the old agent's CDI folder, and the runtime does not confirm that it reads it"
         )

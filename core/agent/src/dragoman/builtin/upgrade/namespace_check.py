@@ -77,7 +77,7 @@ class CheckedLockRequest(LockRequest):
         self._namespaces = namespaces
 
     async def check(self, connection: Connection) -> None:
-        """Raises ``NamespaceMismatch`` or ``DeviceError``."""
+        """Compare the namespaces with the active agent's. Raises ``NamespaceMismatch`` or ``DeviceError``."""
 
         async def fetch() -> NamespaceCheck:
             answer = await connection.call("surroundings", seconds=self._response_timeout)
@@ -103,9 +103,11 @@ async def compare(fetch: Callable[[], Awaitable[NamespaceCheck]], namespaces: Na
             "taken over: run it in the network namespace of the host (hostNetwork: true); if it is the active one "
             "that is not there, stop that first (delete its pod)"
         )
+
     unseen = [pod for pod in theirs.living if not await namespaces.same_netns(Netns(path=pod.path, cookie=pod.cookie))]
     if not unseen:
         return
+
     # A pod may have ended meanwhile. One that is still listed now should have been visible.
     again = await fetch()
     if unseen := [pod for pod in unseen if pod in again.living]:

@@ -1,5 +1,7 @@
 """Ends the old agent's standby when Kubernetes misses the moment to delete its pod.
 
+After a handover the old agent *stands by*: it stays ready, so that it can take the node back if the new one fails.
+
 The DaemonSet controller has one timer for each DaemonSet, and keeps the earliest (``updatePod`` in Kubernetes'
 pkg/controller/daemon/daemon_controller.go). Of several new pods that turn ready seconds apart, it so notices only the
 first one become available, and the rollout stalls until some pod changes. An old pod that turns unready is such a
@@ -93,16 +95,19 @@ class Standby:
         pods = await self._pods()
         if not pods:
             return None
+
         min_ready = await self._read_min_ready(pods[0].daemon_set)
         (*old, new), state = pods, self._state()
         if not old or state is (State.PASSIVE if new.metadata.uid == self._pod_uid else State.ACTIVE):
             return None  # there is one pod, or the old one serves
+
         # The kubelet sets this time, so it is by this node's clock.
         since = parse_time(condition(new.status.conditions, "Ready").last_transition_time)
         if state not in {State.ACTIVE, State.PASSIVE} or not new.ready or since is None:
             return _POLL
-        if (left := since + min_ready + _GRACE - self._clock.now()) > 0:
-            return min(left, 6 * _POLL)
+        if (remaining := since + min_ready + _GRACE - self._clock.now()) > 0:
+            return min(remaining, 6 * _POLL)
+
         logger.info("pod {} is available, so the old agent turns unready for Kubernetes to delete", new.metadata.name)
         self._end()
         return None
@@ -114,13 +119,16 @@ class Standby:
             "labelSelector": "app.kubernetes.io/name=dragoman",
         }
         page = decode("the agent's pods", await self._client.get("/api/v1/pods", query), Page[_Pod])
-        pods = [each for each in page.items or () if not each.metadata.deletion_timestamp]
-        own = next((each.daemon_set for each in pods if each.metadata.uid == self._pod_uid), "")
-        siblings = (each for each in pods if own and each.daemon_set == own)
-        return sorted(siblings, key=lambda each: each.metadata.creation_timestamp)
+        pods = [pod for pod in page.items or () if not pod.metadata.deletion_timestamp]
+        own_daemon_set = next((pod.daemon_set for pod in pods if pod.metadata.uid == self._pod_uid), "")
+        siblings = (pod for pod in pods if own_daemon_set and pod.daemon_set == own_daemon_set)
+        return sorted(siblings, key=lambda pod: pod.metadata.creation_timestamp)
 
     async def _read_min_ready(self, path: str) -> int:
-        """A rollback can take away the right to read the DaemonSet. The value from this agent's start then applies."""
+        """Return the DaemonSet's ``minReadySeconds``.
+
+        A rollback can take away the right to read the DaemonSet. The value from this agent's start then applies.
+        """
         try:
             self._min_ready = decode("the DaemonSet", await self._client.get(path), _DaemonSet).spec.min_ready_seconds
         except ApiError as error:

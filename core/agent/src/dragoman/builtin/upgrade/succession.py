@@ -1,7 +1,8 @@
-"""What a new agent asks the old one before a handover, and what it reports to it until one of them exits.
+"""The conversation between a new agent and the old one, over the old one's control socket.
 
-The questions are the command line's, which every release answers. ``successor`` (``problems``) says why the new agent
-does not take over. The first two releases lack it, and they also turn unready while they are passive.
+The new agent asks how the old one serves the node, with the command line's methods, which every release answers. With
+the method ``successor`` (parameter ``problems``) it reports why it does not take over, until one of them exits. The
+first two releases lack that method, and they also turn unready while they are passive.
 """
 
 from __future__ import annotations
@@ -83,8 +84,11 @@ class Predecessor:
         status = await self._ask("status", _Status, _Status())
         if status.state != "active":
             raise Unavailable(f"the other agent is {status.state}")
+
         allocated = await self._ask("allocations", tuple[_Device, ...], ())
         devices = await self._ask("devices", tuple[_Device, ...], ())
+
+        # The problems that other fields of the status imply, by reason.
         implied = {
             "NotRegistered": not status.registered,
             "RuntimeDisconnected": not status.nri.connected,
@@ -95,7 +99,7 @@ class Predecessor:
         return Baseline(
             driver=status.driver,
             ready=status.ready,
-            reasons=frozenset([*(each.reason for each in status.problems), *filter(implied.get, implied)]),
+            reasons=frozenset([*(problem.reason for problem in status.problems), *filter(implied.get, implied)]),
             need_restart=status.settings.need_restart,
             paths=(await self._ask("settings", _Settings, _Settings())).values.paths,
             plugins=await self._ask("plugins", tuple[KnownPlugin, ...], ()),

@@ -59,15 +59,20 @@ class GaveBack(DragomanError):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Attempt:
+    """One takeover, from the handover on."""
+
     old: Baseline
     predecessor: Predecessor
     timeout: float
+    """Seconds until the new agent has to serve."""
     agent: str
+    """The new agent's ``_identity``."""
     count: int
+    """The number of this attempt, from 1."""
 
 
 class Takeover:
-    """Satisfies ``LockRequester``: asks for the lock only if this agent is at least as fit as the old one."""
+    """A ``LockRequester`` that asks for the node lock only if this agent is at least as fit as the old one."""
 
     def __init__(self, agent: Components) -> None:
         self._agent = agent
@@ -94,6 +99,7 @@ class Takeover:
                 if self._handed_over.done():
                     await self._supervise(self._handed_over.result(), taking)
                     self._handed_over = asyncio.get_running_loop().create_future()
+
             taking.result()
             self._attempts.clear()
             self._show(())
@@ -123,29 +129,33 @@ class Takeover:
         raise Refused("this agent waits until it can replace that one")
 
     async def _try(self) -> OldAgent | None:
+        """Run all checks, and ask for the lock if they pass. Return None if a problem prevents the takeover."""
         predecessor = self._predecessor = self._predecessor or await Predecessor.connect(self._socket)
         old, agent = await predecessor.baseline(), self._identity()
         failure = self._attempts.last(agent)
-        found = [*self._pause(failure), *self._settings_problems(), *baseline.lost_plugins(old, self._plugins())]
-        found += baseline.broken_images(old, self._plugins(), image_distributions())
-        found = self._not_shared(old, [*found, *await self._checks.problems(old)])
+
+        problems = [*self._pause(failure), *self._settings_problems(), *baseline.lost_plugins(old, self._plugins())]
+        problems += baseline.broken_images(old, self._plugins(), image_distributions())
+        problems = self._not_shared(old, [*problems, *await self._checks.problems(old)])
         # Last, because a missing capability or mount would make the plugins fail too.
-        found = found or await self._plugin_objections(predecessor)
-        if not found:
+        problems = problems or await self._plugin_objections(predecessor)
+
+        if not problems:
             stays_ready = await predecessor.report(list(map(str, self._shown.values())))
             try:
                 old_agent = await self._request.ask()
             except NamespaceMismatch as error:
-                found = [Problem(reason=_NAMESPACES, message=str(error))]
+                problems = [Problem(reason=_NAMESPACES, message=str(error))]
             else:
                 # If the old agent is unready or has a failing plugin, the start may be slow for the same reason.
-                hurry = not stays_ready and old.ready and all(each.state != "degraded" for each in old.plugins)
+                hurry = not stays_ready and old.ready and all(plugin.state != "degraded" for plugin in old.plugins)
                 timeout = SHORT_START_TIMEOUT if hurry else START_TIMEOUT
                 count = failure.count + 1 if failure else 1
                 self._begin(_Attempt(old=old, predecessor=predecessor, timeout=timeout, agent=agent, count=count))
                 await self._checks.close()
                 return old_agent
-        await predecessor.report(self._show(found))
+
+        await predecessor.report(self._show(problems))
         return None
 
     async def _plugin_objections(self, predecessor: Predecessor) -> list[Problem]:
@@ -159,10 +169,14 @@ class Takeover:
         self._handed_over.set_result(attempt)
 
     def _identity(self) -> str:
-        """The settings include the pod's UID, so a new pod or corrected settings start without a record."""
+        """Return a hash of the settings, under which failed attempts are recorded.
+
+        The settings include the pod's UID, so a new pod or corrected settings start without a record.
+        """
         return hashlib.sha256(json.dumps(self._live.loaded.effective(), sort_keys=True).encode()).hexdigest()
 
     def _pause(self, failure: FailedAttempt | None) -> Iterator[Problem]:
+        """Yield a problem while the pause after a failed takeover lasts."""
         if failure and self._clock.monotonic() - self._started < failure.pause:
             message = f"it gave the node back after takeover {failure.count}, because {failure.cause}"
             yield Problem(reason="GaveBack", message=message, advice=f"it tries again after {failure.pause:g} s")
@@ -181,6 +195,7 @@ class Takeover:
     # --- after the handover ------------------------------------------------------------------------------------------
 
     async def _supervise(self, attempt: _Attempt, taking: asyncio.Future[None]) -> None:
+        """Watch this agent's start until the old one is gone. Raises ``GaveBack`` if it fails before that."""
         old_agent = asyncio.ensure_future(self._wait_gone(attempt.predecessor))
         try:
             cause = await self._failure(attempt, taking, old_agent)
@@ -193,6 +208,7 @@ class Takeover:
         finally:
             faulthandler.cancel_dump_traceback_later()
             await cancel_and_wait(old_agent)
+
         if cause:
             self._attempts.record(FailedAttempt(attempt.agent, attempt.count, cause))
             logger.error("giving the node back to the old agent, because {}", cause)
@@ -210,23 +226,25 @@ class Takeover:
                 cause = "; ".join(map(str, self._regressions(attempt.old)))
                 latest = clock.monotonic() + FAILURE_TIMEOUT
                 deadline = min(deadline, latest) if cause else latest
-            if (left := deadline - clock.monotonic()) <= 0:
+            if (remaining := deadline - clock.monotonic()) <= 0:
                 return cause
+
             # This watchdog needs neither the event loop nor the interpreter's lock, which a plugin may be holding.
-            faulthandler.dump_traceback_later(left + EXIT_TIMEOUT, exit=True)
+            faulthandler.dump_traceback_later(remaining + EXIT_TIMEOUT, exit=True)
             await clock.sleep(_POLL)
         return ""
 
     def _regressions(self, old: Baseline) -> list[Problem]:
+        """Return and report the serious problems of this agent that the old one did not have."""
         own = [
             problem
             for problem in self._inspector.agent_problems()
             if problem.reason == "PublishFailed" or (problem.blocks_readiness and problem.reason != BLOCKED)
         ]
-        found = self._not_shared(old, [*own, *baseline.failing_plugins(old, self._plugins())])
+        regressions = self._not_shared(old, [*own, *baseline.failing_plugins(old, self._plugins())])
         # Elsewhere these are warnings. Here they must keep the pod unready, or the old one would be deleted.
-        self._show([problem for problem in found if not problem.blocks_readiness])
-        return found
+        self._show([problem for problem in regressions if not problem.blocks_readiness])
+        return regressions
 
     async def _wait_gone(self, predecessor: Predecessor) -> None:
         with contextlib.suppress(Unavailable):
@@ -251,6 +269,7 @@ class Takeover:
             message = f"the new agent cannot replace the old one: {problem.message}"
             blocking = Problem(reason=BLOCKED, message=message, advice=problem.advice, blocks_readiness=True)
             shown[key] = self._shown.get(key, blocking)
+
         if shown != self._shown:
             self._shown = shown
             self._agent.problems.report("takeover", shown.values())

@@ -1,4 +1,4 @@
-"""The control method ``verify``."""
+"""Answers ``dragoman allocations --verify`` on the agent's control socket, by running the ``comparison``."""
 
 from __future__ import annotations
 

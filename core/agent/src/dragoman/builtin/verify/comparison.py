@@ -35,20 +35,25 @@ class _Key(NamedTuple):
 
 @dataclass(slots=True)
 class _Evidence:
-    """What each source says about one device of one claim. ``in_kernel`` is None where there is no link to look for."""
+    """What each source says about one device of one claim."""
 
     row: AllocationRow | None = None
     attachment: AttachmentRow | None = None
     in_kernel: bool | None = None
+    """Whether its link is in the pod, or None where there is no link to look for."""
     link: Attached | None = None
+    """The link as the kernel has it now."""
     taken_by_guest: bool = False
     verified: Verified | None = None
+    """What its manager has found."""
     pods: list[str] = field(default_factory=list)
+    """The pods to which the kubelet has assigned it."""
     entry: StatusEntry | None = None
+    """Its entry in the claim's status."""
 
 
 class Verification:
-    """One comparison."""
+    """One comparison. It starts from the ledger's rows, and adds what each other source says to their evidence."""
 
     def __init__(self, context: EngineContext, clients: Clients, sandboxes: Sequence[Sandbox]) -> None:
         ledger, self._context = context.ledger, context
@@ -58,6 +63,7 @@ class Verification:
         self._found: dict[_Key, _Evidence] = defaultdict(_Evidence)
         self._admin: set[_Key] = set()
         self._unread: dict[str, str] = {}
+
         for row in ledger.allocations():
             key = _Key(row.claim.namespace, row.claim.name, row.key.device, row.key.share_id)
             if row.admin_access:
@@ -73,38 +79,52 @@ class Verification:
                 await asyncio.wait_for(read(), _SOURCE_TIMEOUT)
             except (DragomanError, OSError) as error:
                 self._unread[name] = str(error) or "no answer"
-        rows = [self._row(key, each) for key, each in sorted(self._found.items()) if each.row or key not in self._admin]
+
+        rows = [
+            self._row(key, evidence)
+            for key, evidence in sorted(self._found.items())
+            if evidence.row or key not in self._admin
+        ]
         return VerifyResult(rows=tuple(sorted(rows, key=lambda row: not row.differences)), unread=self._unread)
 
     async def _read_kernel(self) -> None:
         await self._read_links()
-        for info in self._context.hooks.managers():
-            found = [
-                (each, self._context.with_siblings(each.row, self._context.record(each.row, each.attachment)))
-                for each in self._found.values()
-                if each.row and each.row.serves_pods and each.row.manager == info.type and not each.row.failure
+        for manager in self._context.hooks.managers():
+            devices = [
+                (
+                    evidence,
+                    self._context.with_siblings(evidence.row, self._context.record(evidence.row, evidence.attachment)),
+                )
+                for evidence in self._found.values()
+                if evidence.row
+                and evidence.row.serves_pods
+                and evidence.row.manager == manager.type
+                and not evidence.row.failure
             ]
-            results = await self._context.hooks.verify_devices(info.type, [record for _, record in found])
-            for (each, _), result in zip(found, results, strict=True):
-                each.verified = result
+            results = await self._context.hooks.verify_devices(manager.type, [record for _, record in devices])
+            for (evidence, _), result in zip(devices, results, strict=True):
+                evidence.verified = result
 
     async def _read_links(self) -> None:
         links = self._clients.links
-        for each in self._found.values():
-            if not (each.row and each.attachment and each.attachment.attached and each.attachment.interface):
+        for evidence in self._found.values():
+            if not (
+                evidence.row and evidence.attachment and evidence.attachment.attached and evidence.attachment.interface
+            ):
                 continue
-            netns, attached = each.attachment.netns, each.attachment.attached
+
+            netns, attached = evidence.attachment.netns, evidence.attachment.attached
             has_namespace = await links.same_netns(netns)
-            if has_namespace and isinstance(each.row.target, Link):
-                found = await links.find_attached(self._context.record(each.row, each.attachment))
-                each.link = found.seen
-                each.taken_by_guest = found.taken_by_guest
+            if has_namespace and isinstance(evidence.row.target, Link):
+                lookup = await links.find_attached(self._context.record(evidence.row, evidence.attachment))
+                evidence.link = lookup.seen
+                evidence.taken_by_guest = lookup.taken_by_guest
             elif has_namespace and attached.interface in await links.interfaces(netns):
-                each.link = attached
-            each.in_kernel = each.link is not None
+                evidence.link = attached
+            evidence.in_kernel = evidence.link is not None
 
     async def _read_kubelet(self) -> None:
-        for namespace, pod in sorted({(each.pod_namespace, each.pod_name) for each in self._sandboxes}):
+        for namespace, pod in sorted({(sandbox.pod_namespace, sandbox.pod_name) for sandbox in self._sandboxes}):
             for device in await self._clients.pod_resources.devices_of(namespace, pod):
                 if (device.driver, device.pool) == self._ours:
                     named = (device.claim_namespace, device.claim_name, device.device)
@@ -117,6 +137,7 @@ class Verification:
         kube = self._clients.kube
         names = {(claim.namespace, claim.name) for claim in (await kube.node_claims.of_node()).claims if claim.entries}
         api = await kube.versions.api()
+
         for namespace, name in sorted(names | {key[:2] for key in self._found}):
             try:
                 claim = to_model(await get_claim(kube.client, api, ClaimRef(uid="", namespace=namespace, name=name)))
@@ -160,17 +181,22 @@ def _loss(each: _Evidence) -> str:
 
 
 def _node_differences(each: _Evidence) -> Iterator[str]:
-    """A device that the kubelet does not list is no difference: it lists only claims that a container references."""
+    """Yield how the kernel and the kubelet differ from the ledger.
+
+    A device that the kubelet does not list is no difference: it lists only claims that a container references.
+    """
     if each.pods and not each.row:
         yield f"the kubelet assigned it to pod {each.pods[0]}, but the ledger does not have it"
     if each.pods and each.row and each.row.target and not each.attachment:
         yield f"the kubelet assigned it to pod {each.pods[0]}, but it is not attached"
+
     if each.in_kernel is False:
         yield "the ledger says attached, but the link is not in the pod"
     if loss := _loss(each):
         yield f"it is lost: {loss}"
     if each.verified and each.in_kernel is not False:
         yield from each.verified.drift
+
     if each.link and not each.taken_by_guest and each.attachment and (recorded := each.attachment.attached):
         if each.link.interface != recorded.interface:
             yield f"the link was attached as {recorded.interface} and is now {each.link.interface}"
@@ -179,6 +205,7 @@ def _node_differences(each: _Evidence) -> Iterator[str]:
 
 
 def _status_differences(each: _Evidence) -> Iterator[str]:
+    """Yield how the claim's status differs from the ledger."""
     reported = _claim_state(each.entry)
     if each.row is None:
         if reported in {"prepared", "attached"}:
@@ -194,5 +221,5 @@ def _claim_state(entry: StatusEntry | None) -> str:
         return "nothing"
     if entry.is_attached:
         return "attached"
-    is_ready = any((each.type, each.status) == ("Ready", "True") for each in entry.conditions)
+    is_ready = any((condition.type, condition.status) == ("Ready", "True") for condition in entry.conditions)
     return "prepared" if is_ready else "not ready"

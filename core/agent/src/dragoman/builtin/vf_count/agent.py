@@ -1,4 +1,6 @@
-"""Gives the shared device ``vf-count``, if the settings offer one, a capacity for each resource.
+"""Publishes how many free VFs the node has, so that the scheduler can reject a node with too few at once.
+
+The counts are capacities of the shared device ``vf-count``, one for each resource, if the settings offer that device.
 
 The scheduler subtracts what claims have consumed of a capacity. So its value is the free, healthy VFs plus what the
 node's claims have consumed, and a claim that asks for the count changes no slice. Any other claim lowers the value once
@@ -34,14 +36,17 @@ def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]
     counter = published.get(VfCount.DEVICE)
     if counter is None or not counter.allow_multiple_allocations:
         return {}
+
     holding = [row for row in rows if not row.admin_access]
     free = _free(published, holding)
     consumed = _consumed(holding)
     if not free and not consumed:
         return {counter.name: Unneeded("the node has no VFs to count")}
+
     attributes = {**counter.attributes, VfCount.ATTRIBUTE: True}
     if len(attributes) + len(counter.capacity) + len(free) > ENTRIES_PER_DEVICE:
         return {}
+
     capacity = dict(counter.capacity)
     for name in sorted(free):
         # A claim that was allocated just before its VFs failed would overdraw a 0, which blocks the whole device.
@@ -68,6 +73,7 @@ def _free(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Cou
 
 
 def _consumed(rows: Sequence[AllocationRow]) -> Counter[str]:
+    """Sum what the node's claims have consumed of each capacity of the counting device."""
     consumed = Counter[str]()
     for row in rows:
         if row.key.device == VfCount.DEVICE:
