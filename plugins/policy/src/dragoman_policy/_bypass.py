@@ -1,4 +1,8 @@
-"""Why rules in a pod's network namespace do not bind some pods and devices. Each function returns a clause, or ""."""
+"""Detects pods and devices that can bypass the nftables rules in a pod's network namespace.
+
+Each public function returns the reason as a clause for a message, such as "its container app is privileged, ...", or ""
+if there is none.
+"""
 
 from __future__ import annotations
 
@@ -10,12 +14,13 @@ _CAPABILITIES = frozenset({"ALL", "NET_ADMIN"})
 
 
 def of_pod(body: JsonObject, capabilities: Set[str] = _CAPABILITIES) -> str:
-    """Return how the pod itself can get past its rules, which any of the ``capabilities`` lets it do."""
+    """Return how a pod can bypass its rules: as a virtual machine, by privilege, or by one of the ``capabilities``."""
     spec = body.get("spec") or {}
     if (body["metadata"].get("labels") or {}).get("kubevirt.io") == "virt-launcher":
         return "it runs a virtual machine, whose bridged traffic is not filtered"
     if "kata" in (runtime := spec.get("runtimeClassName") or ""):
         return f"its runtime {runtime} is a virtual machine, whose traffic is not filtered"
+
     for name, security in _containers(body):
         if security.get("privileged"):
             return f"its container {name} is privileged, and can remove the rules"
@@ -25,7 +30,7 @@ def of_pod(body: JsonObject, capabilities: Set[str] = _CAPABILITIES) -> str:
 
 
 def raw_sockets(body: JsonObject) -> str:
-    """Return which container has ``NET_RAW``. Runtimes may grant it unless it is dropped."""
+    """Return which container may have ``NET_RAW``. Runtimes may grant it unless it is dropped."""
     for name, security in _containers(body):
         if "NET_RAW" in _capabilities(security, "add") or not _capabilities(security, "drop") & {"ALL", "NET_RAW"}:
             return f"its container {name} may have NET_RAW"
@@ -33,18 +38,18 @@ def raw_sockets(body: JsonObject) -> str:
 
 
 def of_record(record: Record) -> str:
-    """Return how traffic of a prepared device passes by the rules."""
+    """Return how the traffic of a prepared device bypasses the rules."""
     target = record.prepared.target if record.prepared else None
     return of_device(
         record.allocation.device.name,
         has_link=isinstance(target, Link),
-        companions=[each.kind for each in target.companions] if isinstance(target, Link) else (),
+        companions=[companion.kind for companion in target.companions] if isinstance(target, Link) else (),
         parent_rdma=record.allocation.parameters.enables("parent_rdma"),
     )
 
 
 def of_device(name: str, *, has_link: bool, companions: Iterable[str], parent_rdma: bool) -> str:
-    """Return how traffic of a device passes by the rules. ``companions`` are the kinds of what moves with its link."""
+    """Return how a device's traffic bypasses the rules. ``companions`` are the kinds of what moves with its link."""
     if not has_link:
         return f"its device {name} is no link of the pod, as under vfio, so nothing filters its traffic"
     if parent_rdma or "rdma" in companions:
@@ -53,12 +58,14 @@ def of_device(name: str, *, has_link: bool, companions: Iterable[str], parent_rd
 
 
 def _containers(body: JsonObject) -> Iterator[tuple[str, JsonObject]]:
+    """Yield the name and security context of each container of a pod."""
     for key in ("initContainers", "containers", "ephemeralContainers"):
         for container in (body.get("spec") or {}).get(key) or ():
             yield container.get("name"), container.get("securityContext") or {}
 
 
 def _capabilities(security: JsonObject, key: str) -> set[str]:
-    names = [each.upper() for each in (security.get("capabilities") or {}).get(key) or ()]
+    """Return the capabilities that a security context lists under ``add`` or ``drop``."""
+    names = [name.upper() for name in (security.get("capabilities") or {}).get(key) or ()]
     # containerd puts CAP_ before every name, so it does not drop CAP_NET_RAW. Other runtimes accept that spelling.
-    return {each.removeprefix("CAP_") if key == "add" else each for each in names}
+    return {name.removeprefix("CAP_") if key == "add" else name for name in names}

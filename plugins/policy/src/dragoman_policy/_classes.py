@@ -1,4 +1,4 @@
-"""The networks that DeviceClasses stand for."""
+"""Reads from a DeviceClass the network names by which a policy can refer to the class's devices."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from dragoman_policy._names import networks_of
 
 
 def read_class(body: JsonObject, driver: str) -> frozenset[str]:
-    """Return the names under which a policy can mean the class's devices."""
+    """Return the class's own network name, and that of the definition in its ``reportAs`` parameter, if any."""
     report_as = ""
     for entry in (body.get("spec") or {}).get("config") or ():
         with contextlib.suppress(KeyError, TypeError):

@@ -1,4 +1,7 @@
-"""What policy needs to know of a claim's devices. Tenants cannot write the status that this comes from."""
+"""Reads the devices of a ResourceClaim into the ``Device`` records from which a policy's peers are found.
+
+The facts come from the claim's status, which the agents write. Tenants cannot write it, so it can be trusted.
+"""
 
 from __future__ import annotations
 
@@ -16,35 +19,40 @@ from dragoman_policy._peers import canonical
 
 
 class Wire(NamedTuple):
-    """The node's link that a device's traffic takes, and its VLAN or 0. Equal ones are taken for one wire."""
+    """The physical network that a device's traffic takes. Devices with equal values count as on the same wire."""
 
     parent: str
+    """The node's link."""
     vlan: int
+    """0 without a VLAN."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Device:
-    """A device that is in use.
-
-    ``pod_uid`` is empty if every pod of the claim can open it. ``filtered``: the node's link plugin acts on it.
-    ``bypass`` says how its traffic passes by the rules, if it does. ``bond`` is the link that it is a member of.
-    ``not_loaded`` says what state the link is in if its rules are not in force, and why.
-    ``autoconfigured`` are further addresses from router advertisements, or None if the agent is too old to report them.
-    ``accepts_routers`` is None unless the parameters turn autoconfiguration on or off.
-    """
+    """A device that is in use, as its claim's status reports it."""
 
     pod_uid: str
+    """The pod that has the device. Empty if every pod of the claim can open it."""
     networks: frozenset[str]
+    """The names by which a policy can refer to the device's network."""
     interface: str
     addresses: tuple[str, ...]
+    """The addresses that the agent has assigned, without prefix lengths."""
     filtered: bool
+    """Whether the node's link plugin ``policy`` acts on the device."""
     bypass: str
+    """How its traffic bypasses the rules, or ""."""
     bond: str = ""
+    """The bond of which it is a member."""
     not_loaded: str = ""
+    """If its rules are not in force: what state the link is in, and why."""
     autoconfigured: tuple[str, ...] | None = ()
+    """Further addresses from router advertisements. None if the agent is too old to report them."""
     accepts_routers: bool | None = None
+    """Whether the parameters turn IPv6 autoconfiguration on or off. None if they do neither."""
     wire: Wire | None = None
     subnets: frozenset[IPv4Network | IPv6Network] = frozenset()
+    """The subnets of the assigned addresses, except for /32 and /128."""
 
     @property
     def has_earlier_agent(self) -> bool:
@@ -53,22 +61,22 @@ class Device:
 
 
 def read_devices(claim: JsonObject, driver: str) -> tuple[Device, ...] | None:
-    """Return the driver's devices that a pod has now, or None."""
-    found, reported = [], reported_devices(claim, driver)
-    for each in reported:
+    """Return the claim's devices of this driver that a pod has now, or None if there are none."""
+    devices, reported = [], reported_devices(claim, driver)
+    for device in reported:
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
-            data = each.status
-            if (each.pod_uid or data.target is None) and "target" not in data.truncated:
-                found.append(_device(each, data, reported))
-    return tuple(found) or None
+            data = device.status
+            if (device.pod_uid or data.target is None) and "target" not in data.truncated:
+                devices.append(_device(device, data, reported))
+    return tuple(devices) or None
 
 
 def _device(reported: ReportedDevice, data: StatusData, of_claim: Sequence[ReportedDevice]) -> Device:
     parameters = reported.parameters
-    bonds = (each for each in of_claim if each.status.has_member(reported.request))
+    bonds = (sibling for sibling in of_claim if sibling.status.has_member(reported.request))
     filtered = PLUGIN_TYPE in data.link_plugins
     return Device(
-        bond=next((each.interface for each in bonds), ""),
+        bond=next((bond.interface for bond in bonds), ""),
         pod_uid=reported.pod_uid,
         networks=networks_of(reported.device_class, reported.report_as),
         interface=reported.interface,
@@ -82,21 +90,23 @@ def _device(reported: ReportedDevice, data: StatusData, of_claim: Sequence[Repor
         bypass=_bypass.of_device(
             reported.name,
             has_link=data.is_link,
-            companions=[each.kind for each in data.target.companions] if data.target else [],
+            companions=[companion.kind for companion in data.target.companions] if data.target else [],
             parent_rdma=values.BOOLEAN.normalise(parameters.get("parentRdma")) is True,
         ),
     )
 
 
 def _accepts_routers(sysctls: JsonObject) -> bool | None:
+    """Return whether a link's IPv6 sysctls turn autoconfiguration on or off, or None if they do neither."""
     is_on = {key: str(value).strip() != "0" for key, value in sysctls.items()}
-    given = [is_on[key] for key in ("accept_ra", "autoconf") if key in is_on]
-    if is_on.get("disable_ipv6") or not all(given):
+    switches = [is_on[key] for key in ("accept_ra", "autoconf") if key in is_on]
+    if is_on.get("disable_ipv6") or not all(switches):
         return False
-    return True if given or is_on.get("use_tempaddr") else None
+    return True if switches or is_on.get("use_tempaddr") else None
 
 
 def _not_loaded(reported: ReportedDevice, *, filtered: bool) -> str:
+    """Return the text for ``Device.not_loaded``, from the failed repair that the agent reports."""
     cause, plugins = " ".join(reported.drift.split()), reported.status.unrepaired_link_plugins
     if PLUGIN_TYPE in (plugins or ()):
         return f"is open, or keeps earlier rules, because its rules could not be loaded: {cause}"

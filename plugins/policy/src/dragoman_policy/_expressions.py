@@ -1,4 +1,4 @@
-"""The parts of an nftables rule, in JSON. Pure.
+"""Builds nftables rules and their expressions in the JSON format of ``nft --json``. Does no I/O.
 
 nft gives a meaning to many strings, such as ``@x``, ``x*`` and ``sctp``. So never pass text that a user has chosen.
 """
@@ -20,9 +20,10 @@ PROTOCOLS: Final = {"ICMP": 1, "IGMP": 2, "TCP": 6, "UDP": 17, "ICMPv6": 58, "SC
 
 
 class NftRule(NamedTuple):
-    """``comment`` ends with a digest of ``expressions``, by which the rule is recognised in a listing."""
+    """An nftables rule."""
 
     comment: str
+    """A label and a digest of ``expressions``. The rule is recognised by this in a listing of the table."""
     expressions: Sequence[JsonObject]
 
     @property
@@ -32,25 +33,25 @@ class NftRule(NamedTuple):
 
 
 def rule(label: str, *expressions: JsonObject) -> NftRule:
-    """Return a rule whose comment begins with ``label``."""
+    """Return a rule whose comment is ``label`` and the digest of its expressions."""
     return NftRule(f"{label} #{digest(expressions)}", expressions)
 
 
 def digest(value: object) -> str:
-    """Return 20 hexadecimal digits that stand for a JSON value."""
+    """Return a hash of a JSON value, as 20 hexadecimal digits."""
     return hashlib.sha256(json.dumps(value).encode()).hexdigest()[:20]
 
 
 def match(left: JsonObject, right: object, operator: str = "==") -> JsonObject:
-    """Return a comparison."""
+    """Return a statement that compares two expressions."""
     return {"match": {"op": operator, "left": left, "right": right}}
 
 
 def meta(key: str) -> JsonObject:
-    """Return a fact about the packet, such as ``l4proto``."""
+    """Return the expression for a packet's metadata, such as ``l4proto``."""
     return {"meta": {"key": key}}
 
 
 def header(protocol: str, name: str) -> JsonObject:
-    """Return a field of one of the packet's headers."""
+    """Return the expression for a field of one of the packet's headers."""
     return {"payload": {"protocol": protocol, "field": name}}

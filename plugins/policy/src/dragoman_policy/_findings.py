@@ -1,4 +1,7 @@
-"""What is wrong with a policy, or keeps it from being enforced. Pure."""
+"""Finds what is wrong with a policy, or keeps it from being enforced, and words it for the user. Does no I/O.
+
+The controller reports these findings as events and problems. The commands show them too.
+"""
 
 from __future__ import annotations
 
@@ -30,19 +33,20 @@ ADVICE: Final = {
     NOT_LOADED: "fix that error on the pod's node, where the agent keeps trying, or delete the pod",
     OLD_CRD: "apply the CRD peersets.dragoman.dev of this release",
 }
+"""The usual advice, by the reason of a finding."""
 
 
 @dataclass(frozen=True, slots=True)
 class PolicyFinding:
-    """``message`` is about ``pod`` if that is set, and otherwise about the policy.
-
-    ``own_advice`` replaces the usual advice for its reason.
-    """
+    """A problem with a policy, or with a pod that it selects."""
 
     reason: str
+    """A key of ``ADVICE``."""
     message: str
     pod: PodInfo | None = None
+    """The pod that the message is about. None if it is about the policy."""
     own_advice: str = ""
+    """Replaces the usual advice for the reason."""
 
     @property
     def advice(self) -> str:
@@ -57,14 +61,19 @@ OUTDATED_CRD: Final = PolicyFinding(
 
 
 def of_policy(policy: Policy, served: Collection[str], definitions: Collection[str]) -> Iterator[PolicyFinding]:
-    """Yield the policy's own mistakes. ``served`` are the networks of the classes, ``definitions`` all that exist."""
+    """Yield the policy's own mistakes.
+
+    ``served`` are the networks that DeviceClasses provide. ``definitions`` are the NetworkAttachmentDefinitions that
+    exist, served or not.
+    """
     if policy.faults:
-        yield PolicyFinding(INVALID, "; ".join(mistake(policy, each) for each in policy.faults[:5]))
+        yield PolicyFinding(INVALID, "; ".join(mistake(policy, fault) for fault in policy.faults[:5]))
     elif not policy.networks:
         yield PolicyFinding(
             UNKNOWN_NETWORK, f"it has no effect without the annotation {FOR_DEFINITIONS} or {FOR_CLASSES}"
         )
-    for network in sorted(each for each in policy.networks if each not in served):
+
+    for network in sorted(name for name in policy.networks if name not in served):
         if network in definitions:
             yield PolicyFinding(NOT_SERVED, f"Dragoman does not serve {describe(network)}, and filters nothing on it")
         else:
@@ -72,7 +81,7 @@ def of_policy(policy: Policy, served: Collection[str], definitions: Collection[s
 
 
 def mistake(policy: Policy, fault: Fault) -> str:
-    """Return a mistake and its effect. Other policies may allow anything, so it never says that a pod is closed."""
+    """Describe a mistake and its effect. Other policies may allow anything, so it never says that a pod is closed."""
     return f"{fault} ({_effect(policy, fault)})"
 
 
@@ -83,17 +92,22 @@ def in_annotation(fault: Fault) -> bool:
 
 def direction_of(fault: Fault) -> Direction | None:
     """Return the direction of the rule that has the mistake, or None if it is in no rule."""
-    return next((each for each in Direction if fault.path.startswith(f"spec.{each}[")), None)
+    return next((direction for direction in Direction if fault.path.startswith(f"spec.{direction}[")), None)
 
 
 def _effect(policy: Policy, fault: Fault) -> str:
+    """Return what a mistake means for the pods that the policy selects."""
     if not policy.networks:
         return "the policy names no network, so it leaves its pods open"
     if in_annotation(fault):
         return "the policy does not cover that network, so it leaves its pods open there"
+
     if (direction := direction_of(fault)) is None:
-        left = "".join(f", and leaves {each} open" for each in Direction if each not in policy.rules)
-        return f"all rules are ignored; where the policy is enforced, it isolates {' and '.join(policy.rules)}{left}"
+        left_open = "".join(f", and leaves {other} open" for other in Direction if other not in policy.rules)
+        return (
+            f"all rules are ignored; where the policy is enforced, it isolates {' and '.join(policy.rules)}{left_open}"
+        )
+
     if direction not in policy.rules:
         return f"policyTypes lacks {direction.title()}, so the policy leaves {direction} open, whatever its rules are"
     if rule := next((each for each in policy.rules[direction] if not (each.peers or each.ports)), None):
@@ -102,7 +116,7 @@ def _effect(policy: Policy, fault: Fault) -> str:
 
 
 def unknown_networks(policy: Policy, own: Collection[str], may_exist: Callable[[str], bool]) -> Iterator[PolicyFinding]:
-    """Yield the mistakes in its annotations for which a policy covers none of a pod's ``own`` networks."""
+    """Yield the mistakes in a policy's annotations, if the policy covers none of a pod's ``own`` networks."""
     if policy.networks.isdisjoint(own):
         policy = replace(policy, faults=tuple(filter(in_annotation, policy.faults)))
         yield from of_policy(policy, {*own, *filter(may_exist, policy.networks)}, ())
@@ -148,7 +162,7 @@ def _not_enforced(link: Endpoint) -> PolicyFinding:
 
 
 def not_loaded(link: Endpoint) -> PolicyFinding | None:
-    """Return why a link's rules are not those of its policies. That also matters once no policy selects it."""
+    """Return a finding if a link's rules could not be loaded. That also matters once no policy selects the link."""
     if link.device and link.device.not_loaded:
         return PolicyFinding(NOT_LOADED, f"its link {link.interface} {link.device.not_loaded}", link.pod)
     return None

@@ -1,4 +1,9 @@
-"""What the policies allow on one link, in the terms that both the kernel's rules and ``policy check`` use. Pure."""
+"""Flattens the policies that select a link into *grants*. Does no I/O.
+
+A policy's rule lists several peers and ports. A grant is one combination of them, and allows a connection that meets
+all of its conditions. The node compiles grants to nftables rules, and ``dragoman policy check`` evaluates the same
+grants directly.
+"""
 
 from __future__ import annotations
 
@@ -16,18 +21,19 @@ from dragoman_policy._ranges import PORT_TYPE, Ranges, Span, merged
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Grant:
-    """Allows a connection that meets all of its conditions; None is no condition.
-
-    The far end's address must be in ``blocks`` of its IP version, and in the answer to ``peers``. If that query has a
-    port, the destination port must be the one of that answer.
-    """
+    """Permission for the connections that meet all of its conditions. A field that is None is no condition."""
 
     policy: str
+    """The name of the policy that it comes from."""
     rule: int
+    """The index of the rule in the policy's ``ingress`` or ``egress``."""
     blocks: Mapping[int, Ranges] | None = None
+    """The ranges, by IP version, that the far end's address must be in."""
     peers: PodQuery | None = None
+    """The pods that the far end must be one of. If the query names a port, the destination port must be that pod's."""
     protocol: str | None = None
     ports: Ranges | None = None
+    """The allowed destination ports."""
 
     def admits(self, address: str, protocol: str, port: int, members: Callable[[PodQuery], Set[Member]]) -> bool:
         """Return whether it allows a connection. ``address`` is the far end's in canonical form, or "" if unknown."""
@@ -41,13 +47,15 @@ class Grant:
 
 
 Grants = Mapping[Direction, Sequence[Grant]]
-"""Has the directions in which a link is isolated."""
+"""The grants of a link. It has a key only for the directions in which the link is isolated."""
 
 
 def selecting(policies: Iterable[Policy], pod: PodInfo, networks: frozenset[str]) -> list[Policy]:
-    """Return the policies that select a pod's link on these networks, by name."""
-    found = (each for each in policies if each.namespace == pod.namespace and each.networks & networks)
-    return sorted((each for each in found if each.selector.matches(pod.labels)), key=lambda each: each.name)
+    """Return the policies that select a pod's link on these networks, sorted by name."""
+    candidates = (policy for policy in policies if policy.namespace == pod.namespace and policy.networks & networks)
+    return sorted(
+        (policy for policy in candidates if policy.selector.matches(pod.labels)), key=lambda policy: policy.name
+    )
 
 
 def grants_of(policies: Iterable[Policy], pod: PodInfo) -> Grants:
@@ -62,15 +70,16 @@ def grants_of(policies: Iterable[Policy], pod: PodInfo) -> Grants:
 
 def queries_of(policy: Policy) -> dict[str, PodQuery]:
     """Return, by id, every query that the policy's grants have for any pod."""
-    found: dict[str, PodQuery] = {}
+    queries: dict[str, PodQuery] = {}
     for direction, rules in policy.rules.items():
         for rule in rules:
             grants = [*peer_grants(policy, rule), *_named_egress(policy, direction, rule)]
-            found |= {each.peers.id: each.peers for each in grants if each.peers}
-    return found
+            queries |= {grant.peers.id: grant.peers for grant in grants if grant.peers}
+    return queries
 
 
 def _grants(policy: Policy, direction: Direction, rule: Rule, pod: PodInfo) -> Iterator[Grant]:
+    """Yield the grants of one rule for the selected ``pod``."""
     ports = _ports(rule.ports, pod if direction is Direction.INGRESS else None)
     for grant in peer_grants(policy, rule):
         if not rule.ports:
@@ -86,6 +95,7 @@ def peer_grants(policy: Policy, rule: Rule) -> Iterator[Grant]:
         yield grant
     if rule.blocks:
         yield replace(grant, blocks=rule.blocks)
+
     for peer in rule.peers:
         if not peer.ip_block:
             query = PodQuery(networks=policy.networks, pods=peer.pod_selector or LabelSelector())
@@ -96,8 +106,11 @@ def peer_grants(policy: Policy, rule: Rule) -> Iterator[Grant]:
 
 
 def _named_egress(policy: Policy, direction: Direction, rule: Rule) -> Iterator[Grant]:
-    """A port name is the destination's, so each peer is narrowed to the pods that have it."""
-    names = [PortName(each.port, each.protocol) for each in rule.ports if isinstance(each.port, str)]
+    """Yield the grants for the port names in an egress rule.
+
+    A port name is the destination's, so each peer is narrowed to the pods that have it.
+    """
+    names = [PortName(entry.port, entry.protocol) for entry in rule.ports if isinstance(entry.port, str)]
     for name in dict.fromkeys(names) if direction is Direction.EGRESS else ():
         for grant in peer_grants(policy, rule):
             query = replace(grant.peers or PodQuery(networks=policy.networks), port=name)
@@ -105,13 +118,14 @@ def _named_egress(policy: Policy, direction: Direction, rule: Rule) -> Iterator[
 
 
 def _ports(ports: Iterable[_spec.Port], destination: PodInfo | None) -> dict[str, Ranges]:
-    found: dict[str, list[Span]] = {}
-    for each in ports:
-        spans = found.setdefault(each.protocol, [])
-        if each.port is None:
+    """Return a rule's port numbers by protocol. Names are looked up in ``destination``, and left out without one."""
+    by_protocol: dict[str, list[Span]] = {}
+    for entry in ports:
+        spans = by_protocol.setdefault(entry.protocol, [])
+        if entry.port is None:
             spans.append((0, _spec.MAX_PORT))
-        elif isinstance(each.port, int):
-            spans.append((each.port, each.end_port or each.port))
+        elif isinstance(entry.port, int):
+            spans.append((entry.port, entry.end_port or entry.port))
         elif destination:
-            spans += ((number, number) for number in destination.port_numbers(PortName(each.port, each.protocol)))
-    return {protocol: Ranges(PORT_TYPE, merged(spans)) for protocol, spans in found.items() if spans}
+            spans += ((number, number) for number in destination.port_numbers(PortName(entry.port, entry.protocol)))
+    return {protocol: Ranges(PORT_TYPE, merged(spans)) for protocol, spans in by_protocol.items() if spans}

@@ -1,4 +1,8 @@
-"""API paths, annotations, and the names of networks."""
+"""The API paths and annotations of network policy, and the names of networks.
+
+A policy's annotations say which networks it applies to. In this package, a *network* is a string: ``namespace/name``
+for a NetworkAttachmentDefinition, and ``class:name`` for a DeviceClass.
+"""
 
 from __future__ import annotations
 
@@ -12,14 +16,15 @@ POLICIES: Final = f"/apis/{API_VERSION}/multi-networkpolicies"
 PEER_SETS: Final = "/apis/dragoman.dev/v1alpha1/peersets"
 
 FOR_DEFINITIONS: Final = "k8s.v1.cni.cncf.io/policy-for"
+"""The annotation that lists a policy's NetworkAttachmentDefinitions."""
 FOR_CLASSES: Final = "dragoman.dev/policy-for-class"
-"""An annotation of its own, which other enforcers do not read."""
+"""The annotation that lists a policy's DeviceClasses. It is separate, so that other enforcers do not read it."""
 
 _CLASS: Final = "class:"
 
 
 def class_network(device_class: str) -> str:
-    """Return the name of a class's network. That of a definition is ``namespace/name``."""
+    """Return the network name of a DeviceClass."""
     return f"{_CLASS}{device_class}"
 
 
@@ -29,7 +34,7 @@ def is_class(network: str) -> bool:
 
 
 def networks_of(device_class: str, report_as: str) -> frozenset[str]:
-    """Return the names under which a policy can mean a device: its class, and the definition that the class reports."""
+    """Return the network names of a device: that of its class, and of the definition that the class reports."""
     return frozenset({class_network(device_class), *([report_as] if "/" in report_as else ())})
 
 

@@ -1,4 +1,7 @@
-"""Netlink sockets other than rtnetlink's in a pod's network namespace."""
+"""Opens netfilter and sock_diag netlink sockets in a pod's network namespace.
+
+They serve to read nftables tables without running ``nft``, and to read the pod's tracked connections and sockets.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +25,10 @@ NO_SUBSYSTEM: Final = (errno.EPROTONOSUPPORT, errno.EINVAL)
 
 @contextlib.contextmanager
 def connected(namespace: Netns, protocol: int) -> Iterator[Rtnl]:
-    """Raises ``OSError``, which is ``FileNotFoundError`` once the namespace is gone."""
+    """Yield a netlink socket of this protocol in the namespace.
+
+    Raises ``OSError``, which is ``FileNotFoundError`` once the namespace is gone.
+    """
     with netns.opened(namespace) as handle, netns.entered(handle):
         connection = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, protocol)
     with Rtnl(connection=connection) as netlink:
@@ -31,18 +37,21 @@ def connected(namespace: Netns, protocol: int) -> Iterator[Rtnl]:
 
 @contextlib.contextmanager
 def open_table(namespace: Netns, family: str, name: str) -> Iterator[nftables.Table]:
-    """Raises ``FileNotFoundError`` once the namespace is gone."""
+    """Yield a handle for an nftables table. Raises ``FileNotFoundError`` once the namespace is gone."""
     with connected(namespace, NETFILTER) as netlink:
         yield nftables.Table(netlink, family, name)
 
 
 def ask(namespace: Netns, family: str, name: str, request: Callable[[nftables.Table], T], without_nftables: T) -> T:
-    """Make a request about a table. Raises ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone."""
+    """Call ``request`` with an nftables table and return its result, or ``without_nftables`` if the kernel has none.
+
+    Raises ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone.
+    """
     return _ask(namespace, lambda netlink: request(nftables.Table(netlink, family, name)), without_nftables)
 
 
 def table_names(namespace: Netns, family: str) -> list[str]:
-    """Raises as ``ask``."""
+    """Return the names of the namespace's nftables tables of a family. Raises the same errors as ``ask``."""
     return _ask(namespace, lambda netlink: nftables.table_names(netlink, family), [])
 
 

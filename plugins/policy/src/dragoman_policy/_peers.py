@@ -1,4 +1,7 @@
-"""Queries for pods, and the PeerSet objects in which the controller answers them.
+"""How the addresses of a policy's peers get from the controller to the nodes.
+
+A rule selects its peers by labels, which is a ``PodQuery``. The controller finds the addresses of those pods, the
+query's ``Answer``, and writes it into one or more PeerSet objects, the *shards*. Nodes watch the shards that they need.
 
 A node and the controller derive a query's id from the policy, each on its own. So policies with the same peers share
 one set, and a node can never mistake the answer to an edited policy's old query for that to its new one.
@@ -32,47 +35,54 @@ class PortName(NamedTuple):
 
 @dataclass(frozen=True, kw_only=True)
 class PodQuery:
-    """The pods on any of ``networks``: those of ``namespace``, or of the ``namespaces``, that ``pods`` selects.
-
-    With ``port``, only those that have this port, and each answer has its number.
-    """
+    """A selection of pods, such as the peers of a rule. A pod must meet all of its conditions."""
 
     networks: frozenset[str]
+    """The pod has a link on any of these."""
     namespace: str = ""
+    """The pod's namespace, or "" for any."""
     namespaces: LabelSelector = field(default_factory=LabelSelector)
+    """A selector for the labels of the pod's namespace."""
     pods: LabelSelector = field(default_factory=LabelSelector)
+    """A selector for the pod's labels."""
     port: PortName | None = None
+    """A named port that the pod must have. Each member of the answer then has the port's number."""
 
     @cached_property
     def terms(self) -> JsonObject:
         """The query as JSON, the same for every order in which it can be written."""
-        found = {
+        terms = {
             "networks": sorted(self.networks),
             "namespace": self.namespace,
             "namespaceSelector": _requirements(self.namespaces),
             "podSelector": _requirements(self.pods),
             "port": "/".join(self.port or ()),
         }
-        return {key: value for key, value in found.items() if value}
+        return {key: value for key, value in terms.items() if value}
 
     @cached_property
     def id(self) -> str:
-        """24 hexadecimal digits. Nodes and the controller may be of different releases, so this never changes."""
+        """A hash of ``terms``. Nodes and the controller may be of different releases, so it must never change."""
         return hashlib.sha256(json.dumps(self.terms).encode()).hexdigest()[:24]
 
 
 def _requirements(selector: LabelSelector) -> list[str]:
-    found = {f"{key} In {value!r}" for key, value in selector.match_labels.items()}
-    for each in selector.match_expressions:
-        found.add(f"{each.key} {each.operator} {','.join(map(repr, sorted(set(each.values))))}".strip())
-    return sorted(found)
+    """Return a selector's requirements as sorted text."""
+    texts = {f"{key} In {value!r}" for key, value in selector.match_labels.items()}
+    for expression in selector.match_expressions:
+        texts.add(
+            f"{expression.key} {expression.operator} {','.join(map(repr, sorted(set(expression.values))))}".strip()
+        )
+    return sorted(texts)
 
 
 class Member(NamedTuple):
-    """An address in its canonical form, and the number of the query's port or 0."""
+    """An address of a pod that a query selects."""
 
     address: str
+    """In the form that ``canonical`` returns."""
     port: int = 0
+    """The pod's number for the query's named port, or 0 if the query names none."""
 
     def __str__(self) -> str:
         return f"{self.address} {self.port}" if self.port else self.address
@@ -89,33 +99,33 @@ def canonical(address: str) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """The members of a query, or some of them.
-
-    Two networks can use the same range. ``excluded`` has, by network, the members that do not count on its links,
-    because the address belongs to another pod there.
-    """
+    """The addresses of the pods that a query selects, or one shard's part of them."""
 
     members: Set[Member] = frozenset()
     excluded: Mapping[str, Set[Member]] = field(default_factory=dict)
+    """By network, the members that do not count on its links, because the address belongs to another pod there.
+
+    That happens because two networks can use the same range.
+    """
 
     @classmethod
     def joined(cls, parts: Iterable[Answer]) -> Answer:
-        """Return the whole of which these are the parts."""
+        """Return the union of partial answers."""
         members: list[Set[Member]] = []
         excluded: dict[str, set[Member]] = {}
         for part in parts:
             members.append(part.members)
-            for network, each in part.excluded.items():
-                excluded.setdefault(network, set()).update(each)
+            for network, excluded_members in part.excluded.items():
+                excluded.setdefault(network, set()).update(excluded_members)
         return cls(frozenset[Member]().union(*members), excluded)
 
     def part(self, members: Set[Member]) -> Answer:
-        """Return the part for some of its members."""
+        """Return a partial answer with these members and their exclusions."""
         return Answer(members, {network: own for network, each in self.excluded.items() if (own := each & members)})
 
     def on(self, networks: Iterable[str]) -> frozenset[Member]:
         """Return the members that count on a link of these networks."""
-        excluded = [self.excluded[each] for each in networks if each in self.excluded]
+        excluded = [self.excluded[network] for network in networks if network in self.excluded]
         return frozenset(self.members).difference(*excluded) if excluded else frozenset(self.members)
 
 
@@ -124,6 +134,7 @@ class Shard:
     """One PeerSet: a part of a query's answer. Shard 0 is created last, so the answer is complete once that exists."""
 
     query: str
+    """The query's id."""
     index: int
     answer: Answer
 
@@ -134,10 +145,10 @@ def shard_name(driver: str, query: str, index: int) -> str:
 
 
 def write_shard(driver: str, query: str, index: int, answer: Answer) -> JsonObject:
-    """Return a PeerSet. An agent of 0.1.2 reads only its ``members``."""
+    """Return the body of a PeerSet. An agent of 0.1.2 reads only its ``members``."""
     spec: JsonObject = {"shard": index, "members": sorted(map(str, answer.members))}
     if excluded := sorted(answer.excluded.items()):
-        spec[EXCLUDED] = [{"network": network, "members": sorted(map(str, each))} for network, each in excluded]
+        spec[EXCLUDED] = [{"network": network, "members": sorted(map(str, members))} for network, members in excluded]
     return {
         "apiVersion": "dragoman.dev/v1alpha1",
         "kind": "PeerSet",
@@ -147,18 +158,18 @@ def write_shard(driver: str, query: str, index: int, answer: Answer) -> JsonObje
 
 
 def read_shard(body: JsonObject) -> Shard | None:
-    """Return None for an object that the controller cannot have written."""
+    """Parse a PeerSet. Returns None for an object that the controller cannot have written."""
     try:
         labels: Mapping[str, str] = body["metadata"]["labels"]
         query, spec, index = labels[QUERY_LABEL], body["spec"], int(body["spec"]["shard"])
         if body["metadata"]["name"] != shard_name(labels[DRIVER_LABEL], query, index):
             return None
-        excluded = {each["network"]: _members(each["members"]) for each in spec.get(EXCLUDED) or ()}
+        excluded = {entry["network"]: _members(entry["members"]) for entry in spec.get(EXCLUDED) or ()}
         return Shard(query=query, index=index, answer=Answer(_members(spec.get("members") or ()), excluded))
     except (KeyError, TypeError, ValueError, AttributeError):
         return None
 
 
 def _members(texts: Iterable[str]) -> frozenset[Member]:
-    parts = (each.partition(" ") for each in texts)
+    parts = (text.partition(" ") for text in texts)
     return frozenset(Member(canonical(address), int(port or 0)) for address, _, port in parts)

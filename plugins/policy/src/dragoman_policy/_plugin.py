@@ -1,4 +1,7 @@
-"""The descriptors. Every ``dragoman`` command imports them, so an implementation is imported when it is created."""
+"""The package's entry point: the descriptors of its two link plugins, its controller and its commands.
+
+Every ``dragoman`` command imports this module, so an implementation is imported only when it is created.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +15,8 @@ from dragoman_policy._source_check import parameters
 
 
 def _lazy(name: str) -> Callable[[Context, object], object]:
+    """Return a factory that imports the class ``module:Class`` of this package when it is called."""
+
     def create(context: Context, settings: object) -> object:
         return resolve_name(f"dragoman_policy.{name}")(context, settings)
 
@@ -39,7 +44,7 @@ source_check = LinkPlugin(
     order=-110,  # first, because an older kernel takes the rules only once the link is in the pod
     concurrent=4,
 )
-# A section of its own, because it reports the selected pods while the link plugin is turned off.
+# It has a settings section of its own, because it reports the selected pods while the link plugin is turned off.
 controller = Controller(settings_key="policyController", create=_lazy("_controller.loop:PolicyController"))
 commands = Commands(settings_key="policy", settings=PolicySettings, create=_lazy("_commands.plugin:PolicyCommands"))
 plugin = (link_plugin, source_check, controller, commands)

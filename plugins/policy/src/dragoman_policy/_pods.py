@@ -1,4 +1,4 @@
-"""What policy needs to know of a pod."""
+"""Reads a Pod object into a ``PodInfo``, the few facts about it that network policy needs."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from dragoman_policy._peers import PortName, canonical
 _NETWORKS: Final = "k8s.v1.cni.cncf.io/networks"
 _STATUS: Final = "k8s.v1.cni.cncf.io/network-status"
 _CONVERTED: Final = "multus"
-"""The claim that stands for Multus's annotation. Unlike a label, it cannot be removed."""
+"""The name of the claim that replaces Multus's annotation in a converted pod. Unlike a label, it cannot be removed."""
 
 
 class ContainerPort(NamedTuple):
-    """A port that has a name."""
+    """A container port that has a name, by which a policy can refer to it."""
 
     name: str
     protocol: str
@@ -36,7 +36,7 @@ class MultusLink(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PodInfo:
-    """``claims`` are names of ResourceClaims. ``bypass`` says how the pod can get past its rules, if it can."""
+    """A pod that has extra networks. Agents store it on disk, in ``_node.notes``."""
 
     namespace: str
     name: str
@@ -44,9 +44,12 @@ class PodInfo:
     labels: Mapping[str, str] = field(default_factory=dict)
     node: str = ""
     ports: tuple[ContainerPort, ...] = ()
+    """The named ports of its containers and sidecars."""
     claims: tuple[str, ...] = ()
+    """The names of its ResourceClaims."""
     multus_links: tuple[MultusLink, ...] = ()
     bypass: str = ""
+    """How the pod can bypass its rules, or ""."""
 
     @property
     def key(self) -> str:
@@ -55,20 +58,22 @@ class PodInfo:
 
     def port_numbers(self, port: PortName) -> list[int]:
         """Return the numbers of a port name. Each container can have its own."""
-        return [each.number for each in self.ports if (each.name, each.protocol) == port]
+        return [own.number for own in self.ports if (own.name, own.protocol) == port]
 
 
 def read_pod(body: JsonObject) -> PodInfo | None:
-    """Return None for a pod that has ended, or has no extra network."""
+    """Read a Pod object. Returns None for a pod that has ended, or has no extra network."""
     metadata, spec, status = body["metadata"], body.get("spec") or {}, body.get("status") or {}
     if status.get("phase") in ("Succeeded", "Failed"):
         return None
+
     namespace = metadata.get("namespace") or "default"
     references = _claim_references(spec, status)
-    claims = tuple(each["resourceClaimName"] for each in references if each.get("resourceClaimName"))
+    claims = tuple(reference["resourceClaimName"] for reference in references if reference.get("resourceClaimName"))
     links = _links_from_multus(metadata, namespace, references)
     if not (claims or links):
         return None
+
     return PodInfo(
         namespace=namespace,
         name=metadata["name"],
@@ -91,7 +96,7 @@ def _claim_references(spec: JsonObject, status: JsonObject) -> list[JsonObject]:
 
 def _links_from_multus(metadata: JsonObject, namespace: str, references: list[JsonObject]) -> tuple[MultusLink, ...]:
     annotations = metadata.get("annotations") or {}
-    is_converted = any(each.get("name") == _CONVERTED for each in references)
+    is_converted = any(reference.get("name") == _CONVERTED for reference in references)
     if is_converted or _NETWORKS not in annotations:
         return ()
     return tuple(_parse_network_status(annotations.get(_STATUS, "[]"), namespace))
@@ -99,7 +104,7 @@ def _links_from_multus(metadata: JsonObject, namespace: str, references: list[Js
 
 def _named_ports(spec: JsonObject) -> Iterator[ContainerPort]:
     containers, init_containers = spec.get("containers") or (), spec.get("initContainers") or ()
-    sidecars = [each for each in init_containers if each.get("restartPolicy") == "Always"]
+    sidecars = [container for container in init_containers if container.get("restartPolicy") == "Always"]
     for container in (*containers, *sidecars):
         for port in container.get("ports") or ():
             if port.get("name"):
@@ -128,11 +133,12 @@ def _only(part: JsonObject, *keys: str) -> JsonObject:
 
 
 def _parse_network_status(text: str, namespace: str) -> Iterator[MultusLink]:
-    """The pod's owner can write anything here."""
+    """Yield the extra links in a ``network-status`` annotation, in which the pod's owner can write anything."""
     try:
         entries = json.loads(text)
     except (ValueError, RecursionError):
         return
+
     for entry in entries if isinstance(entries, list) else ():
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
             if not entry.get("default"):

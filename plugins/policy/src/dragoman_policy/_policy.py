@@ -1,4 +1,8 @@
-"""A MultiNetworkPolicy as it is enforced. The API server checks little of it, so a mistake must not open a pod."""
+"""Reads a MultiNetworkPolicy object into a ``Policy``, the form in which it is enforced.
+
+The API server checks little of such an object, and a mistake in it must not open a pod. So reading never fails: it
+records the mistakes, and leaves out the rules that they affect.
+"""
 
 from __future__ import annotations
 
@@ -30,11 +34,14 @@ class Direction(enum.StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class Rule:
-    """One valid entry of ``ingress`` or ``egress``, at ``index``. No peers, or no ports, means all."""
+    """One valid entry of a policy's ``ingress`` or ``egress``."""
 
     index: int
+    """Its position in that list."""
     peers: tuple[_spec.Peer, ...]
+    """Empty means all peers."""
     ports: tuple[_spec.Port, ...]
+    """Empty means all ports."""
 
     @cached_property
     def blocks(self) -> Mapping[int, Ranges]:
@@ -48,19 +55,23 @@ class Rule:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Policy:
-    """``rules`` has the directions that the policy isolates.
-
-    ``faults`` are its mistakes. A rule with one is left out. After one in the rest of the spec, the policy isolates
-    every pod that it may have meant, and has no rules.
-    """
+    """A MultiNetworkPolicy as it is enforced."""
 
     namespace: str
     name: str
     uid: str
     networks: frozenset[str]
+    """The networks that its annotations name."""
     selector: LabelSelector
+    """Its ``podSelector``."""
     rules: Mapping[Direction, tuple[Rule, ...]]
+    """The valid rules. It has a key only for the directions that the policy isolates."""
     faults: tuple[Fault, ...] = ()
+    """Its mistakes.
+
+    A rule with a mistake is left out. After one in the rest of the spec, the policy isolates every pod that it may have
+    meant, and has no rules.
+    """
 
     @property
     def key(self) -> str:
@@ -83,10 +94,11 @@ def trimmed(body: JsonObject) -> JsonObject:
 
 
 def read_policy(body: JsonObject) -> Policy:
-    """Read any object, valid or not."""
+    """Read a MultiNetworkPolicy object, valid or not."""
     metadata, faults = object_at(body, "metadata"), list[Fault]()
     namespace = str(metadata.get("namespace") or "default")
     networks = frozenset(_networks(object_at(metadata, "annotations"), namespace, faults))
+
     data = _without_nulls({} if body.get("spec") is None else body["spec"])
     try:
         spec = schema.decode(_spec.Spec, data, "spec")
@@ -108,11 +120,16 @@ def read_policy(body: JsonObject) -> Policy:
 
 
 def _closed(data: JsonObject) -> _spec.Spec:
-    """Return a spec without rules that selects at least the pods, and isolates at least the directions, of ``data``."""
+    """Return the replacement for an invalid spec.
+
+    It has no rules. It selects at least the pods, and isolates at least the directions, that ``data`` may have meant.
+    """
+    # The narrowest selector that is valid: the whole podSelector, else its matchLabels, else all pods.
     selector, labels = LabelSelector(), {"matchLabels": object_at(data, "podSelector").get("matchLabels", {})}
     for attempt in (labels, data.get("podSelector", {})):
         with contextlib.suppress(InvalidConfig):
             selector = schema.decode(LabelSelector, attempt)
+
     types = data.get("policyTypes") or ["Ingress", *(["Egress"] if data.get("egress") else ())]
     try:
         return _spec.Spec(
@@ -123,6 +140,7 @@ def _closed(data: JsonObject) -> _spec.Spec:
 
 
 def _rules(direction: Direction, spec: _spec.Spec, faults: list[Fault]) -> Iterator[Rule]:
+    """Yield the valid rules of a direction, and add the mistakes of the others to ``faults``."""
     for index, entry in enumerate(spec.ingress if direction is Direction.INGRESS else spec.egress):
         path = f"spec.{direction}[{index}]"
         try:
@@ -137,11 +155,13 @@ def _rules(direction: Direction, spec: _spec.Spec, faults: list[Fault]) -> Itera
 
 
 def _networks(annotations: JsonObject, namespace: str, faults: list[Fault]) -> Iterator[str]:
+    """Yield the networks that a policy's annotations name, and add invalid entries to ``faults``."""
     for key in _ANNOTATIONS:
         path, text = schema.dotted(("metadata", "annotations", key)), annotations.get(key) or ""
         if not isinstance(text, str):
             faults.append(Fault(path, 'must be text, with commas between the names, such as "storage,backup"'))
             continue
+
         for entry in filter(None, map(str.strip, text.split(","))):
             if key == FOR_CLASSES and not rules.dns_subdomain(entry):
                 yield class_network(entry)
@@ -153,6 +173,7 @@ def _networks(annotations: JsonObject, namespace: str, faults: list[Fault]) -> I
 
 
 def _definition(entry: str, own_namespace: str) -> str:
+    """Return a definition's name as ``namespace/name``, or "" if it is invalid."""
     namespace, slash, name = map(str.strip, entry.rpartition("/"))
     if rules.dns_subdomain(name) or (slash and rules.dns_label(namespace)):
         return ""
@@ -160,7 +181,7 @@ def _definition(entry: str, own_namespace: str) -> str:
 
 
 def _without_nulls(value: Any, depth: int = 12) -> Any:
-    """The API server drops them. No valid spec is deeper than ``depth``."""
+    """Remove the keys whose value is null, as the API server does. No valid spec is deeper than ``depth``."""
     if depth and isinstance(value, dict):
         return {key: _without_nulls(each, depth - 1) for key, each in value.items() if each is not None}
     return [_without_nulls(each, depth - 1) for each in value] if depth and isinstance(value, list) else value

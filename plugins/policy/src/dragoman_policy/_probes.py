@@ -18,7 +18,7 @@ from dragoman_policy._nftables import Nftables, Unsupported
 
 @contextlib.contextmanager
 def empty_namespace() -> Iterator[Netns]:
-    """Yield a namespace that ends with the block. Raises ``DeviceError``."""
+    """Yield a new network namespace that ends with the ``with`` block. Raises ``DeviceError``."""
     with step("try the kernel's features in a new network namespace"):
         handle = netns.fresh()
         try:
@@ -38,6 +38,7 @@ def accepts(nftables: Nftables, family: str, *expressions: JsonObject) -> bool:
     objects += ({"counter": {**place, "name": part["counter"]}} for part in expressions if "counter" in part)
     if expressions:
         objects.append({"rule": {**place, "chain": "probe", "expr": expressions}})
+
     with empty_namespace() as namespace:
         try:
             nftables.run(namespace, [{"add": object_} for object_ in objects])
@@ -47,5 +48,5 @@ def accepts(nftables: Nftables, family: str, *expressions: JsonObject) -> bool:
 
 
 def lacks(option: str) -> str:
-    """Return the clause that every message about a missing option has."""
+    """Return the clause that every message about a missing kernel option has."""
     return f"this node's kernel lacks CONFIG_{option}"

@@ -1,4 +1,4 @@
-"""Sets of addresses or ports. Pure."""
+"""Sets of addresses or ports, held as ranges of integers, and their form as nftables sets. Does no I/O."""
 
 from __future__ import annotations
 
@@ -16,21 +16,26 @@ Span = tuple[int, int]
 
 PORT_TYPE: Final = "inet_service"
 ADDRESS_TYPES: Final = {4: "ipv4_addr", 6: "ipv6_addr"}
+"""The nftables types of addresses, by IP version."""
 
 
 class NftSet(NamedTuple):
-    """It is named after its content, so it never changes while rules use it. ``elements`` is a list in JSON."""
+    """An nftables set with constant content."""
 
     name: str
+    """Has a hash of the content, so a set never changes while rules use it."""
     elements: bytes
+    """A list in JSON."""
 
 
 @dataclass(frozen=True)
 class Ranges:
-    """``type`` is that of an nftables set. ``spans`` are sorted, and neither overlap nor touch."""
+    """A set of ports, or of addresses of one IP version."""
 
     type: str
+    """The nftables type of its elements: ``PORT_TYPE``, or one of ``ADDRESS_TYPES``."""
     spans: tuple[Span, ...]
+    """They are sorted, and neither overlap nor touch."""
 
     def __contains__(self, number: int) -> bool:
         index = bisect.bisect(self.spans, number, key=lambda span: span[0])
@@ -38,7 +43,7 @@ class Ranges:
 
     @cached_property
     def nft_set(self) -> NftSet:
-        """Computed once, because every link that a policy selects needs it."""
+        """The same set for nftables. It is computed once, because every link that a policy selects needs it."""
         elements = [
             self._element(first) if first == last else {"range": [self._element(first), self._element(last)]}
             for first, last in self.spans
@@ -55,11 +60,11 @@ class Ranges:
 
 
 def merged(spans: Iterable[Span]) -> tuple[Span, ...]:
-    """Return the same numbers as few sorted spans. A span that ends before it begins is empty."""
-    found: list[Span] = []
-    for first, last in sorted(each for each in spans if each[0] <= each[1]):
-        if found and first <= found[-1][1] + 1:
-            found[-1] = (found[-1][0], max(last, found[-1][1]))
+    """Sort spans, and join those that overlap or touch. A span that ends before it begins is empty, and is dropped."""
+    joined: list[Span] = []
+    for first, last in sorted(span for span in spans if span[0] <= span[1]):
+        if joined and first <= joined[-1][1] + 1:
+            joined[-1] = (joined[-1][0], max(last, joined[-1][1]))
         else:
-            found.append((first, last))
-    return tuple(found)
+            joined.append((first, last))
+    return tuple(joined)

@@ -1,4 +1,7 @@
-"""What ``dragoman sandbox`` needs in place of the chart. The entry point group is ``dragoman.sandbox``."""
+"""Adds the kinds MultiNetworkPolicy and PeerSet to ``dragoman sandbox``, which has no chart to install their CRDs.
+
+The sandbox finds this module in the entry point group ``dragoman.sandbox``.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The settings of the link plugin."""
+"""The settings of the link plugin that enforces policies: the section ``pluginConfigs.policy``."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from dragoman_hookspecs import HOST_ONLY
 KernelOption = Literal[
     "NFT_FIB_INET", "NF_TABLES_ARP", "NF_CONNTRACK_LABELS", "NFT_OBJREF", "NF_CT_NETLINK", "INET_DIAG", "INET_UDP_DIAG"
 ]
-"""Those without which policies are still enforced."""
+"""The kernel options without which policies are still enforced."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,4 +1,7 @@
-"""The parts of a MultiNetworkPolicy's spec, with the checks that Kubernetes applies to a NetworkPolicy."""
+"""The schema of a MultiNetworkPolicy's spec, with the checks that Kubernetes applies to a NetworkPolicy.
+
+``_policy`` decodes objects into these classes. A failed check raises ``InvalidConfig``.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +23,7 @@ _PORT_NAME = re.compile(r"(?=.*[a-z])(?!.*--)[a-z0-9](?:[-a-z0-9]{0,13}[a-z0-9])
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Port:
-    """A protocol with a port, a range, a port's name, or all ports."""
+    """An entry of a rule's ``ports``: a protocol with a port, a range, a port's name, or all ports."""
 
     protocol: Protocol = "TCP"
     port: int | str | None = None
@@ -29,11 +32,13 @@ class Port:
     def __post_init__(self) -> None:
         if isinstance(self.port, str) and re.fullmatch("[0-9]{1,5}", self.port):
             object.__setattr__(self, "port", int(self.port))
+
         if isinstance(self.port, str) and not _PORT_NAME.fullmatch(self.port):
             hint = "; for a range use port and endPort" if re.fullmatch(r"\d+[-:]\d+", self.port) else ""
             raise InvalidConfig.at("port", f"must be a number or a container port's name, not {self.port[:64]!r}{hint}")
         if isinstance(self.port, int) and not 1 <= self.port <= MAX_PORT:
             raise InvalidConfig.at("port", f"must be from 1 to {MAX_PORT}, not {self.port}")
+
         if self.end_port is not None:
             if not isinstance(self.port, int):
                 raise InvalidConfig.at("endPort", "needs a number in port")
@@ -43,7 +48,7 @@ class Port:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IpBlock:
-    """A subnet without some of its parts."""
+    """A peer's ``ipBlock``: a subnet, without the parts that ``except`` lists."""
 
     cidr: str
     except_: tuple[str, ...] = ()
@@ -56,13 +61,13 @@ class IpBlock:
                 raise InvalidConfig.at(f"except[{index}]", f"{inner} is not a part of {outer}")
 
     def spans(self) -> tuple[int, list[Span]]:
-        """Return the IP version, and the addresses. Some spans may be empty."""
+        """Return the IP version, and the ranges of addresses between the exceptions. Some of them may be empty."""
         outer = _network(self.cidr)
-        found, (start, end) = [], _span(outer)
-        for first, last in merged(_span(_network(each)) for each in self.except_):
-            found.append((start, first - 1))
+        spans, (start, end) = [], _span(outer)
+        for first, last in merged(_span(_network(text)) for text in self.except_):
+            spans.append((start, first - 1))
             start = last + 1
-        return outer.version, [*found, (start, end)]
+        return outer.version, [*spans, (start, end)]
 
 
 def _span(network: Network) -> Span:
@@ -80,7 +85,7 @@ def _network(text: str, path: str = "") -> Network:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Peer:
-    """Pods by their labels and those of their namespace, or addresses."""
+    """An entry of a rule's ``from`` or ``to``: pods by their labels and those of their namespace, or addresses."""
 
     pod_selector: LabelSelector | None = None
     namespace_selector: LabelSelector | None = None
@@ -112,7 +117,7 @@ class EgressRule:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Spec:
-    """The spec. Its rules are decoded one by one, so that a mistake in one does not void the others."""
+    """A policy's spec. Its rules are decoded one by one, so that a mistake in one does not void the others."""
 
     pod_selector: LabelSelector = field(default_factory=LabelSelector)
     policy_types: tuple[Literal["Ingress", "Egress"], ...] = ()

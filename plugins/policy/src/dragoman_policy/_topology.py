@@ -1,4 +1,12 @@
-"""The pods of all networks, indexed so that a change costs time only for the queries that it can concern. Pure."""
+"""An in-memory index of the pods on all extra networks, which answers queries for a policy's peers. Does no I/O.
+
+The caller stores pods, claims and namespaces in a ``Topology``, which joins them into ``Endpoint`` records, one for
+each link of a pod. Pods are indexed by *terms*, such as a label or an address. A watched query is filed under its
+*anchor*, the rarest terms that it requires. So a change costs time only for the queries that it can concern.
+
+Several pods may have the same address, because a status lingers, two networks use one range, or an annotation is
+forged. ``Topology.answer`` keeps such a pod from getting another's access.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +27,7 @@ _Term = tuple[str, ...]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Endpoint:
-    """A pod on a network. ``device`` is None for a link from Multus."""
+    """A pod's link on a network."""
 
     pod: PodInfo
     namespace_labels: Mapping[str, str]
@@ -27,9 +35,10 @@ class Endpoint:
     interface: str
     addresses: tuple[str, ...]
     device: Device | None
+    """None for a link from Multus."""
 
     def answers(self, query: PodQuery) -> bool:
-        """Return whether the query means it."""
+        """Return whether the query selects this endpoint."""
         return (
             not self.networks.isdisjoint(query.networks)
             and query.namespace in ("", self.pod.namespace)
@@ -42,27 +51,27 @@ class Endpoint:
         return self.device is not None and address in self.device.addresses
 
     def members(self, query: PodQuery, address: str) -> set[Member]:
-        """Return what one of its addresses adds to the answer of a query that means it."""
+        """Return what one of its addresses adds to the answer of a query that selects it."""
         return {Member(address, port) for port in (self.pod.port_numbers(query.port) if query.port else [0])}
 
 
 class _Segment(NamedTuple):
-    """Where links are connected."""
+    """A place where links are connected: their network names, wire and subnets."""
 
     networks: frozenset[str]
     wire: Wire | None
     subnets: frozenset[IPv4Network | IPv6Network]
 
     def has(self, holder: Endpoint, address: str) -> bool:
-        """Return whether a holder of the address is here, perhaps under another network's name."""
+        """Return whether a holder of the address is on this segment, perhaps under another network's name."""
         if holder.device:
             return bool(holder.networks & self.networks) or (self.wire is not None and holder.device.wire == self.wire)
         # Any tenant can forge Multus's annotation, which must not shut out the peers behind a router.
-        return bool(holder.networks & self.networks) and any(ip_address(address) in each for each in self.subnets)
+        return bool(holder.networks & self.networks) and any(ip_address(address) in subnet for subnet in self.subnets)
 
 
 class Topology:
-    """Not thread-safe.
+    """The endpoints of all pods, and the queries that are watched for changes. Not thread-safe.
 
     Each ``set_`` method takes None for an object that is gone. It returns the names of the watched queries whose
     answers may have changed.
@@ -108,7 +117,7 @@ class Topology:
         return self._refresh(self._having.union([("namespace", name)]))
 
     def watch(self, name: str, query: PodQuery | None) -> None:
-        """Have changes return ``name`` if they may concern this query. None ends that."""
+        """Make the ``set_`` methods return ``name`` when a change may concern this query. None ends the watch."""
         if old := self._watched.pop(name, None):
             self._watchers.remove(old[1], name)
         if query:
@@ -120,22 +129,22 @@ class Topology:
         return self._endpoints.get(key, ())
 
     def select(self, query: PodQuery) -> Iterator[Endpoint]:
-        """Yield the endpoints that a query means, whatever its port."""
+        """Yield the endpoints that a query selects, whatever its port."""
         for key in self._having.union(self._anchor(query)):
-            yield from (each for each in self._endpoints[key] if each.answers(query))
+            yield from (endpoint for endpoint in self._endpoints[key] if endpoint.answers(query))
 
     def holders(self, address: str, networks: frozenset[str] | None) -> list[Endpoint]:
-        """Return who has an address on these networks, or on any if they are None.
+        """Return the endpoints that have an address on these networks, or on any if they are None.
 
         An assigned address takes precedence over an autoconfigured one, and that over Multus's annotation.
         """
-        return self._credible(address, lambda each: networks is None or bool(each.networks & networks))
+        return self._credible(address, lambda endpoint: networks is None or bool(endpoint.networks & networks))
 
     def answer(self, query: PodQuery) -> Answer:
-        """Answer a query.
+        """Return the addresses of the pods that a query selects.
 
-        An address that two claims report on one network is a member only if the query means both. So its next pod never
-        has the access of the previous one, however long that pod's status lingers.
+        An address that two claims report on one network is a member only if the query selects both. So its next pod
+        never has the access of the previous one, however long that pod's status lingers.
         """
         members: set[Member] = set()
         for endpoint in self.select(query):
@@ -150,19 +159,24 @@ class Topology:
         return Answer(members, excluded)
 
     def _may_use(self, endpoint: Endpoint, address: str, query: PodQuery) -> bool:
+        """Return whether an endpoint holds a shared address, and the query selects every device that does."""
         holders = self.holders(address, endpoint.networks)
-        return endpoint in holders and all(each.answers(query) for each in holders if each.device)
+        return endpoint in holders and all(holder.answers(query) for holder in holders if holder.device)
 
     def _counts(self, member: Member, query: PodQuery, network: str, segments: Sequence[_Segment]) -> bool:
-        """The address belongs to its holder on the network, or else on the same wire. Without one, it is routed."""
+        """Return whether a member with a shared address counts as a peer on the links of a network.
+
+        The address belongs to its holder on the network, or else on the same wire. Without either, it is routed.
+        """
         address = member.address
-        own = self.holders(address, frozenset([network]))
-        if any(each.is_assigned(address) for each in own):
-            return _are_peers(own, member, query)
-        if _are_peers([each for each in own if each.device is None], member, query):
+        on_network = self.holders(address, frozenset([network]))
+        if any(holder.is_assigned(address) for holder in on_network):
+            return _are_peers(on_network, member, query)
+        if _are_peers([holder for holder in on_network if holder.device is None], member, query):
             return True
-        near = self._credible(address, lambda each: any(one.has(each, address) for one in segments))
-        return not near or _are_peers(near, member, query)
+
+        on_wire = self._credible(address, lambda holder: any(segment.has(holder, address) for segment in segments))
+        return not on_wire or _are_peers(on_wire, member, query)
 
     def _credible(self, address: str, is_there: Callable[[Endpoint], bool]) -> list[Endpoint]:
         links = (each for key in self._having.union([("address", address)]) for each in self._endpoints[key])
@@ -170,7 +184,7 @@ class Topology:
         return [each for each in found if each.is_assigned(address)] or [each for each in found if each.device] or found
 
     def _anchor(self, query: PodQuery) -> Sequence[_Term]:
-        """Return terms of which every answer has one: those that the fewest pods have."""
+        """Return terms of which every selected endpoint has one. Of the choices, it is that with the fewest pods."""
         choices = [*_required("label", query.pods), *_required("namespace label", query.namespaces)]
         choices += [[("namespace", query.namespace)]] if query.namespace else []
         return min([*choices, [("network", each) for each in query.networks]], key=self._having.count)
@@ -205,7 +219,7 @@ class Topology:
         }
 
     def _count_segments(self, old: Iterable[Endpoint], new: Iterable[Endpoint]) -> bool:
-        """Return whether a segment has got its first link, or lost its last."""
+        """Update the segments' link counts. Return whether a segment has got its first link, or lost its last."""
         before, after = (
             [_Segment(each.networks, each.device.wire, each.device.subnets) for each in links if each.device]
             for links in (old, new)
@@ -218,20 +232,23 @@ class Topology:
         return is_new or bool(gone)
 
     def _endpoints_of(self, pod: PodInfo | None) -> Iterator[Endpoint]:
+        """Yield an endpoint for each device that a pod has from its claims, and for each link from Multus."""
         if pod is None:
             return
         labels = self._namespaces.get(pod.namespace) or {"kubernetes.io/metadata.name": pod.namespace}
+
         for claim in dict.fromkeys(pod.claims):
-            for each in self._claims.get(f"{pod.namespace}/{claim}", ()):
-                if each.pod_uid == pod.uid or (pod.node and not each.pod_uid):
+            for device in self._claims.get(f"{pod.namespace}/{claim}", ()):
+                if device.pod_uid == pod.uid or (pod.node and not device.pod_uid):
                     yield Endpoint(
                         pod=pod,
                         namespace_labels=labels,
-                        networks=each.networks,
-                        interface=each.interface,
-                        addresses=(*each.addresses, *(each.autoconfigured or ())),
-                        device=each,
+                        networks=device.networks,
+                        interface=device.interface,
+                        addresses=(*device.addresses, *(device.autoconfigured or ())),
+                        device=device,
                     )
+
         for link in pod.multus_links:
             yield Endpoint(
                 pod=pod,
@@ -244,28 +261,32 @@ class Topology:
 
 
 def _are_peers(holders: Sequence[Endpoint], member: Member, query: PodQuery) -> bool:
-    selected = [each for each in holders if each.answers(query)]
-    has_member = any(member in each.members(query, member.address) for each in selected)
-    return has_member and all(each in selected for each in holders if each.device)
+    """Return whether a selected holder has the member, and the query selects every holder that is a device."""
+    selected = [holder for holder in holders if holder.answers(query)]
+    has_member = any(member in holder.members(query, member.address) for holder in selected)
+    return has_member and all(holder in selected for holder in holders if holder.device)
 
 
 def _required(kind: str, selector: LabelSelector) -> Iterator[Sequence[_Term]]:
+    """Yield, for each requirement of a selector that can be indexed, the terms of which a match has one."""
     yield from ([(kind, key, value)] for key, value in selector.match_labels.items())
-    for each in selector.match_expressions:
-        if each.operator == "In":
-            yield [(kind, each.key, value) for value in each.values]
+    for expression in selector.match_expressions:
+        if expression.operator == "In":
+            yield [(kind, expression.key, value) for value in expression.values]
 
 
 def _terms(endpoints: Iterable[Endpoint]) -> Iterator[_Term]:
-    for each in endpoints:
-        yield ("namespace", each.pod.namespace)
-        yield from (("label", key, value) for key, value in each.pod.labels.items())
-        yield from (("namespace label", key, value) for key, value in each.namespace_labels.items())
-        yield from (("network", network) for network in each.networks)
-        yield from (("address", address) for address in each.addresses)
+    for endpoint in endpoints:
+        yield ("namespace", endpoint.pod.namespace)
+        yield from (("label", key, value) for key, value in endpoint.pod.labels.items())
+        yield from (("namespace label", key, value) for key, value in endpoint.namespace_labels.items())
+        yield from (("network", network) for network in endpoint.networks)
+        yield from (("address", address) for address in endpoint.addresses)
 
 
 class _Multimap:
+    """A map from terms to sets of strings."""
+
     def __init__(self) -> None:
         self._values: defaultdict[_Term, set[str]] = defaultdict(set)
 

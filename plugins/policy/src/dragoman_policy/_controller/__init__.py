@@ -1,1 +1,1 @@
-"""The controller: answers the queries of policies in PeerSets, and reports what is not enforced."""
+"""The policy controller: publishes the addresses of policies' peers in PeerSets, and reports what is not enforced."""

@@ -1,4 +1,10 @@
-"""Watches policies, and pods, claims and namespaces only while there is one."""
+"""The policy controller's watches and work queues.
+
+Changes of pods, claims and namespaces go into a ``Topology``, which returns the queries for peers and the policies that
+they concern. One queue then rewrites the PeerSets of each such query. Another checks each such policy for problems.
+
+While the cluster has neither a policy nor a PeerSet, only those two kinds are watched.
+"""
 
 from __future__ import annotations
 
@@ -28,11 +34,14 @@ _DEFINITIONS: Final = "/apis/k8s.cni.cncf.io/v1/network-attachment-definitions"
 _BATCH_SECONDS: Final = 0.05
 _REPORT_SECONDS: Final = 1.0
 _CRD_SECONDS: Final = 10.0
-"""The controller may not watch CRDs, so only another write shows that an outdated one was replaced."""
+"""The time between writes while the PeerSet CRD is outdated.
+
+The controller may not watch CRDs, so only another write shows that it was replaced.
+"""
 
 
 class PolicyController:
-    """The controller's hook."""
+    """The plugin that Dragoman's controller runs. It alternates between waiting for a policy and reconciling."""
 
     def __init__(self, context: Context, settings: NoSettings) -> None:
         self._context = context
@@ -48,6 +57,8 @@ class PolicyController:
 
 
 class _Reconciler:
+    """The informers, indexes and queues for one period of waiting, or of work."""
+
     def __init__(self, cluster: Cluster, context: Context) -> None:
         driver, logger = context.driver_name, context.logger
         self._lock = threading.Lock()
@@ -57,8 +68,10 @@ class _Reconciler:
         self._incomplete: set[str] = set()
         """The queries whose answers the installed CRD cannot hold."""
         self._reports = Reports(cluster, context)
+
         self._sets = WorkQueue(self._reconcile_set, logger, workers=4)
         self._checks = WorkQueue(self._check_policy, logger, workers=2)
+
         self._by_peers = Index[str, Policy](lambda _, policy: queries_of(policy))
         self._by_network = Index[str, Policy](lambda _, policy: policy.networks)
         self._shards = Index[str, Shard](lambda _, shard: [shard.query])
@@ -66,6 +79,7 @@ class _Reconciler:
         self._by_peers.listeners.append(self._enqueue_set)
         self._shards.listeners.append(self._enqueue_set)
         self._served.listeners.append(self._network_changed)
+
         informer: Callable[..., Informer[Any]] = partial(
             Informer,
             cluster,
@@ -103,9 +117,11 @@ class _Reconciler:
         )
 
     def wait_for_work(self, stopped: threading.Event) -> None:
+        """Block until the cluster has a policy or a PeerSet."""
         controllers.run(stopped, [self._policies, self._stored], until=self._has_work)
 
     def run(self, stopped: threading.Event) -> None:
+        """Reconcile until the last policy and the last PeerSet are gone."""
         informers = [self._policies, self._stored, self._definitions, *self._inputs]
         controllers.run(stopped, informers, [self._sets, self._checks], until=lambda: not self._has_work())
 
@@ -113,6 +129,7 @@ class _Reconciler:
         return bool(self._policies.snapshot() or self._stored.snapshot())
 
     def _store(self, setter: Callable[[str, Any], set[str]], key: str, _old: object, new: object) -> None:
+        """Store a changed object in the topology, and enqueue the queries and policies that it concerns."""
         with self._lock:
             changed = setter(key, new)
         for name in changed:
@@ -129,33 +146,40 @@ class _Reconciler:
             self._checks.add(policy.key, after=_REPORT_SECONDS)
 
     def _reconcile_set(self, id_: str) -> None:
+        """Write the PeerSets of a query, or delete them if no policy has that query."""
         policy = self._by_peers.first(id_)
         query = queries_of(policy)[id_] if policy else None
         with self._lock:
             self._topology.watch(id_, query)
             answer = self._topology.answer(query) if query else None
-        is_whole = self._peer_sets.write(id_, answer, {each.index: each.answer for each in self._shards.get(id_)})
+
+        is_whole = self._peer_sets.write(id_, answer, {shard.index: shard.answer for shard in self._shards.get(id_)})
         if is_whole and id_ not in self._incomplete:
             return
+
+        # The installed CRD is outdated, or was until now. The policies with this query report that.
         if is_whole:
             self._incomplete.discard(id_)
         else:
             self._incomplete.add(id_)
             self._sets.add(id_, after=_CRD_SECONDS)
-        for each in self._by_peers.get(id_):
-            self._checks.add(each.key, after=_REPORT_SECONDS)
+        for affected in self._by_peers.get(id_):
+            self._checks.add(affected.key, after=_REPORT_SECONDS)
 
     def _check_policy(self, key: str) -> None:
+        """Report the problems of a policy and of the pods that it selects, or clear them if the policy is gone."""
         policy = self._policies.get(key)
         with self._lock:
             self._topology.watch(key, policy.subjects if policy else None)
             findings = list(_findings.of_pods(self._topology.select(policy.subjects))) if policy else []
+
         if policy:
-            is_served = all(self._served.first(each) for each in policy.networks)
+            is_served = all(self._served.first(network) for network in policy.networks)
             served = policy.networks if is_served else self._served.snapshot()
-            definitions = [each for each in policy.networks if self._definitions.get(each)]
+            definitions = [network for network in policy.networks if self._definitions.get(network)]
             findings += _findings.of_policy(policy, served, definitions)
             if self._incomplete and not self._incomplete.isdisjoint(queries_of(policy)):
                 findings.append(_findings.OUTDATED_CRD)
+
         if (delay := self._reports.report(key, policy, findings)) is not None:
             self._checks.add(key, after=delay)

@@ -1,4 +1,7 @@
-"""Writes the answer to a query into as many PeerSets as it needs."""
+"""Writes the addresses of a rule's peers, the answer to its query, into PeerSet objects for the nodes to read.
+
+A large answer is split over several PeerSets, its *shards*. Only the shards that have changed are written.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from dragoman_policy._names import PEER_SETS
 from dragoman_policy._peers import EXCLUDED, Answer, Member, shard_name, write_shard
 
 SHARD_SIZE: Final = 1000
-"""Members of one object, which take at most 50 kB, and as much again for each network that excludes all of them.
+"""The most members in one PeerSet. They take at most 50 kB, and as much again for each network that excludes them all.
 
 Each change sends the whole object to the nodes that use it.
 """
@@ -20,23 +23,28 @@ Shards = Mapping[int, Set[Member]]
 
 
 def distribute(members: Set[Member], previous: Shards) -> dict[int, set[Member]]:
-    """Return the members by shard. Each stays where it is, because a node would miss it for a moment on its way."""
+    """Assign the members to shards, and return them by the shard's index.
+
+    A member stays in its ``previous`` shard, because a node would miss it for a moment if it moved.
+    """
     shards: dict[int, set[Member]] = {0: set()}
-    homeless = set(members)
+    unassigned = set(members)
     for index in sorted(previous):
-        shards[index] = homeless & previous[index]
-        homeless -= shards[index]
+        shards[index] = unassigned & previous[index]
+        unassigned -= shards[index]
+
+    # New members fill the first shards that have room.
     indexes = itertools.count()
     shard = shards[next(indexes)]
-    for member in sorted(homeless):
+    for member in sorted(unassigned):
         while len(shard) >= SHARD_SIZE:
             shard = shards.setdefault(next(indexes), set())
         shard.add(member)
-    return {index: each for index, each in shards.items() if each or index == 0}
+    return {index: content for index, content in shards.items() if content or index == 0}
 
 
 class PeerSets:
-    """Calls for different queries may overlap."""
+    """The writer of one driver's PeerSets. Calls for different queries may overlap."""
 
     def __init__(self, cluster: Cluster, driver: str) -> None:
         self._cluster = cluster
@@ -45,15 +53,16 @@ class PeerSets:
         """The last distribution of each query, which the cache may not show yet."""
 
     def write(self, query: str, answer: Answer | None, stored: Mapping[int, Answer]) -> bool:
-        """Write what differs from ``stored``. None deletes the set. Raises ``DragomanError``.
+        """Write the shards that differ from ``stored``. An answer of None deletes all. Raises ``DragomanError``.
 
         Returns False if the installed CRD has no field for the excluded members. The members are written regardless.
         """
-        previous = self._written.pop(query, None) or {index: each.members for index, each in stored.items()}
+        previous = self._written.pop(query, None) or {index: part.members for index, part in stored.items()}
         wanted: dict[int, Answer] = {}
         if answer is not None:
             self._written[query] = distribute(answer.members, previous)
-            wanted = {index: answer.part(each) for index, each in self._written[query].items()}
+            wanted = {index: answer.part(members) for index, members in self._written[query].items()}
+
         # A node takes a set for complete while it has shard 0, so that is the first to go and the last to come.
         for index in sorted(stored.keys() - wanted.keys()):
             self._cluster.delete(self._path(query, index))
@@ -62,9 +71,11 @@ class PeerSets:
         return all(is_whole)
 
     def _apply(self, query: str, index: int, wanted: Answer, stored: Answer | None) -> bool:
+        """Write one shard. Return False if the CRD cannot hold its excluded members."""
         path, body = self._path(query, index), write_shard(self._driver, query, index, wanted)
         if stored and stored.excluded:
             body["spec"].setdefault(EXCLUDED, [])  # leaving it out would keep what another program has written
+
         try:
             written = self._cluster.apply(path, body)
         except DragomanError as error:

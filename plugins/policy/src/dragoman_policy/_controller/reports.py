@@ -15,23 +15,27 @@ from dragoman_policy._names import API_VERSION, KIND
 from dragoman_policy._policy import Policy
 
 _SETTLE_SECONDS: Final = 5.0
-"""A policy is often applied together with its network, and a new agent needs a moment for the running pods."""
+"""How long a finding must last before it becomes an event.
+
+A policy is often applied together with its network, and a new agent needs a moment for the running pods.
+"""
 
 
 class Reports:
-    """Calls for different policies may overlap."""
+    """The reporter for the findings of all policies. Calls for different policies may overlap."""
 
     def __init__(self, cluster: Cluster, context: Context) -> None:
         self._context = context
         self._notices = Notices[str](cluster, settle_seconds=_SETTLE_SECONDS)
         self._summaries: dict[str, dict[str, PolicyFinding]] = {}
+        """One finding for each policy's key and reason."""
         self._lock = threading.Lock()
 
     def report(self, key: str, policy: Policy | None, findings: Sequence[PolicyFinding]) -> float | None:
         """Replace a policy's findings. Return the seconds after which to call again. Raises ``DragomanError``."""
         summaries = _summaries(findings)
         # While Multus runs, its networks' policies are not our operator's problem.
-        self._update_problems(key, {reason: each for reason, each in summaries.items() if reason != NOT_SERVED})
+        self._update_problems(key, {reason: summary for reason, summary in summaries.items() if reason != NOT_SERVED})
         return self._notices.report(key, _notices(policy, summaries, findings) if policy else ())
 
     def _update_problems(self, key: str, summaries: dict[str, PolicyFinding]) -> None:
@@ -43,6 +47,7 @@ class Reports:
                 self._context.report_problems(list(self._problems()))
 
     def _problems(self) -> Iterator[Problem]:
+        """Yield one problem for each reason, with the message of the first policy that has it."""
         for reason in ADVICE:
             policies = sorted(key for key, summaries in self._summaries.items() if reason in summaries)
             if policies:
@@ -54,26 +59,29 @@ class Reports:
 def _summaries(findings: Sequence[PolicyFinding]) -> dict[str, PolicyFinding]:
     """Return one finding for each reason. It names one pod and no count, or a Deployment would flood the events."""
     grouped: defaultdict[str, list[PolicyFinding]] = defaultdict(list)
-    for each in findings:
-        grouped[each.reason].append(each)
-    found = {}
+    for finding in findings:
+        grouped[finding.reason].append(finding)
+
+    summaries = {}
     for reason, group in grouped.items():
-        if pods := {each.pod.name: each for each in group if each.pod}:
-            first = pods[min(pods)]
-            message = f"pod {min(pods)}{', among others' if len(pods) > 1 else ''}: {first.message}"
-            found[reason] = PolicyFinding(reason, message, own_advice=first.own_advice)
+        if by_pod := {finding.pod.name: finding for finding in group if finding.pod}:
+            first = by_pod[min(by_pod)]
+            message = f"pod {min(by_pod)}{', among others' if len(by_pod) > 1 else ''}: {first.message}"
+            summaries[reason] = PolicyFinding(reason, message, own_advice=first.own_advice)
         else:
-            found[reason] = PolicyFinding(reason, "; ".join(each.message for each in group[:5]))
-    return found
+            summaries[reason] = PolicyFinding(reason, "; ".join(finding.message for finding in group[:5]))
+    return summaries
 
 
 def _notices(
     policy: Policy, summaries: dict[str, PolicyFinding], findings: Sequence[PolicyFinding]
 ) -> Iterator[Notice]:
+    """Yield the events: a summary for each reason on the policy, and each finding about a pod on that pod."""
     for reason, summary in summaries.items():
         text = f"{summary.message}; {summary.advice}"
         yield Notice(API_VERSION, KIND, policy.namespace, policy.name, policy.uid, reason, text)
-    for each in findings:
-        if pod := each.pod:
-            message = f"{KIND} {policy.name} selects this pod, but {each.message}"
-            yield Notice("v1", "Pod", pod.namespace, pod.name, pod.uid, each.reason, message)
+
+    for finding in findings:
+        if pod := finding.pod:
+            message = f"{KIND} {policy.name} selects this pod, but {finding.message}"
+            yield Notice("v1", "Pod", pod.namespace, pod.name, pod.uid, finding.reason, message)
