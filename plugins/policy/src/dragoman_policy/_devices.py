@@ -6,7 +6,7 @@ The facts come from the claim's status, which the agents write. Tenants cannot w
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from ipaddress import IPv4Network, IPv6Network, ip_interface
 from typing import NamedTuple
@@ -84,7 +84,7 @@ def _device(reported: ReportedDevice, data: StatusData, of_claim: Sequence[Repor
         autoconfigured=None if data.autoconfigured is None else tuple(map(canonical, data.autoconfigured)),
         accepts_routers=_accepts_routers(parameters.get("interfaceSysctlIPv6") or {}),
         wire=Wire(*data.wire(parameters)) if data.uplink else None,
-        subnets=frozenset(each for ip in reported.ips if (each := ip_interface(ip).network).num_addresses > 1),
+        subnets=_subnets(reported.ips),
         filtered=filtered,
         not_loaded=_not_loaded(reported, filtered=filtered),
         bypass=_bypass.of_device(
@@ -94,6 +94,11 @@ def _device(reported: ReportedDevice, data: StatusData, of_claim: Sequence[Repor
             parent_rdma=values.BOOLEAN.normalise(parameters.get("parentRdma")) is True,
         ),
     )
+
+
+def _subnets(addresses: Iterable[str]) -> frozenset[IPv4Network | IPv6Network]:
+    subnets = (ip_interface(address).network for address in addresses)
+    return frozenset(subnet for subnet in subnets if subnet.num_addresses > 1)
 
 
 def _accepts_routers(sysctls: JsonObject) -> bool | None:

@@ -110,8 +110,9 @@ def _effect(policy: Policy, fault: Fault) -> str:
 
     if direction not in policy.rules:
         return f"policyTypes lacks {direction.title()}, so the policy leaves {direction} open, whatever its rules are"
-    if rule := next((each for each in policy.rules[direction] if not (each.peers or each.ports)), None):
-        return f"that rule is ignored, but {direction}[{rule.index}] allows everything, so {direction} stays open"
+    open_rule = next((rule for rule in policy.rules[direction] if not (rule.peers or rule.ports)), None)
+    if open_rule:
+        return f"that rule is ignored, but {direction}[{open_rule.index}] allows everything, so {direction} stays open"
     return "that rule is ignored"
 
 
@@ -123,34 +124,44 @@ def unknown_networks(policy: Policy, own: Collection[str], may_exist: Callable[[
 
 
 def _guess(network: str, served: Collection[str]) -> str:
-    def name(each: str) -> str:
-        return each.rpartition(":" if is_class(each) else "/")[2]
+    """Return a clause that suggests a served network with a similar name, or ""."""
+
+    def short_name(full_name: str) -> str:
+        return full_name.rpartition(":" if is_class(full_name) else "/")[2]
 
     # A definition comes after its generated class, so it wins among equal names.
-    by_name = {name(each): each for each in sorted(served, key=lambda each: (not is_class(each), each))}
-    if not (close := similar_names(name(network), by_name, cutoff=0.8)):
+    classes_first = sorted(served, key=lambda name: (not is_class(name), name))
+    by_short_name = {short_name(name): name for name in classes_first}
+    similar = similar_names(short_name(network), by_short_name, cutoff=0.8)
+    if not similar:
         return ""
-    found = by_name[close[0]]
-    other_kind = "" if is_class(found) == is_class(network) else FOR_CLASSES if is_class(found) else FOR_DEFINITIONS
-    return f"; did you mean {describe(found)}{f', which goes into the annotation {other_kind}' if other_kind else ''}?"
+
+    suggestion = by_short_name[similar[0]]
+    if is_class(suggestion) == is_class(network):
+        return f"; did you mean {describe(suggestion)}?"
+    annotation = FOR_CLASSES if is_class(suggestion) else FOR_DEFINITIONS
+    return f"; did you mean {describe(suggestion)}, which goes into the annotation {annotation}?"
 
 
 def of_pods(selected: Iterable[Endpoint]) -> Iterator[PolicyFinding]:
-    """Yield why the rules do not bind these endpoints. Links from Multus are left to its own enforcer."""
-    endpoints = list(selected)
-    links = {(each.pod.uid, each.interface) for each in endpoints}
-    for each in endpoints:
-        if each.device is None:
+    """Yield why a policy is not enforced on links that it selects. Links from Multus are left to its own enforcer."""
+    links = list(selected)
+    selected_interfaces = {(link.pod.uid, link.interface) for link in links}
+    for link in links:
+        if link.device is None:
             continue
-        if (bond := each.device.bond) and (each.pod.uid, bond) not in links:
-            message = f"its link {each.interface} is a member of {bond}, which has the traffic; name the bond's network"
-            yield PolicyFinding(BYPASSED, message, each.pod)
-        if bypass := each.device.bypass or each.pod.bypass:
-            yield PolicyFinding(BYPASSED, bypass, each.pod)
-        if finding := not_loaded(each):
+
+        bond = link.device.bond
+        if bond and (link.pod.uid, bond) not in selected_interfaces:
+            message = f"its link {link.interface} is a member of {bond}, which has the traffic; name the bond's network"
+            yield PolicyFinding(BYPASSED, message, link.pod)
+        if bypass := link.device.bypass or link.pod.bypass:
+            yield PolicyFinding(BYPASSED, bypass, link.pod)
+
+        if finding := not_loaded(link):
             yield finding
-        elif not (each.device.filtered or each.device.bypass):
-            yield _not_enforced(each)
+        elif not (link.device.filtered or link.device.bypass):
+            yield _not_enforced(link)
 
 
 def _not_enforced(link: Endpoint) -> PolicyFinding:

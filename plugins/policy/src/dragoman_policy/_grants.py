@@ -60,12 +60,13 @@ def selecting(policies: Iterable[Policy], pod: PodInfo, networks: frozenset[str]
 
 def grants_of(policies: Iterable[Policy], pod: PodInfo) -> Grants:
     """Return what the policies that select a link allow."""
-    found: dict[Direction, list[Grant]] = {}
+    by_direction: dict[Direction, list[Grant]] = {}
     for policy in policies:
         for direction, rules in policy.rules.items():
-            grants = found.setdefault(direction, [])
-            grants += (each for rule in rules for each in _grants(policy, direction, rule, pod))
-    return found
+            grants = by_direction.setdefault(direction, [])
+            for rule in rules:
+                grants.extend(_grants(policy, direction, rule, pod))
+    return by_direction
 
 
 def queries_of(policy: Policy) -> dict[str, PodQuery]:
@@ -111,7 +112,9 @@ def _named_egress(policy: Policy, direction: Direction, rule: Rule) -> Iterator[
     A port name is the destination's, so each peer is narrowed to the pods that have it.
     """
     names = [PortName(entry.port, entry.protocol) for entry in rule.ports if isinstance(entry.port, str)]
-    for name in dict.fromkeys(names) if direction is Direction.EGRESS else ():
+    if direction is not Direction.EGRESS:
+        return
+    for name in dict.fromkeys(names):
         for grant in peer_grants(policy, rule):
             query = replace(grant.peers or PodQuery(networks=policy.networks), port=name)
             yield replace(grant, peers=query, protocol=name.protocol)

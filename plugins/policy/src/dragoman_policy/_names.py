@@ -35,7 +35,9 @@ def is_class(network: str) -> bool:
 
 def networks_of(device_class: str, report_as: str) -> frozenset[str]:
     """Return the network names of a device: that of its class, and of the definition that the class reports."""
-    return frozenset({class_network(device_class), *([report_as] if "/" in report_as else ())})
+    if "/" in report_as:
+        return frozenset({class_network(device_class), report_as})
+    return frozenset({class_network(device_class)})
 
 
 def display_name(networks: frozenset[str]) -> str:

@@ -121,7 +121,11 @@ class Answer:
 
     def part(self, members: Set[Member]) -> Answer:
         """Return a partial answer with these members and their exclusions."""
-        return Answer(members, {network: own for network, each in self.excluded.items() if (own := each & members)})
+        excluded = {}
+        for network, excluded_members in self.excluded.items():
+            if in_part := excluded_members & members:
+                excluded[network] = in_part
+        return Answer(members, excluded)
 
     def on(self, networks: Iterable[str]) -> frozenset[Member]:
         """Return the members that count on a link of these networks."""

@@ -113,14 +113,17 @@ def _named_ports(spec: JsonObject) -> Iterator[ContainerPort]:
 
 def trimmed(body: JsonObject) -> JsonObject:
     """Return the parts of a pod that ``read_pod`` reads, without its commands, environment or other annotations."""
-    metadata, spec = _only(body["metadata"], "namespace", "name", "uid", "labels"), body.get("spec") or {}
-    if _NETWORKS in (annotations := body["metadata"].get("annotations") or {}):
+    metadata = _only(body["metadata"], "namespace", "name", "uid", "labels")
+    annotations = body["metadata"].get("annotations") or {}
+    if _NETWORKS in annotations:
         metadata["annotations"] = {_NETWORKS: "", **_only(annotations, _STATUS)}
-    containers = {
-        key: [_only(each, "name", "ports", "restartPolicy", "securityContext") for each in found]
-        for key in ("initContainers", "containers", "ephemeralContainers")
-        if (found := spec.get(key))
-    }
+
+    spec = body.get("spec") or {}
+    containers = {}
+    for key in ("initContainers", "containers", "ephemeralContainers"):
+        if entries := spec.get(key):
+            containers[key] = [_only(entry, "name", "ports", "restartPolicy", "securityContext") for entry in entries]
+
     return {
         "metadata": metadata,
         "spec": _only(spec, "nodeName", "runtimeClassName", "resourceClaims") | containers,

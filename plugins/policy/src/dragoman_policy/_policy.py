@@ -46,11 +46,14 @@ class Rule:
     @cached_property
     def blocks(self) -> Mapping[int, Ranges]:
         """The addresses of all its ``ipBlock`` peers, by IP version."""
-        found: dict[int, list[Span]] = {}
-        for version, spans in (each.ip_block.spans() for each in self.peers if each.ip_block):
-            found.setdefault(version, []).extend(spans)
-        ranges = {version: Ranges(ADDRESS_TYPES[version], merged(spans)) for version, spans in found.items()}
-        return {version: each for version, each in ranges.items() if each.spans}
+        by_version: dict[int, list[Span]] = {}
+        for peer in self.peers:
+            if peer.ip_block:
+                version, spans = peer.ip_block.spans()
+                by_version.setdefault(version, []).extend(spans)
+
+        blocks = {version: Ranges(ADDRESS_TYPES[version], merged(spans)) for version, spans in by_version.items()}
+        return {version: ranges for version, ranges in blocks.items() if ranges.spans}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -105,16 +108,20 @@ def read_policy(body: JsonObject) -> Policy:
     except InvalidConfig as error:
         faults += error.faults
         spec = _closed(object_at(data))
-    types = {Direction(each.lower()) for each in spec.policy_types}
-    types = types or {Direction.INGRESS, *([Direction.EGRESS] if spec.egress else ())}
-    found = {each: tuple(_rules(each, spec, faults)) for each in Direction}
+
+    isolated = {Direction(policy_type.lower()) for policy_type in spec.policy_types}
+    if not isolated:
+        isolated = {Direction.INGRESS, Direction.EGRESS} if spec.egress else {Direction.INGRESS}
+
+    # Both directions are decoded, so that the mistakes in unused rules are recorded too.
+    valid_rules = {direction: tuple(_rules(direction, spec, faults)) for direction in Direction}
     return Policy(
         namespace=namespace,
         name=str(metadata.get("name", "")),
         uid=str(metadata.get("uid", "")),
         networks=networks,
         selector=spec.pod_selector,
-        rules={each: found[each] for each in Direction if each in types},
+        rules={direction: valid_rules[direction] for direction in Direction if direction in isolated},
         faults=tuple(faults),
     )
 
@@ -183,5 +190,7 @@ def _definition(entry: str, own_namespace: str) -> str:
 def _without_nulls(value: Any, depth: int = 12) -> Any:
     """Remove the keys whose value is null, as the API server does. No valid spec is deeper than ``depth``."""
     if depth and isinstance(value, dict):
-        return {key: _without_nulls(each, depth - 1) for key, each in value.items() if each is not None}
-    return [_without_nulls(each, depth - 1) for each in value] if depth and isinstance(value, list) else value
+        return {key: _without_nulls(item, depth - 1) for key, item in value.items() if item is not None}
+    if depth and isinstance(value, list):
+        return [_without_nulls(item, depth - 1) for item in value]
+    return value

@@ -70,6 +70,11 @@ class _Segment(NamedTuple):
         return bool(holder.networks & self.networks) and any(ip_address(address) in subnet for subnet in self.subnets)
 
 
+class _WatchedQuery(NamedTuple):
+    query: PodQuery
+    anchor: Sequence[_Term]
+
+
 class Topology:
     """The endpoints of all pods, and the queries that are watched for changes. Not thread-safe.
 
@@ -81,25 +86,26 @@ class Topology:
         self._pods: dict[str, PodInfo] = {}
         self._claims: dict[str, Sequence[Device]] = {}
         self._namespaces: dict[str, Mapping[str, str]] = {}
-        self._users = _Multimap()
-        """Claim to the pods that name it."""
+        self._pods_by_claim = _Multimap()
+        """The keys of the pods that name a claim, by the claim's namespace and name."""
         self._endpoints: dict[str, tuple[Endpoint, ...]] = {}
-        self._having = _Multimap()
-        """Term to the pods that have it."""
+        """By the pod's key."""
+        self._pods_by_term = _Multimap()
         self._shared: set[str] = set()
         """The addresses that several pods have."""
         self._segments = Counter[_Segment]()
-        self._watched: dict[str, tuple[PodQuery, Sequence[_Term]]] = {}
+        """The number of links on each segment."""
+        self._watched: dict[str, _WatchedQuery] = {}
         self._watchers = _Multimap()
-        """Term to the names of the queries that are anchored at it."""
+        """The names of the watched queries, by the terms of their anchors."""
 
     def set_pod(self, key: str, pod: PodInfo | None) -> set[str]:
         """Store a pod under ``namespace/name``."""
         if old := self._pods.pop(key, None):
-            self._users.remove(((old.namespace, each) for each in old.claims), key)
+            self._pods_by_claim.remove(((old.namespace, claim) for claim in old.claims), key)
         if pod:
             self._pods[key] = pod
-            self._users.add(((pod.namespace, each) for each in pod.claims), key)
+            self._pods_by_claim.add(((pod.namespace, claim) for claim in pod.claims), key)
         return self._refresh([key])
 
     def set_claim(self, key: str, devices: Sequence[Device] | None) -> set[str]:
@@ -107,21 +113,22 @@ class Topology:
         self._claims.pop(key, None)
         if devices:
             self._claims[key] = devices
-        return self._refresh(self._users.union([tuple(key.split("/"))]))
+        return self._refresh(self._pods_by_claim.union([tuple(key.split("/"))]))
 
     def set_namespace(self, name: str, labels: Mapping[str, str] | None) -> set[str]:
         """Store a namespace's labels."""
         self._namespaces.pop(name, None)
         if labels is not None:
             self._namespaces[name] = {**labels, "kubernetes.io/metadata.name": name}
-        return self._refresh(self._having.union([("namespace", name)]))
+        return self._refresh(self._pods_by_term.union([("namespace", name)]))
 
     def watch(self, name: str, query: PodQuery | None) -> None:
         """Make the ``set_`` methods return ``name`` when a change may concern this query. None ends the watch."""
         if old := self._watched.pop(name, None):
-            self._watchers.remove(old[1], name)
+            self._watchers.remove(old.anchor, name)
         if query:
-            self._watched[name] = query, (anchor := self._anchor(query))
+            anchor = self._anchor(query)
+            self._watched[name] = _WatchedQuery(query, anchor)
             self._watchers.add(anchor, name)
 
     def of_pod(self, key: str) -> Sequence[Endpoint]:
@@ -130,7 +137,7 @@ class Topology:
 
     def select(self, query: PodQuery) -> Iterator[Endpoint]:
         """Yield the endpoints that a query selects, whatever its port."""
-        for key in self._having.union(self._anchor(query)):
+        for key in self._pods_by_term.union(self._anchor(query)):
             yield from (endpoint for endpoint in self._endpoints[key] if endpoint.answers(query))
 
     def holders(self, address: str, networks: frozenset[str] | None) -> list[Endpoint]:
@@ -151,11 +158,15 @@ class Topology:
             for address in endpoint.addresses:
                 if address not in self._shared or self._may_use(endpoint, address, query):
                     members |= endpoint.members(query, address)
-        shared, excluded = [each for each in members if each.address in self._shared], {}
-        for network in query.networks if shared else ():
-            segments = [each for each in self._segments if network in each.networks]
-            if found := {each for each in shared if not self._counts(each, query, network, segments)}:
-                excluded[network] = found
+
+        # A shared address may belong to a peer on one network, and to some other pod on another.
+        shared = [member for member in members if member.address in self._shared]
+        excluded = {}
+        if shared:
+            for network in query.networks:
+                segments = [segment for segment in self._segments if network in segment.networks]
+                if foreign := {member for member in shared if not self._counts(member, query, network, segments)}:
+                    excluded[network] = foreign
         return Answer(members, excluded)
 
     def _may_use(self, endpoint: Endpoint, address: str, query: PodQuery) -> bool:
@@ -179,57 +190,69 @@ class Topology:
         return not on_wire or _are_peers(on_wire, member, query)
 
     def _credible(self, address: str, is_there: Callable[[Endpoint], bool]) -> list[Endpoint]:
-        links = (each for key in self._having.union([("address", address)]) for each in self._endpoints[key])
-        found = [each for each in links if address in each.addresses and is_there(each)]
-        return [each for each in found if each.is_assigned(address)] or [each for each in found if each.device] or found
+        """Return the most trustworthy holders of an address among the endpoints that ``is_there`` accepts."""
+        candidates = self._endpoints_with([("address", address)])
+        holders = [endpoint for endpoint in candidates if address in endpoint.addresses and is_there(endpoint)]
+        assigned = [holder for holder in holders if holder.is_assigned(address)]
+        return assigned or [holder for holder in holders if holder.device] or holders
+
+    def _endpoints_with(self, terms: Iterable[_Term]) -> Iterator[Endpoint]:
+        """Yield all endpoints of the pods that have any of the terms."""
+        for key in self._pods_by_term.union(terms):
+            yield from self._endpoints[key]
 
     def _anchor(self, query: PodQuery) -> Sequence[_Term]:
         """Return terms of which every selected endpoint has one. Of the choices, it is that with the fewest pods."""
         choices = [*_required("label", query.pods), *_required("namespace label", query.namespaces)]
-        choices += [[("namespace", query.namespace)]] if query.namespace else []
-        return min([*choices, [("network", each) for each in query.networks]], key=self._having.count)
+        if query.namespace:
+            choices.append([("namespace", query.namespace)])
+        choices.append([("network", network) for network in query.networks])
+        return min(choices, key=self._pods_by_term.count)
 
     def _refresh(self, keys: Iterable[str]) -> set[str]:
+        """Rebuild the endpoints of these pods. Return the names of the watched queries that this may concern."""
         changed: list[Endpoint] = []
-        has_moved = False
+        segments_changed = False
         for key in keys:
-            old, new = self._endpoints.get(key, ()), tuple(self._endpoints_of(self._pods.get(key)))
+            old = self._endpoints.get(key, ())
+            new = tuple(self._endpoints_of(self._pods.get(key)))
             if old != new:
-                self._having.remove(_terms(old), key)
-                self._having.add(_terms(new), key)
-                has_moved |= self._count_segments(old, new)
+                self._pods_by_term.remove(_terms(old), key)
+                self._pods_by_term.add(_terms(new), key)
+                segments_changed |= self._count_segments(old, new)
                 self._endpoints[key] = new
                 if not new:
                     del self._endpoints[key]
                 changed += (*old, *new)
-        addresses = {address for each in changed for address in each.addresses}
+
+        addresses = {address for endpoint in changed for address in endpoint.addresses}
         self._shared -= addresses
-        self._shared |= {each for each in addresses if self._having.count([("address", each)]) > 1}
+        self._shared |= {address for address in addresses if self._pods_by_term.count([("address", address)]) > 1}
         if not self._watched:
             return set()
-        sharing = self._having.union(
-            ("address", each) for each in (addresses | self._shared if has_moved else addresses)
-        )
-        changed += (each for key in sharing for each in self._endpoints[key])
-        return {
-            name
-            for each in changed
-            for name in self._watchers.union(_terms([each]))
-            if each.answers(self._watched[name][0])
-        }
+
+        # Whether an address is a member also depends on its other holders, and on the segments.
+        affected = addresses | self._shared if segments_changed else addresses
+        changed.extend(self._endpoints_with(("address", address) for address in affected))
+        return {name for endpoint in changed for name in self._watched_queries_of(endpoint)}
+
+    def _watched_queries_of(self, endpoint: Endpoint) -> Iterator[str]:
+        """Yield the names of the watched queries that select an endpoint."""
+        for name in self._watchers.union(_terms([endpoint])):
+            if endpoint.answers(self._watched[name].query):
+                yield name
 
     def _count_segments(self, old: Iterable[Endpoint], new: Iterable[Endpoint]) -> bool:
         """Update the segments' link counts. Return whether a segment has got its first link, or lost its last."""
-        before, after = (
-            [_Segment(each.networks, each.device.wire, each.device.subnets) for each in links if each.device]
-            for links in (old, new)
-        )
-        is_new = any(each not in self._segments for each in after)
+        before, after = _segments_of(old), _segments_of(new)
+        has_new_segment = any(segment not in self._segments for segment in after)
         self._segments.update(after)
         self._segments.subtract(before)
-        for each in (gone := {each for each in before if not self._segments[each]}):
-            del self._segments[each]
-        return is_new or bool(gone)
+
+        emptied = {segment for segment in before if not self._segments[segment]}
+        for segment in emptied:
+            del self._segments[segment]
+        return has_new_segment or bool(emptied)
 
     def _endpoints_of(self, pod: PodInfo | None) -> Iterator[Endpoint]:
         """Yield an endpoint for each device that a pod has from its claims, and for each link from Multus."""
@@ -258,6 +281,10 @@ class Topology:
                 addresses=link.addresses,
                 device=None,
             )
+
+
+def _segments_of(links: Iterable[Endpoint]) -> list[_Segment]:
+    return [_Segment(link.networks, link.device.wire, link.device.subnets) for link in links if link.device]
 
 
 def _are_peers(holders: Sequence[Endpoint], member: Member, query: PodQuery) -> bool:
