@@ -1,4 +1,8 @@
-"""Which of a pod's addresses are a link's own. Linux accepts and answers for each of them on every link."""
+"""Reads which of a pod's addresses belong to one link, and which to its other links.
+
+Linux accepts packets and answers ARP for each of a pod's addresses on every link. The rules need these addresses, so
+that a second link is no way around a link's policies.
+"""
 
 from __future__ import annotations
 
@@ -22,32 +26,38 @@ _NO_ARP: Final = 0x80
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Addresses:
-    """``own`` are on this link alone. ``others`` are the IPv4 addresses that only other links have.
+    """A pod's addresses, as seen from one of its links.
 
-    An address on ``lo`` or on a link without ARP, such as a virtual IP, is in neither: it is meant for any link.
+    An address on ``lo`` or on a link without ARP, such as a virtual IP, is in neither set: it is meant for any link.
     """
 
     own: frozenset[Address] = frozenset()
+    """The addresses that only this link has."""
     others: frozenset[Address] = frozenset()
+    """The IPv4 addresses that only other links have."""
 
 
 def read_addresses(link: Attachment) -> Addresses:
-    """The link need not be in the pod yet. Raises ``DeviceError``, or ``FileNotFoundError`` once the pod is gone."""
+    """Read the addresses of a link's pod. The link need not be in the pod yet.
+
+    Raises ``DeviceError``, or ``FileNotFoundError`` once the pod is gone.
+    """
     with netns.opened(link.netns) as handle:
         try:
             with Netlink.inside(handle) as netlink:
                 links, entries = netlink.links(), netlink.addresses(0)
         except OSError as error:
             raise DeviceError(f"cannot read the pod's addresses: {error}") from error
-    index = next((each.index for each in links if each.name == link.interface), None)
-    with_arp = {each.index for each in links if each.index != index and _has_arp(each)}
+
+    index = next((info.index for info in links if info.name == link.interface), None)
+    with_arp = {info.index for info in links if info.index != index and _has_arp(info)}
     own = {ip_interface(each).ip for each in link.addresses} | {
         _address(each) for each in entries if each["index"] == index
     }
-    others = {_address(each) for each in entries if each["index"] in with_arp}
+    others = {_address(entry) for entry in entries if entry["index"] in with_arp}
     return Addresses(
-        own=frozenset(each for each in own - others if not (each.version == 6 and each.is_link_local)),
-        others=frozenset(each for each in others - own if each.version == 4),
+        own=frozenset(address for address in own - others if not (address.version == 6 and address.is_link_local)),
+        others=frozenset(address for address in others - own if address.version == 4),
     )
 
 
@@ -55,9 +65,11 @@ def announce_addresses(namespace: Netns, interfaces: Iterable[str]) -> None:
     """Send gratuitous ARP on these links, because neighbours may know the address of one by the MAC of another."""
     with contextlib.suppress(OSError), netns.opened(namespace) as handle, Netlink.inside(handle) as netlink:
         for link in filter(None, map(netlink.link, interfaces)):
-            found = [str(_address(each)) for each in netlink.addresses(link.index) if each["family"] == socket.AF_INET]
+            ipv4 = [
+                str(_address(entry)) for entry in netlink.addresses(link.index) if entry["family"] == socket.AF_INET
+            ]
             if link.up and (link.mac or "").count(":") == 5:  # Ethernet
-                announce(namespace, link, found)
+                announce(namespace, link, ipv4)
 
 
 def _has_arp(link: LinkInfo) -> bool:

@@ -1,4 +1,15 @@
-"""The chains that find a link's packets, let through what every link needs, and ask the policies' chains. Pure."""
+"""Builds the nftables chains that every filtered link has around those of its policies. Does no I/O.
+
+A packet passes three kinds of chain:
+
+1. ``prerouting`` or ``postrouting`` picks out the packets of this link.
+2. ``arriving`` or ``leaving`` accepts what every link needs, such as neighbour discovery. For the rest, it looks at who
+   has opened the connection, and jumps to the policies' chain for that direction. It drops what is not allowed.
+3. The policies' chains, which ``ruleset`` compiles, accept what a rule allows.
+
+Besides, ``output`` drops packets with a forged source, and a table of the family ``arp`` keeps each link from answering
+for the addresses of another. Labels and chain names are stored in running pods, so they must not change.
+"""
 
 from __future__ import annotations
 
@@ -31,18 +42,24 @@ _IP: Final = {4: "ip", 6: "ip6"}
 
 
 class _Way(NamedTuple):
-    """Into the pod or out of it, with nft's words for the link and for the pod's end of a packet.
+    """A packet's way into the pod or out of it, with nft's words for that way.
 
     Unlike input and output, these hooks see the link itself when it is in a VRF, and what the pod forwards.
     """
 
     hook: str
     chain: str
+    """The chain that judges the link's packets."""
     direction: Direction
+    """The direction of a connection whose first packet goes this way."""
     opposite: Direction
+    """The direction of a connection whose replies go this way."""
     link: str
+    """nft's word for the link that the packet passes."""
     address: str
+    """nft's word for the address at the pod's end."""
     port: str
+    """nft's word for the port at the pod's end."""
 
 
 _WAYS: Final = (
@@ -54,9 +71,10 @@ _WAYS: Final = (
 def link_tables(
     policies: Ruleset, addresses: Addresses, *, allow_icmp: bool, missing: Set[KernelOption] = frozenset()
 ) -> dict[str, Ruleset]:
-    """Return what the link's tables hold, by family. What needs a ``missing`` option is left out."""
+    """Return the content of a link's tables, by family. Rules that need a ``missing`` kernel option are left out."""
     if not policies.chains:
         return {"inet": Ruleset(), "arp": Ruleset()}
+
     chains = dict(policies.chains)
     if "NFT_FIB_INET" not in missing:
         chains["output"] = list(_check_source())
@@ -67,6 +85,7 @@ def link_tables(
             chains[way.chain] += _judge_unknown_direction(way)
         chains[way.hook] += _find_packets(way, addresses)
         chains[way.chain] += _judge(way, policies)
+
     inet = replace(policies, chains=chains)
     return {
         "inet": inet.without_counters() if "NFT_OBJREF" in missing else inet,
@@ -75,11 +94,15 @@ def link_tables(
 
 
 def _label_earlier_connections(way: _Way) -> Iterator[NftRule]:
-    """This covers all links, because tracking starts for all of them, and another may get its policy later."""
+    """Yield the rules that label connections from before tracking began, whose direction is therefore unknown.
+
+    This covers all links, because tracking starts for all of them, and another may get its policy later.
+    """
     is_first = match(_ct("status"), "confirmed", "!")
     label = {"mangle": {"key": _ct("label"), "value": UNKNOWN_DIRECTION}}
     no_syn = match({"&": [header("tcp", "flags"), {"|": ["syn", "ack"]}]}, "syn", "!=")
     yield rule("missed handshake", is_first, _is("TCP"), no_syn, label)
+
     like_a_reply = (
         match(header("th", "sport"), FIRST_EPHEMERAL_PORT, "<"),
         match(header("th", "dport"), FIRST_EPHEMERAL_PORT, ">="),
@@ -91,11 +114,13 @@ def _label_earlier_connections(way: _Way) -> Iterator[NftRule]:
 
 
 def _find_packets(way: _Way, addresses: Addresses) -> Iterator[NftRule]:
+    """Yield the rules that send a packet to be judged if it passes the link, or has one of the link's addresses."""
     judge = _go("goto", way.chain)
     yield rule("this link", match(meta(f"{way.link}name"), f"@{LINK_SET}"), judge)
     yield from _inside_the_pod(way.link)
+
     for version, protocol in _IP.items():
-        if own := [each for each in addresses.own if each.version == version]:
+        if own := [address for address in addresses.own if address.version == version]:
             # The second is the address before a sidecar's redirect.
             for key in (header(protocol, way.address), {"ct": {"key": f"{protocol} daddr", "dir": "original"}}):
                 is_own = match(meta("nfproto"), f"ipv{version}"), match(key, _set(own))
@@ -103,21 +128,24 @@ def _find_packets(way: _Way, addresses: Addresses) -> Iterator[NftRule]:
 
 
 def _inside_the_pod(link: str) -> Iterator[NftRule]:
+    """Yield the rules that accept packets on links which do not lead out of the pod."""
     yield rule("loopback", match(meta(f"{link}type"), "loopback"), ACCEPT)
     # What enters or leaves a VRF passes the hook a second time, with the real link.
     yield rule("VRF", match(meta(f"{link}kind"), "vrf"), ACCEPT)
 
 
 def _exempt(*, allow_icmp: bool) -> Iterator[NftRule]:
+    """Yield the rules for the control traffic that passes whatever the policies say."""
     yield rule("ICMP error", match(_ct("state"), "related", "in"), ACCEPT)
     yield rule("IGMP", _is("IGMP"), ACCEPT)
     for label, types, hops in (("MLD", _MULTICAST_LISTENER, 1), ("neighbour discovery", _NEIGHBOUR_DISCOVERY, 255)):
         yield rule(label, *_is_icmpv6(types), match(header("ip6", "hoplimit"), hops), ACCEPT)
     if allow_icmp:
-        yield from (rule("allowIcmp", _is(each), ACCEPT) for each in ("ICMP", "ICMPv6"))
+        yield from (rule("allowIcmp", _is(protocol), ACCEPT) for protocol in ("ICMP", "ICMPv6"))
 
 
 def _judge_unknown_direction(way: _Way) -> Iterator[NftRule]:
+    """Yield the additional checks for the connections that ``_label_earlier_connections`` has labelled."""
     original, reply = match(_ct("direction"), "original"), match(_ct("direction"), "reply")
     # A connection of unknown direction must be allowed whichever end has opened it. A datagram needs no connection,
     # so there it is enough that each would be allowed as the first.
@@ -128,18 +156,23 @@ def _judge_unknown_direction(way: _Way) -> Iterator[NftRule]:
 
 
 def _judge(way: _Way, policies: Ruleset) -> Iterator[NftRule]:
+    """Yield the rules that jump to the policies' chain for a packet's connection, and drop what it does not accept."""
     original, reply = match(_ct("direction"), "original"), match(_ct("direction"), "reply")
     yield rule("original", original, _go("jump", way.direction.value))
     yield rule("reply", reply, _go("jump", way.opposite.value))
+
     to_a_server = match(header("th", "dport"), FIRST_EPHEMERAL_PORT, "<")
     yield rule("stream of its own", reply, _is("UDP"), to_a_server, _go("goto", backwards(way.direction)))
+
     yield isolated(way.opposite, reply)
     if way.direction in policies.grants:  # also for a packet that belongs to no connection
         yield isolated(way.direction)
 
 
 def _check_source() -> Iterator[NftRule]:
-    """This covers all links, because another one may be on the same wire. Forwarded packets do not pass this hook.
+    """Yield the rules that drop what the pod sends from an address that it does not have.
+
+    This covers all links, because another one may be on the same wire. Forwarded packets do not pass this hook.
 
     A set of the pod's addresses would need no ``fib``. But it would drop allowed packets from each new address, such as
     a temporary or a virtual one, until an agent has seen it.
@@ -148,16 +181,22 @@ def _check_source() -> Iterator[NftRule]:
     for flags in (["saddr"], ["saddr", "oif"]):  # the second finds an address in a VRF
         is_own = match({"fib": {"result": "type", "flags": flags}}, {"set": ["local", "anycast"]})
         yield rule("own address", is_own, ACCEPT)
+
+    # These protocols send before the link has an address.
     no_ipv4, no_ipv6 = match(header("ip", "saddr"), "0.0.0.0"), match(header("ip6", "saddr"), "::")  # noqa: S104
     yield rule("DHCP", no_ipv4, _is("UDP"), match(header("th", "dport"), _DHCP_SERVER_PORT), ACCEPT)
     yield rule("IGMP", no_ipv4, _is("IGMP"), ACCEPT)
     yield rule("duplicate address detection", no_ipv6, *_is_icmpv6(_MULTICAST_LISTENER + _NEIGHBOUR_DISCOVERY), ACCEPT)
+
     yield rule("forged source", {"counter": Direction.EGRESS.value}, DROP)
 
 
 def _answer_arp(addresses: Addresses) -> Iterator[NftRule]:
-    """Otherwise a neighbour may send an open link's packets to the filtered one, which drops them."""
-    own = [each for each in addresses.own if each.version == 4]
+    """Yield the rules that make each link answer ARP only for its own addresses.
+
+    Otherwise a neighbour may send an open link's packets to the filtered one, which drops them.
+    """
+    own = [address for address in addresses.own if address.version == 4]
     for label, operator, targets in (
         ("another link's address", "==", list(addresses.others)),
         ("on another link", "!=", own),

@@ -1,6 +1,8 @@
-"""Corrects what connection tracking believes about who has opened a connection, because the rules go by that.
+"""Corrects a pod's conntrack entries, so that they show which end has really opened each connection.
 
-Tracking starts with a pod's first rules, and takes whoever sends the next packet for the client.
+The rules choose between ingress and egress by that. But tracking starts only with a pod's first rules. For a connection
+that is already open, the kernel takes whoever sends the next packet for the client. So the true direction is read from
+the pod's sockets, and written into conntrack.
 """
 
 from __future__ import annotations
@@ -21,7 +23,10 @@ _ATTEMPTS: Final = 20
 
 
 class Connections:
-    """Those of a link's pod. A failure is only logged: the rules must load also on a kernel that lacks these calls."""
+    """The tracked connections of a link's pod.
+
+    A failure is only logged: the rules must load also on a kernel that lacks these calls.
+    """
 
     def __init__(self, link: Attachment, logger: Logger) -> None:
         self._link = link
@@ -35,7 +40,7 @@ class Connections:
 
     @contextlib.contextmanager
     def loading_first_rules(self) -> Iterator[Sequence[int]]:
-        """Yield the pod's UDP ports. The body loads the rules.
+        """Wrap the loading of a link's first rules, and yield the pod's UDP ports for them.
 
         The kernel starts tracking a moment before the rules apply, so they cannot label what it picks up meanwhile.
         Such entries are deleted, and the next packet creates them again.
@@ -43,13 +48,15 @@ class Connections:
         ports, before = self.track_open(), set[Entry]()
         with self._conntrack() as conntrack:
             before = set(conntrack.entries())
+
         yield ports
+
         with self._conntrack() as conntrack:
-            for each in set(conntrack.entries()) - before:
-                is_tcp = each.original.protocol == socket.IPPROTO_TCP
-                is_picked_up = each.missed_handshake if is_tcp else is_like_a_reply(each.original)
-                if is_picked_up and not (each.has_unknown_direction or each.is_translated):
-                    conntrack.delete(each.original)
+            for entry in set(conntrack.entries()) - before:
+                is_tcp = entry.original.protocol == socket.IPPROTO_TCP
+                is_picked_up = entry.missed_handshake if is_tcp else is_like_a_reply(entry.original)
+                if is_picked_up and not (entry.has_unknown_direction or entry.is_translated):
+                    conntrack.delete(entry.original)
         self.track_open()
 
     def forget_forbidden_exchanges(self, is_forbidden: Callable[[Flow], bool]) -> None:
@@ -58,12 +65,13 @@ class Connections:
         Such an entry would keep that end from opening it, for as long as it tries.
         """
         with self._conntrack() as conntrack:
-            for each in conntrack.udp_entries():
-                flow = each.original
-                if (each.has_unknown_direction or flow.source_port == flow.destination_port) and is_forbidden(flow):
+            for entry in conntrack.udp_entries():
+                flow = entry.original
+                if (entry.has_unknown_direction or flow.source_port == flow.destination_port) and is_forbidden(flow):
                     conntrack.delete(flow)
 
     def _track_sockets(self, protocol: int) -> list[Socket]:
+        """Track the open connections of one protocol, and return its sockets."""
         sockets = []
         with self._conntrack() as conntrack:
             sockets = read_sockets(self._link.netns, protocol)
@@ -73,6 +81,7 @@ class Connections:
 
     @contextlib.contextmanager
     def _conntrack(self) -> Iterator[Conntrack]:
+        """Yield the pod's conntrack table. An ``OSError`` in the block is suppressed, and logged if the pod exists."""
         with _netlink.connected(self._link.netns, _netlink.NETFILTER) as netlink:
             try:
                 yield Conntrack(netlink)
@@ -83,6 +92,7 @@ class Connections:
 
 
 def _track(conntrack: Conntrack, connection: Connection) -> None:
+    """Create a connection's entry, or replace a doubtful one. It tries again if a packet has changed it meanwhile."""
     flow = connection.flow
     for _ in range(_ATTEMPTS):
         if (entry := conntrack.get(flow)) and not (connection.is_certain and _is_doubtful(entry, flow)):
@@ -93,5 +103,6 @@ def _track(conntrack: Conntrack, connection: Connection) -> None:
 
 
 def _is_doubtful(entry: Entry, flow: Flow) -> bool:
+    """Return whether an entry may have the wrong direction, and can be replaced because it has no NAT."""
     is_backwards = entry.missed_handshake and entry.original != flow
     return (is_backwards or entry.has_unknown_direction) and not entry.is_translated

@@ -1,4 +1,4 @@
-"""A pod's table of tracked connections, through netlink. Everything here raises ``OSError``."""
+"""Reads and writes a pod's table of tracked connections (conntrack) through netlink. All calls raise ``OSError``."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ UNKNOWN_DIRECTION: Final = 100
 """The label of a connection that was open before it was tracked. The packet mark belongs to the pod's own programs."""
 
 # linux/netfilter/nfnetlink_conntrack.h
-_NEW, _GET, _DELETE = (1 << 8 | each for each in range(3))
+_NEW, _GET, _DELETE = (1 << 8 | message for message in range(3))
 _ORIGINAL, _REPLY, _STATUS, _PROTOINFO, _TIMEOUT, _LABELS, _FILTER = 1, 2, 3, 4, 7, 22, 25
 _ADDRESSES, _PORTS = 1, 2
 _ADDRESS_KEYS: Final = {4: (1, 2), 6: (3, 4)}
@@ -53,16 +53,20 @@ class Flow(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """``original`` is the direction of the first packet that was tracked."""
+    """A tracked connection."""
 
     original: Flow
+    """The direction of the first packet that was tracked."""
     is_translated: bool
+    """Whether NAT applies to it."""
     missed_handshake: bool
+    """Whether it is a TCP connection whose handshake the kernel has not seen."""
     has_unknown_direction: bool
+    """Whether the rules have given it the label ``UNKNOWN_DIRECTION``."""
 
 
 class Conntrack:
-    """``netlink`` is a socket to netfilter."""
+    """The conntrack table of one network namespace. ``netlink`` is a netfilter socket in that namespace."""
 
     def __init__(self, netlink: Rtnl) -> None:
         self._netlink = netlink
@@ -79,11 +83,11 @@ class Conntrack:
         return self._dump(nfnetlink.message(socket.AF_UNSPEC), _WITH_PORTS)
 
     def udp_entries(self) -> list[Entry]:
-        """From Linux 5.8, the kernel leaves out the others, which may be many."""
+        """Return the entries of UDP. From Linux 5.8, the kernel itself leaves out the others, which may be many."""
         udp = nested(_ORIGINAL, nested(_PORTS, pack(_PROTOCOL, bytes([socket.IPPROTO_UDP]))))
         by_protocol = nested(_FILTER, pack(_FILTER_ORIGINAL, struct.pack("=I", _BY_PROTOCOL)))
         requests = (nfnetlink.message(family, udp, by_protocol) for family in (socket.AF_INET, socket.AF_INET6))
-        return [each for request in requests for each in self._dump(request, [socket.IPPROTO_UDP])]
+        return [entry for request in requests for entry in self._dump(request, [socket.IPPROTO_UDP])]
 
     def delete(self, flow: Flow) -> None:
         """Remove the entry that has this flow, if there is one."""
@@ -98,30 +102,33 @@ class Conntrack:
             pack(_TIMEOUT, _TIMEOUT_SECONDS[original.protocol].to_bytes(4)),
         ]
         if original.protocol == socket.IPPROTO_TCP:
-            flags = (pack(each, bytes([_BE_LIBERAL, _BE_LIBERAL])) for each in (_TCP_FLAGS_ORIGINAL, _TCP_FLAGS_REPLY))
+            flags = (pack(key, bytes([_BE_LIBERAL, _BE_LIBERAL])) for key in (_TCP_FLAGS_ORIGINAL, _TCP_FLAGS_REPLY))
             attributes.append(nested(_PROTOINFO, nested(_TCP, pack(_TCP_STATE, bytes([_TCP_ESTABLISHED])), *flags)))
+
         creation = _about(_NEW, original, *attributes, flags=NLM_F_CREATE | NLM_F_EXCL)
         # In one datagram, because any packet between the two creates an entry of its own.
         self._netlink.exchange(*([_about(_DELETE, original)] if replace else []), creation)
 
     def _dump(self, request: bytes, protocols: Container[int]) -> list[Entry]:
-        found = map(nfnetlink.attributes, self._netlink.exchange((_GET, NLM_F_DUMP, request)))
-        return [_entry(each) for each in found if descend(each, _ORIGINAL, _PORTS)[_PROTOCOL][0] in protocols]
+        replies = map(nfnetlink.attributes, self._netlink.exchange((_GET, NLM_F_DUMP, request)))
+        return [_entry(reply) for reply in replies if descend(reply, _ORIGINAL, _PORTS)[_PROTOCOL][0] in protocols]
 
 
 def table_use(namespace: Netns) -> tuple[int, int]:
     """Return the number of a pod's entries, and the limit."""
     with netns.opened(namespace) as handle, netns.entered(handle):
-        count, limit = (Path(f"/proc/sys/net/netfilter/nf_conntrack_{each}").read_text() for each in ("count", "max"))
+        count, limit = (Path(f"/proc/sys/net/netfilter/nf_conntrack_{name}").read_text() for name in ("count", "max"))
     return int(count), int(limit)
 
 
 def _about(type_: int, flow: Flow, *attributes: bytes, flags: int = 0) -> tuple[int, int, bytes]:
+    """Return the type, flags and payload of a netlink request about the entry of one flow."""
     family = socket.AF_INET if flow.source.version == 4 else socket.AF_INET6
     return type_, NLM_F_ACK | flags, nfnetlink.message(family, _tuple(_ORIGINAL, flow), *attributes)
 
 
 def _tuple(type_: int, flow: Flow) -> bytes:
+    """Encode a flow as a conntrack tuple."""
     source, destination = _ADDRESS_KEYS[flow.source.version]
     return nested(
         type_,
@@ -138,18 +145,18 @@ def _tuple(type_: int, flow: Flow) -> bytes:
 def _entry(attributes: dict[int, bytes]) -> Entry:
     original = _flow(attributes, _ORIGINAL)
     flags = descend(attributes, _PROTOINFO, _TCP).get(_TCP_FLAGS_ORIGINAL, b"\0")[0]
-    words = [each for (each,) in struct.iter_unpack("@L", attributes.get(_LABELS, bytes(16)))]
+    label_words = [value for (value,) in struct.iter_unpack("@L", attributes.get(_LABELS, bytes(16)))]
     word, bit = divmod(UNKNOWN_DIRECTION, 8 * struct.calcsize("@L"))
     return Entry(
         original,
         is_translated=_flow(attributes, _REPLY) != original.reply,
         missed_handshake=bool(flags & _BE_LIBERAL),
-        has_unknown_direction=bool(words[word] >> bit & 1),
+        has_unknown_direction=bool(label_words[word] >> bit & 1),
     )
 
 
 def _flow(attributes: dict[int, bytes], direction: int) -> Flow:
-    addresses, ports = (descend(attributes, direction, each) for each in (_ADDRESSES, _PORTS))
+    addresses, ports = (descend(attributes, direction, key) for key in (_ADDRESSES, _PORTS))
     source, destination = (ip_address(addresses[key]) for key in sorted(addresses))
     source_port, destination_port = (int.from_bytes(ports[key]) for key in (_SOURCE_PORT, _DESTINATION_PORT))
     return Flow(ports[_PROTOCOL][0], source, source_port, destination, destination_port)

@@ -1,4 +1,7 @@
-"""The one place that decides what happens to a link's rules next. Pure."""
+"""Decides whether a link's nftables rules are kept, replaced at once, or replaced once their peers are known.
+
+The caller describes the link as a ``State``, and ``decide`` looks up the ``Action`` in the table ``RULES``. No I/O.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,7 @@ from typing import NamedTuple
 
 
 class LinkState(enum.Enum):
-    """Where the link is."""
+    """Whether the link is being attached, or its pod already uses it."""
 
     ENTERING = enum.auto()
     """It has carried no traffic in the pod yet."""
@@ -26,6 +29,7 @@ class ListState(enum.Enum):
     STORED = enum.auto()
     """The list is from disk, and may be older than the link's rules."""
     LIVE = enum.auto()
+    """The list is from the API server."""
 
 
 class PodState(enum.Enum):
@@ -40,7 +44,7 @@ class PodState(enum.Enum):
 
 
 class TableState(enum.Enum):
-    """What the pod has."""
+    """How the rules that are loaded in the pod compare with those that the policies ask for."""
 
     WANTED = enum.auto()
     """The rules that the policies ask for, or none if they ask for none."""
@@ -76,11 +80,12 @@ class State:
 
 
 class Rule(NamedTuple):
-    """``reason`` says why the action is right."""
+    """A row of the decision table."""
 
     applies: Callable[[State], bool]
     action: Action
     reason: str
+    """Why the action is right."""
 
 
 RULES = (
@@ -101,4 +106,4 @@ RULES = (
 
 def decide(state: State) -> Action:
     """Return what to do with a link's rules."""
-    return next(each.action for each in RULES if each.applies(state))
+    return next(rule.action for rule in RULES if rule.applies(state))

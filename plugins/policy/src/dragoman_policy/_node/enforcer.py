@@ -1,4 +1,9 @@
-"""Follows policies, pods and peers in the background, and keeps the rules of the node's links up to date."""
+"""Keeps the nftables rules of all the node's links up to date.
+
+The plugin's hooks call the ``Enforcer`` when a link is attached, verified or detached. In between, it watches policies,
+the node's pods and PeerSets, and enqueues each link that a change concerns. It has three work queues: for updates of
+links, for compiling a namespace's policies, and for chores such as storing the policies and reporting problems.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +32,10 @@ _COMPILE_SECONDS: Final = 1.0
 
 
 class Enforcer:
-    """Thread-safe. Nothing is watched before ``activate``, and no pod before a link's namespace has a policy."""
+    """The registry of the node's links, with the watches and workers that update their rules. Thread-safe.
+
+    Nothing is watched before ``activate``, and no pod before a link's namespace has a policy.
+    """
 
     def __init__(self, context: Context, settings: PolicySettings, kernel: KernelSupport) -> None:
         self._context = context
@@ -35,10 +43,13 @@ class Enforcer:
         self._notes = Notes(context)
         self._stopped = threading.Event()
         self._lock = threading.Lock()
+
         self._links: dict[str, Link] = {}
         self._detached: dict[str, PodInfo | None] = {}
         """The links that have left since the last sweep, and their pods: a lost link returns under the same id."""
         self._started: set[object] = set()
+        """What ``_is_first`` has been called with."""
+
         self.policies = Policies(context, self._policies_changed, required=settings.required)
         self._peers = Peers(context, lambda query: self._enqueue(lambda link: query in link.queries))
         self._node = Node(
@@ -48,7 +59,7 @@ class Enforcer:
             peers=self._peers,
             logger=context.logger,
             allow_icmp=settings.allow_icmp,
-            interfaces=lambda link: [each.attachment.interface for each in self._all() if _share_a_pod(each, link)],
+            interfaces=lambda link: [other.attachment.interface for other in self._all() if _share_a_pod(other, link)],
         )
         self._pods = Informer(
             context.cluster,
@@ -58,6 +69,7 @@ class Enforcer:
             tolerate=REFUSALS,
             on_refusal=lambda _: self._policies_changed(None),
         )
+
         self._updates = WorkQueue(self._update, context.logger, workers=2, max_backoff=5)
         self._compiler = WorkQueue(self._compile, context.logger, workers=2)
         self._compiled = threading.Condition()
@@ -75,10 +87,11 @@ class Enforcer:
     def stop(self) -> None:
         """Return once no table is being changed, because another agent may take over. The rules stay."""
         self._stopped.set()
-        for each in (self.policies, self._peers, self._pods, self._updates, self._compiler, self._chores):
-            each.stop()
+        for component in (self.policies, self._peers, self._pods, self._updates, self._compiler, self._chores):
+            component.stop()
+
         for link in self._all():
-            with link.filter.lock:
+            with link.filter.lock:  # waits for a change that is under way
                 pass
 
     def wait_until_compiled(self, namespace: str) -> bool:
@@ -100,11 +113,11 @@ class Enforcer:
             link.filter.damage = ""
 
     def attached(self, attachment: Attachment) -> None:
-        """Follow the addresses that a link has got. Raises ``DeviceError``."""
+        """Add a link's new addresses to its rules, and to those of the pod's other links. Raises ``DeviceError``."""
         link = self._register(attachment, entering=True)
         if link and link.filter.has_rules:
             self.enforce(attachment)
-        self._enqueue(lambda each: each is not link and each.filter.has_rules and _share_a_pod(each, attachment))
+        self._enqueue(lambda other: other is not link and other.filter.has_rules and _share_a_pod(other, attachment))
 
     def verify(self, attachment: Attachment) -> str:
         """Return what is wrong with a link's rules, or "". A link of the previous agent is followed from now on."""
@@ -125,14 +138,15 @@ class Enforcer:
             link = self._links.pop(attachment.id, None) or self._new_link(attachment)
             self._detached[attachment.id] = link.note.pod
         self._chores.add(self._follow_peers)
+
         with link.filter.lock, contextlib.suppress(FileNotFoundError):
             self._notes.write(attachment.id, Note())
             if namespace:
                 link.filter.remove(namespace)
 
     def sweep(self, attachments: Sequence[Attachment]) -> None:
-        """Forget all other links."""
-        keep = {each.id for each in attachments}
+        """Forget all links except these."""
+        keep = {attachment.id for attachment in attachments}
         with self._lock:
             self._links = {id_: link for id_, link in self._links.items() if id_ in keep}
             self._detached = {id_: pod for id_, pod in self._detached.items() if id_ in keep}
@@ -145,6 +159,7 @@ class Enforcer:
                 yield link.attachment, link.filter.dropped(link.attachment.netns)
 
     def _register(self, attachment: Attachment, *, entering: bool = False) -> Link | None:
+        """Return an attachment's ``Link``, which is created if need be. Returns None if the link has left its pod."""
         self.activate()
         with self._lock:
             if attachment.id in self._detached and not entering:
@@ -153,6 +168,7 @@ class Enforcer:
             outdated = not link or networks_of_record(link.attachment.record) != networks_of_record(attachment.record)
             link = self._links[attachment.id] = link or self._new_link(attachment, entering=entering)
             link.attachment = attachment
+
         if outdated and not entering:
             self._updates.add(attachment.id)
         return link
@@ -170,6 +186,7 @@ class Enforcer:
             self._compiled.notify_all()
 
     def _update(self, link_id: str) -> None:
+        """Reconcile a link in the background."""
         if link := self._links.get(link_id):
             self.policies.wait()
             self._compile(link.attachment.pod.namespace)  # without the lock, for which hooks wait
@@ -178,6 +195,7 @@ class Enforcer:
                     self._reconcile(link, LinkState.IN_USE)
 
     def _reconcile(self, link: Link, where: LinkState) -> None:
+        """Update a link's rules, and then watch the PeerSets that they need. The caller holds the link's lock."""
         try:
             if delay := link.reconcile(self._facts(link), where):
                 self._updates.add(link.attachment.id, after=delay)
@@ -188,26 +206,31 @@ class Enforcer:
                 self._updates.add(link.attachment.id, after=_BATCH_SECONDS)  # for an answer that has just arrived
 
     def _facts(self, link: Link) -> Facts:
+        """Return the policies and the pod from which a link's rules are compiled."""
         # First, so that facts from disk are never taken for live ones because a watch has answered meanwhile.
         state = ListState.LIVE if self.policies.is_live else ListState.STORED
         if (policies := self.policies.of(link.attachment.pod.namespace)) is None:
             policies, state = [], ListState.MISSING
         elif lacks_class(link.attachment.record, policies):
             state = ListState.CLASS_UNKNOWN
+
         pod, pod_state = self._pod(link) if policies else (None, PodState.LIVE)
         return Facts(policies=policies, policies_state=state, pod=pod, pod_state=pod_state)
 
     def _pod(self, link: Link) -> tuple[PodInfo | None, PodState]:
+        """Return a link's pod from the watch, or else from its stored note, and how current that is."""
         if self._is_first(self._pods):
             self._pods.start()
+
         is_synced, known = self._pods.synced, link.attachment.pod
-        found = self._pods.get(f"{known.namespace}/{known.name}")
-        pod = found if found and found.uid == known.uid else link.note.pod
+        watched = self._pods.get(f"{known.namespace}/{known.name}")
+        pod = watched if watched and watched.uid == known.uid else link.note.pod
         if is_synced and pod:
             return pod, PodState.LIVE
         return pod, PodState.UNAVAILABLE if is_synced or self._pods.refusal else PodState.STORED
 
     def _is_first(self, what: object) -> bool:
+        """Return True the first time that it is called with ``what``, unless the enforcer has stopped."""
         with self._lock:
             is_first = what not in self._started and not self._stopped.is_set()
             self._started.add(what)
@@ -232,10 +255,13 @@ class Enforcer:
         self._peers.follow({query for link in self._all() for query in link.queries})
 
     def _keep_house(self) -> None:
-        """The first list causes no event for a policy that is gone, and none at all if it is empty."""
+        """Do the periodic work: notice the first list of policies, probe the kernel once, and report problems."""
         self._chores.add(self._keep_house, after=_HOUSEKEEPING_SECONDS if self.policies.is_current else 0.25)
+
+        # The first list causes no event for a policy that is gone, and none at all if it is empty.
         if self.policies.is_current and self._is_first(("list", self.policies.is_live)):
             self._policies_changed(None)
+
         if (self._required or self.policies.has_any) and self._is_first(self._node.kernel):
             self._chores.add(self._probe_kernel)
         self._context.report_problems(list(filter(None, (self.policies.problem(), *self._problems()))))

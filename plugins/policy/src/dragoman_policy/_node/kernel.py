@@ -1,4 +1,4 @@
-"""What this node's kernel lacks for network policy, and what is lost by that.
+"""Finds out which options this node's kernel lacks for network policy, and reports what is lost by that.
 
 The policies themselves need only the family ``inet`` and connection tracking. All else closes one gap each, and is left
 out where the kernel refuses it. A link first gets all rules, and only a probe can take some away. So a timeout, or a
@@ -51,17 +51,18 @@ _USED_BY_RULES: Final[frozenset[KernelOption]] = frozenset(
     {"NFT_FIB_INET", "NF_TABLES_ARP", "NF_CONNTRACK_LABELS", "NFT_OBJREF"}
 )
 _VALID_SECONDS: Final = 5.0
-"""The links of a node are refused together, and share one probe."""
+"""How long a probe's result is reused. The links of a node are refused together, and so share one probe."""
 _FIX: Final = "load its module and restart the agent, or use another kernel"
 _ACCEPT: Final = "to do without it, add {} to pluginConfigs.policy.acceptMissing"
 _IPV4, _IPV6, _OTHER = map(ip_address, ("192.0.2.1", "2001:db8::1", "192.0.2.2"))
 
 
 class KernelSupport:
-    """``missing`` is what the last probe has found. Thread-safe."""
+    """The prober of the kernel, and what it has last found. Thread-safe."""
 
     def __init__(self, settings: PolicySettings, logger: Logger) -> None:
         self.missing: frozenset[KernelOption] = frozenset()
+        """The optional features that the last probe has found missing."""
         self._unusable = ""
         """Why the kernel takes no policy at all."""
         self._nftables = Nftables(settings.nft, needed_because="network policy is in use")
@@ -91,10 +92,12 @@ class KernelSupport:
         """Raise ``DeviceError`` unless this agent can load every kind of rule that is in force in these pods."""
         if next(_tables_in_force(pods), None) is None:
             return
+
         try:
             self.probe()
         except DeviceError as error:
             raise DeviceError(f"it cannot load the rules that running pods have: {error}") from error
+
         if not (at_risk := (self.missing & _USED_BY_RULES) - self._accepted):
             return
         for options in _tables_in_force(pods):
@@ -105,6 +108,7 @@ class KernelSupport:
                 )
 
     def _find_missing(self) -> None:
+        """Probe the kernel, and store the result."""
         try:
             missing = frozenset([*self._missing_for_rules(), *_missing_for_open_connections()])
         except Unsupported as error:
@@ -115,9 +119,12 @@ class KernelSupport:
         self.missing, self._unusable = missing, ""
 
     def _missing_for_rules(self) -> Iterator[KernelOption]:
+        """Yield the options that rules cannot use. Raises ``Unsupported`` if not even the essential rules load."""
         with contextlib.suppress(Unsupported):
             self._load_sample(without=frozenset())
             return
+
+        # Load the essential rules alone, and then with one option at a time.
         self._load_sample(without=_USED_BY_RULES)
         for option in _USED_BY_RULES:
             try:
@@ -126,6 +133,7 @@ class KernelSupport:
                 yield option
 
     def _missing_essential(self) -> str:
+        """Return a clause that names the essential option that the kernel lacks, or "" if none is found."""
         if not accepts(self._nftables, "inet"):
             return lacks("NF_TABLES_INET")
         if not accepts(self._nftables, "inet", match({"ct": {"key": "direction"}}, "reply")):
@@ -139,9 +147,11 @@ class KernelSupport:
         ports = Ranges(PORT_TYPE, ((1, 9),))
         grant = Grant(policy="sample", rule=0, blocks=blocks, peers=peers, protocol="TCP", ports=ports)
         ruleset = compile_ruleset(dict.fromkeys(Direction, (grant,)))
+
         addresses = Addresses(own=frozenset([_IPV4, _IPV6]), others=frozenset([_OTHER]))
         tables = link_tables(ruleset, addresses, allow_icmp=True, missing=without)
         members = {peers.id: {Member(str(_OTHER), 1)}}
+
         with empty_namespace() as namespace:
             link_filter = LinkFilter(self._nftables, "probe", had_rules=False, is_new=True)
             link_filter.write(namespace, "net1", tables, members, earlier_ports=[1], in_use=False)
@@ -152,6 +162,7 @@ def _describe(option: KernelOption) -> str:
 
 
 def _missing_for_open_connections() -> list[KernelOption]:
+    """Return the missing options among those with which the direction of open connections is corrected."""
     with empty_namespace() as namespace, _netlink.connected(namespace, _netlink.NETFILTER) as netlink:
         requests: dict[KernelOption, Callable[[], object]] = {
             "NF_CT_NETLINK": lambda: Conntrack(netlink).get(Flow(socket.IPPROTO_UDP, _IPV4, 1, _OTHER, 1)),

@@ -1,4 +1,8 @@
-"""One link of the node: observes it, asks ``decide``, and acts."""
+"""Brings the nftables rules of one link up to date.
+
+``Link.reconcile`` reads the rules that the pod has, compiles those that the policies ask for, and asks ``decide`` what
+to do. If it loads rules, it also corrects the pod's tracked connections.
+"""
 
 from __future__ import annotations
 
@@ -31,19 +35,19 @@ from dragoman_policy._policy import Direction, Policy
 
 
 def networks_of_record(record: Record) -> frozenset[str]:
-    """Return the names under which a policy can mean a device."""
+    """Return the names by which a policy can refer to a device's network."""
     report_as = record.allocation.parameters.report_as
     return networks_of(record.allocation.device_class, report_as.name if report_as else "")
 
 
 def lacks_class(record: Record, policies: Collection[Policy]) -> bool:
     """Return whether the record has no class although a policy names one. An agent of 0.1.1 does not store it."""
-    return not record.allocation.device_class and any(is_class(name) for each in policies for name in each.networks)
+    return not record.allocation.device_class and any(is_class(name) for policy in policies for name in policy.networks)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Node:
-    """What all links share. ``interfaces`` returns the names of Dragoman's links in a link's pod."""
+    """The services and settings that all links of the node share."""
 
     nftables: Nftables
     kernel: KernelSupport
@@ -52,11 +56,12 @@ class Node:
     logger: Logger
     allow_icmp: bool
     interfaces: Callable[[Attachment], Collection[str]]
+    """Returns the names of Dragoman's links in a link's pod."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Facts:
-    """The policies of a link's namespace and its pod, each with how current it is."""
+    """The inputs of a link's rules: the policies of its namespace, and its pod, each with how current it is."""
 
     policies: Collection[Policy]
     policies_state: ListState
@@ -65,17 +70,18 @@ class Facts:
 
 
 class Failure(NamedTuple):
-    """Why the last update failed. ``is_open``: the link was in use, and had no earlier rules."""
+    """Why the last update of a link's rules failed."""
 
     message: str
     link: LinkState
     is_open: bool
+    """Whether the link had no earlier rules. If it is in use, nothing filters its traffic."""
 
 
 class Link:
-    """The caller holds ``filter.lock``. ``unknown`` has the wanted queries without an answer, and since when.
+    """A pod's link, with the rules that it has and those that it should get.
 
-    Methods raise ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone.
+    The caller holds ``filter.lock``. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone.
     """
 
     def __init__(self, node: Node, attachment: Attachment, note: Note, *, is_new: bool) -> None:
@@ -84,14 +90,16 @@ class Link:
         self.filter = LinkFilter(node.nftables, attachment.id, had_rules=note.has_rules, is_new=is_new)
         self.rollout = Rollout()
         self.queries: frozenset[str] = frozenset()
-        """Those that the node follows for it."""
+        """The ids of the queries whose PeerSets the node watches for this link."""
         self.unknown: Mapping[str, float] = {}
+        """The wanted queries that have no answer yet, and since when."""
         self.failure: Failure | None = None
         self._node = node
         self._compiled_for: object = None
+        """The policies and the pod's ports from which ``_wanted`` was compiled."""
         self._wanted = Ruleset()
         self._addresses: Addresses | None = None
-        """Those that the rules have, once this agent has written any."""
+        """The addresses that the rules have, once this agent has written any."""
         self._judged: Content | None = None
         """The table with which the tracked connections were last compared."""
 
@@ -109,6 +117,7 @@ class Link:
         except DeviceError as error:
             self.failure = Failure(str(error), where, is_open=installed is not None and not installed.rules)
             raise
+
         self.failure = None
         self._store(Note(pod=facts.pod, has_rules=self.filter.has_rules))
         return delay
@@ -120,6 +129,7 @@ class Link:
         return self._addresses is not None and self._addresses != read_addresses(self.attachment)
 
     def _compile(self, facts: Facts) -> None:
+        """Compile the wanted rules, unless their inputs are unchanged."""
         known = self.attachment.pod
         pod = facts.pod or PodInfo(namespace=known.namespace, name=known.name, uid=known.uid, labels=known.labels)
         selected = selecting(facts.policies, pod, networks_of_record(self.attachment.record))
@@ -127,9 +137,10 @@ class Link:
             self._wanted, self._compiled_for = compile_ruleset(grants_of(selected, pod)), inputs
 
     def _table(self, installed: Content) -> TableState:
+        """Compare the installed rules with the wanted ones."""
         can_count = "NFT_OBJREF" not in self._node.kernel.missing
         wanted = (self._wanted if can_count else self._wanted.without_counters()).comments
-        if all(installed.rules.get(each) == wanted.get(each) for each in POLICY_CHAINS):
+        if all(installed.rules.get(chain) == wanted.get(chain) for chain in POLICY_CHAINS):
             return TableState.WANTED
         if self.rollout.applied is not None:
             return TableState.OWN
@@ -138,8 +149,10 @@ class Link:
         return TableState.INHERITED if installed.rules else TableState.EMPTY
 
     def _roll_out(self, facts: Facts, installed: Content, state: State, action: Action) -> float | None:
+        """Load the newest rules that are ready, with their peers. Return the seconds until others stop waiting."""
         now, networks = time.monotonic(), networks_of_record(self.attachment.record)
         self.rollout.propose(self._wanted, now, has_pod=state.pod is PodState.LIVE)
+
         # Read once: the controller deletes an answer as soon as an edit has replaced its query.
         answers = {
             each: found for each in self.rollout.queries if (found := self._node.peers.get(each, networks)) is not None
@@ -147,6 +160,7 @@ class Link:
         self.unknown = {each: self.unknown.get(each, now) for each in self._wanted.peers if each not in answers}
         known = {**installed.members, **answers}
         delay = self.rollout.advance(known, now, at_once=action is Action.APPLY)
+
         if ruleset := self.rollout.applied:
             if not ruleset.chains:
                 self._store(Note(pod=facts.pod))
@@ -160,6 +174,7 @@ class Link:
         return delay
 
     def _write(self, ruleset: Ruleset, members: Mapping[str, Set[Member]], old: Content, where: LinkState) -> None:
+        """Load a ruleset in place of the ``old`` content, and correct the tracked connections."""
         link, in_use = self.attachment, where is LinkState.IN_USE
         addresses = read_addresses(link) if ruleset.chains else None
         tables = link_tables(
@@ -167,8 +182,10 @@ class Link:
         )
         write = partial(self.filter.write, link.netns, link.interface, tables, members, in_use=in_use)
         connections = Connections(link, self._node.logger)
+
         if addresses and in_use and not old.links and len(interfaces := self._node.interfaces(link)) > 1:
             announce_addresses(link.netns, interfaces)
+
         if addresses and not old.rules:
             with connections.loading_first_rules() as ports:
                 write(earlier_ports=ports)
@@ -176,6 +193,7 @@ class Link:
             if addresses and self._judged is None:
                 connections.track_open()  # 0.1.2 did not, and another agent may have been killed before it did
             write(earlier_ports=())
+
         new = self.filter.read(link.netns)
         if addresses and in_use and (self._judged is None or new.may_forbid_more_than(self._judged)):
             connections.forget_forbidden_exchanges(_forbids(ruleset, members, addresses))
@@ -188,14 +206,17 @@ class Link:
 
 
 def _forbids(ruleset: Ruleset, members: Mapping[str, Set[Member]], addresses: Addresses) -> Callable[[Flow], bool]:
-    """Return a test for the first datagram of an exchange, from or to one of the link's addresses."""
+    """Return a function that says whether the rules forbid a UDP flow from or to one of the link's addresses."""
 
     def is_forbidden(flow: Flow) -> bool:
         is_outgoing = flow.source in addresses.own
         direction, far = (Direction.EGRESS, flow.destination) if is_outgoing else (Direction.INGRESS, flow.source)
         if direction not in ruleset.grants or is_outgoing == (flow.destination in addresses.own):
             return False
+
         connection = canonical(str(far)), "UDP", flow.destination_port
-        return not any(each.admits(*connection, lambda query: members[query.id]) for each in ruleset.grants[direction])
+        return not any(
+            grant.admits(*connection, lambda query: members[query.id]) for grant in ruleset.grants[direction]
+        )
 
     return is_forbidden

@@ -1,4 +1,8 @@
-"""Keeps the tables of one link as they should be, and notices what others do to them."""
+"""Loads, reads and removes the nftables tables of one link in its pod, and notices when others change them.
+
+A link has a table of the family ``inet`` and one of ``arp``. Their content is cached. The namespace's nftables
+*generation*, which each transaction increases, shows cheaply whether they must be listed again.
+"""
 
 from __future__ import annotations
 
@@ -23,20 +27,22 @@ _NO_TABLES: Final = dict.fromkeys(_FAMILIES, ABSENT)
 
 
 class LinkFilter:
-    """The caller holds ``lock``. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone.
+    """The nftables tables of one link.
 
-    ``damage`` says what somebody else has done to the tables, until the caller clears it.
+    The caller holds ``lock``. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone.
     """
 
     def __init__(self, nftables: Nftables, link_id: str, *, had_rules: bool, is_new: bool) -> None:
         """A link that ``is_new`` has no table, so a pod that no policy selects never touches nftables."""
         self.lock = threading.Lock()
         self.damage = ""
+        """What somebody else has done to the tables, until the caller clears it."""
         self._nftables = nftables
         self._name = f"dragoman_{link_id[:16]}"
         self._had_rules = had_rules
         """Whether the previous agent left rules, until the tables have been read."""
         self._content: Mapping[str, Content] | None = _NO_TABLES if is_new else None
+        """The tables by family, as last read or written. None if they have to be read."""
         self._generation: int | None = None
 
     @property
@@ -76,6 +82,7 @@ class LinkFilter:
             self._name_link(namespace, family, interface)
         if switch:
             self._nftables.run(namespace, switch)
+
         self._content = new
         # If somebody else has committed meanwhile, the namespace is ahead of this, and the tables are read again.
         self._generation = None if before is None else before + bool(prepare) + len(unnamed) + bool(switch)
@@ -91,16 +98,18 @@ class LinkFilter:
         return ask(namespace, "inet", self._name, TableSocket.counters, {}) if self.has_rules else {}
 
     def _read_all(self, namespace: Netns) -> Mapping[str, Content]:
+        """Return the tables by family, and record any damage. They are listed only if the generation has changed."""
         if self._content == _NO_TABLES:
             return _NO_TABLES
+
         generation = self._read_generation(namespace)
         if self._content is None or generation != self._generation:
-            found = {each: self._list(namespace, each) for each in _FAMILIES}
-            if self.has_rules and not found["inet"].rules:
+            listed = {family: self._list(namespace, family) for family in _FAMILIES}
+            if self.has_rules and not listed["inet"].rules:
                 self.damage = "its filter rules were removed"
-            elif self._content and found != self._content:
+            elif self._content and listed != self._content:
                 self.damage = "its filter rules were changed"
-            self._content, self._generation = found, generation
+            self._content, self._generation = listed, generation
         return self._content
 
     def _read_generation(self, namespace: Netns) -> int:
@@ -113,6 +122,7 @@ class LinkFilter:
         return Content.listed(self._nftables.list(namespace, family, self._name), links)
 
     def _name_link(self, namespace: Netns, family: str, interface: str) -> None:
+        """Put the link's name into the set by which the rules recognise its packets."""
         with open_table(namespace, family, self._name) as table:
             try:
                 table.set_link_name(LINK_SET, interface)

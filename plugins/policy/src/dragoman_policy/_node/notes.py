@@ -1,4 +1,7 @@
-"""What the next agent needs to know of a link while the API server is away: its pod, and whether it has rules."""
+"""Stores a small file for each link, its *note*, with the link's pod and whether it has rules.
+
+A restarted agent needs these facts while the API server is unreachable.
+"""
 
 from __future__ import annotations
 
@@ -15,14 +18,18 @@ from dragoman_policy._pods import PodInfo
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Note:
-    """``pod`` is None until the API server has shown it."""
+    """What is stored about a link."""
 
     pod: PodInfo | None = None
+    """None until the API server has shown the pod."""
     has_rules: bool = False
 
 
 class Notes:
-    """One file for each link. No pod survives a power loss, so none is synced. A failure is only logged."""
+    """The notes in the plugin's state folder.
+
+    No pod survives a power loss, so no file is synced. A failure is only logged.
+    """
 
     def __init__(self, context: Context) -> None:
         self._folder = context.state_dir
@@ -46,7 +53,7 @@ class Notes:
             self._logger.warning("cannot write %s: %s", self._path(link_id), error)
 
     def prune(self, keep: Collection[str]) -> None:
-        """Remove the notes of all other links."""
+        """Remove the notes of all links except those with these ids."""
         for path in self._folder.glob("link-*.json"):
             if (link_id := path.stem.removeprefix("link-")) not in keep:
                 self.write(link_id, Note())

@@ -1,4 +1,7 @@
-"""The answers to the queries that this node's links use, from one watch that selects only those."""
+"""Watches the PeerSets in which the controller publishes the addresses of policies' peers.
+
+The node has one watch, whose label selector lists the queries that its links use. It is replaced when those change.
+"""
 
 from __future__ import annotations
 
@@ -15,21 +18,28 @@ from dragoman_policy._peers import DRIVER_LABEL, QUERY_LABEL, Answer, Member, Sh
 
 
 class _Known(NamedTuple):
+    """A query's answer, cached with the shards from which it was joined."""
+
     shards: list[Shard]
     answer: Answer
     by_networks: dict[frozenset[str], frozenset[Member]]
 
 
 class _Watch(NamedTuple):
+    """A watch of the PeerSets of some queries."""
+
     queries: Set[str]
     informer: Informer[Shard]
     shards: Index[str, Shard]
     answers: dict[str, _Known]
-    """So that the links of a network share one object for an answer."""
+    """By query id. With this cache, the links of a network share one object for an answer."""
 
 
 class Peers:
-    """Calls ``changed(query id)`` when an answer may have changed. Only ``get`` and ``stop`` are thread-safe."""
+    """The node's view of the peers that its rules need.
+
+    Calls ``changed(query id)`` when an answer may have changed. Only ``get`` and ``stop`` are thread-safe.
+    """
 
     def __init__(self, context: Context, changed: Callable[[str], object]) -> None:
         self._context = context
@@ -54,17 +64,19 @@ class Peers:
         return known.by_networks[networks]
 
     def follow(self, queries: Set[str]) -> None:
-        """Watch these instead. The previous watch serves until the new one has its list, which this waits for."""
+        """Watch these queries instead. Blocks until the new watch has its list; the previous one serves meanwhile."""
         previous = self._watch
         if queries == (previous.queries if previous else set()):
             return
+
         self._watch = self._listed(queries) if queries else None
         if previous:
             previous.informer.stop()
         if self._stopped.is_set():
             self.stop()
-        for each in queries:
-            self._changed(each)
+
+        for query in queries:
+            self._changed(query)
 
     def stop(self) -> None:
         """End the watch, also one that ``follow`` is waiting for."""
@@ -73,6 +85,7 @@ class Peers:
             self._watch.informer.stop()
 
     def _listed(self, queries: Set[str]) -> _Watch:
+        """Start a watch of these queries, and wait for its first list."""
         selector = f"{DRIVER_LABEL}={self._context.driver_name},{QUERY_LABEL} in ({','.join(sorted(queries))})"
         shards = Index[str, Shard](lambda _, shard: [shard.query])
         shards.listeners.append(self._changed)
@@ -84,6 +97,7 @@ class Peers:
             tolerate=REFUSALS,
             on_refusal=lambda error: self._context.logger.warning("cannot watch the peers of policies: %s", error),
         )
+
         informer.start()
         while not informer.wait(0.25) and not self._stopped.is_set():
             pass

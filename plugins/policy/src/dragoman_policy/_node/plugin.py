@@ -1,4 +1,4 @@
-"""The hooks of the link plugin."""
+"""The hooks through which the agent has network policy enforced on each link that it attaches to a pod."""
 
 from __future__ import annotations
 
@@ -34,7 +34,10 @@ from dragoman_policy._settings import PolicySettings
 
 
 class PolicyPlugin:
-    """The steps do what must be done before a link enters or after it has left. ``Enforcer`` does the rest."""
+    """The link plugin ``policy``.
+
+    Its hooks do what must be done before a link enters its pod, or after it has left. ``Enforcer`` does the rest.
+    """
 
     def __init__(self, context: Context, settings: PolicySettings) -> None:
         self._context = context
@@ -67,7 +70,7 @@ class PolicyPlugin:
         if self._settings.unenforceable == "refuse" and _bypass.of_record(request.record):
             policies, allocation = self._policies(request.record), request.record.allocation
             pods = self._read_pods(allocation.claim_namespace) if policies else ()
-            _refuse(request.record, policies, (each for each in pods if allocation.claim_name in each.claims))
+            _refuse(request.record, policies, (pod for pod in pods if allocation.claim_name in pod.claims))
 
     @hookimpl
     def plan_link(self, request: AttachLink) -> JsonObject:
@@ -77,7 +80,7 @@ class PolicyPlugin:
         # A link that is already in its pod is better off with rules than without.
         if policies and self._settings.unenforceable == "refuse" and link.record.attached is None:
             pods = self._read_pods(link.pod.namespace, link.pod.name)
-            _refuse(link.record, policies, (each for each in pods if each.uid == link.pod.uid))
+            _refuse(link.record, policies, (pod for pod in pods if pod.uid == link.pod.uid))
         return {}
 
     @hookimpl
@@ -98,11 +101,11 @@ class PolicyPlugin:
     @hookimpl
     def verify_links(self, request: VerifyLinks) -> list[str]:
         """Report rules that were removed or changed, or cannot be updated."""
-        return [self._enforcer.verify(each) for each in request.links]
+        return [self._enforcer.verify(link) for link in request.links]
 
     @hookimpl
     def sweep_links(self, request: SweepLinks) -> None:
-        """Forget the links that ended without their steps."""
+        """Forget the links that have ended without being detached."""
         self._enforcer.sweep(request.links)
 
     def collect(self) -> Iterator[Metric]:
@@ -118,11 +121,12 @@ class PolicyPlugin:
         yield dropped
 
     def _policies(self, record: Record) -> list[Policy]:
-        """Return those for a device's network in its namespace. Raises ``AttachPending``."""
+        """Return the policies for a device's network in its claim's namespace. Raises ``AttachPending``."""
         self._enforcer.activate()
         self._enforcer.policies.wait()
         if not self._enforcer.wait_until_compiled(record.allocation.claim_namespace):
             raise AttachPending(f"the agent is still compiling the {KIND} objects of the pod's namespace")
+
         if (policies := self._enforcer.policies.of(record.allocation.claim_namespace)) is None:
             problem = self._enforcer.policies.problem()
             reason = f"{problem.message}; {problem.advice}" if problem else "it waits for the API server"
@@ -132,7 +136,7 @@ class PolicyPlugin:
                 f"a {KIND} may apply, but the device's DeviceClass is not known until the agent has read the claim "
                 "again; check that the agent can reach the API server"
             )
-        return [each for each in policies if each.networks & networks_of_record(record)]
+        return [policy for policy in policies if policy.networks & networks_of_record(record)]
 
     def _read_pods(self, namespace: str, name: str = "") -> list[PodInfo]:
         fields = {"spec.nodeName": self._context.node_name} | ({"metadata.name": name} if name else {})
@@ -141,6 +145,7 @@ class PolicyPlugin:
 
 
 def _refuse(record: Record, policies: list[Policy], pods: Iterable[PodInfo]) -> None:
+    """Raise ``DeviceError`` if a policy selects one of the pods, and that pod or the device can bypass the rules."""
     for pod in pods:
         if (bypass := _bypass.of_record(record) or pod.bypass) and (
             found := selecting(policies, pod, networks_of_record(record))

@@ -1,4 +1,8 @@
-"""The node's list of all policies: from the API server, or else the last complete one from disk."""
+"""Provides the node with the cluster's MultiNetworkPolicy objects.
+
+They come from a watch. The last complete list is stored on disk, and serves a restarted agent until the API server
+answers. A policy is kept as text, and is compiled only when a link in its namespace needs it.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +41,7 @@ class _Entry:
         return cls(body["metadata"]["namespace"], json.dumps(trimmed(body), separators=(",", ":")))
 
     def policy(self) -> Policy:
+        """Return the compiled policy, which is computed at the first call."""
         with self.lock:
             if self.compiled is None:
                 policy = read_policy(json.loads(self.text))
@@ -48,7 +53,10 @@ class _Entry:
 
 
 class Policies:
-    """Calls ``changed(namespace)`` after each change, with None if it may concern any namespace. Thread-safe."""
+    """The list of all policies. Thread-safe.
+
+    Calls ``changed(namespace)`` after each change, with None if it may concern any namespace.
+    """
 
     def __init__(self, context: Context, changed: Callable[[str | None], object], *, required: bool) -> None:
         self._context = context
@@ -57,6 +65,7 @@ class Policies:
         self._path = context.state_dir / "policies.json"
         self._stored = self._read()
         self._is_served = True
+        """Whether the API server has the policies' CRD, as far as the node knows."""
         self._fresh_by = 0.0
         self._informer: Informer[_Entry] = Informer(
             context.cluster,
@@ -111,17 +120,17 @@ class Policies:
         if entries is None:
             refusal = self._informer.refusal
             return [] if refusal and refusal.status == HTTPStatus.FORBIDDEN and not self._required else None
-        return [each.policy() for each in entries.values() if each.namespace == namespace]
+        return [entry.policy() for entry in entries.values() if entry.namespace == namespace]
 
     def is_compiled(self, namespace: str) -> bool:
         """Return whether ``of`` has no work left. Hundreds of large policies take longer than a hook may."""
-        return all(each.compiled for each in (self._entries() or {}).values() if each.namespace == namespace)
+        return all(entry.compiled for entry in (self._entries() or {}).values() if entry.namespace == namespace)
 
     def save(self) -> None:
         """Write the list to disk if it has changed. Raises ``DragomanError``."""
         if (entries := self._entries()) is not None and entries != self._stored:
             try:
-                files.write_atomic(self._path, f"[{','.join(each.text for each in entries.values())}]".encode())
+                files.write_atomic(self._path, f"[{','.join(entry.text for entry in entries.values())}]".encode())
             except OSError as error:
                 raise DragomanError(f"cannot store the list of policies: {error}") from error
             self._stored = entries
@@ -139,17 +148,19 @@ class Policies:
         )
 
     def _entries(self) -> Mapping[str, _Entry] | None:
+        """Return the policies by key, from the watch or else from disk. Returns None if neither has a list."""
         if self._informer.refusal and not self._is_served:
             return {}
         return self._informer.snapshot() if self._informer.synced else self._stored
 
     def _entry(self, body: JsonObject) -> _Entry:
-        """An unchanged policy keeps its compiled form when the list is read again."""
+        """Return the entry for an object. An unchanged policy keeps its compiled form when the list is read again."""
         entry, key = _Entry.of(body), _key(body)
         known = self._informer.get(key) or (self._stored or {}).get(key)
         return known if known and known == entry else entry
 
     def _refused(self, refusal: ApiRefused) -> None:
+        """Find out whether the watch was refused because the CRD is absent."""
         self._is_served = refusal.status != HTTPStatus.NOT_FOUND
         # A 403 is also the answer for a kind that does not exist. But the discovery of an API server that has just
         # started may lack a CRD, so it is never a reason to discard known policies.
@@ -163,7 +174,7 @@ class Policies:
     def _read(self) -> Mapping[str, _Entry] | None:
         try:
             bodies = json.loads(self._path.read_bytes())
-            return {_key(each): _Entry.of(each) for each in bodies}
+            return {_key(body): _Entry.of(body) for body in bodies}
         except FileNotFoundError:
             return None
         except (OSError, ValueError, KeyError, TypeError) as error:

@@ -1,4 +1,7 @@
-"""What ``dragoman status`` shows about the node's links."""
+"""Reports problems with the node's filtered links, for ``dragoman status``.
+
+These are peers that stay unknown, rules that cannot be loaded, and full tables of tracked connections.
+"""
 
 from __future__ import annotations
 
@@ -22,14 +25,16 @@ def of_links(links: Sequence[Link]) -> Iterator[Problem]:
     """Yield one problem for each reason. This needs no link's lock."""
     links = sorted(links, key=_pod)
     overdue = time.monotonic() - GRACE_SECONDS
-    if found := [each for each in links if any(since < overdue for since in each.unknown.values())]:
+    if waiting := [link for link in links if any(since < overdue for since in link.unknown.values())]:
         yield Problem(
             reason="PolicyPeersUnknown",
-            message=f"the peers in the policies of {_pods(found)} are not known, so new ones are not let in",
+            message=f"the peers in the policies of {_pods(waiting)} are not known, so new ones are not let in",
             advice="check that the controller runs, and that it and the agent can reach the API server",
-            pod_uids=_uids(found),
+            pod_uids=_uids(waiting),
         )
+
     yield from _not_loaded(links)
+
     if full := {each: limit for each in links if each.filter.has_rules and (limit := _reached_limit(each))}:
         yield Problem(
             reason="ConnectionTableFull",
@@ -56,6 +61,7 @@ def _not_loaded(links: Sequence[Link]) -> Iterator[Problem]:
 
 
 def _reached_limit(link: Link) -> int:
+    """Return the limit of the pod's tracked connections if it has been reached, and otherwise 0."""
     with contextlib.suppress(OSError):  # the pod has ended
         count, limit = table_use(link.attachment.netns)
         return limit if count >= _FULL * limit else 0
@@ -67,7 +73,7 @@ def _pod(link: Link) -> str:
 
 
 def _uids(links: Sequence[Link]) -> tuple[str, ...]:
-    return tuple(sorted({each.attachment.pod.uid for each in links}))
+    return tuple(sorted({link.attachment.pod.uid for link in links}))
 
 
 def _pods(links: Sequence[Link]) -> str:

@@ -1,4 +1,6 @@
-"""Compiles a link's grants to nftables chains in JSON. Pure. ``base_chains`` sends the link's packets to them.
+"""Compiles what the policies allow on a link, its grants, to nftables chains in JSON. Does no I/O.
+
+``base_chains`` adds the chains that send the link's packets to these.
 
 Every packet is judged by its connection: a reply that arrives is matched against the egress rules, and one that
 leaves against the ingress rules. So a connection is cut as soon as a rule or a peer goes, and no packet mark is needed.
@@ -23,18 +25,23 @@ _RETURN: Final[JsonObject] = {"return": None}
 
 @dataclass(slots=True, kw_only=True)
 class Ruleset:
-    """Without chains, the link is open. ``peers`` has the queries by id; each has a set for each IP version."""
+    """The chains of one nftables table, and the sets and counters that they refer to."""
 
     grants: Grants = field(default_factory=dict)
+    """What the chains were compiled from."""
     chains: dict[str, list[NftRule]] = field(default_factory=dict)
+    """The rules by chain. Without chains, the link is open."""
     constants: dict[str, Ranges] = field(default_factory=dict)
+    """The sets of fixed addresses or ports, by name."""
     peers: dict[str, PodQuery] = field(default_factory=dict)
+    """The queries for peers, by id. Each has a set for each IP version."""
     counters: Sequence[str] = ()
+    """The names of the counters of dropped packets."""
 
     @property
     def comments(self) -> Mapping[str, Sequence[str]]:
         """The rules' comments by chain. As in a listing, a chain without rules is left out."""
-        return {chain: [each.comment for each in rules] for chain, rules in self.chains.items() if rules}
+        return {chain: [nft_rule.comment for nft_rule in rules] for chain, rules in self.chains.items() if rules}
 
     def without_counters(self) -> Ruleset:
         """Return the same rules, but counting nothing."""
@@ -56,7 +63,7 @@ def backwards(direction: Direction) -> str:
     return f"{direction}_backwards"
 
 
-POLICY_CHAINS: Final = (*(each.value for each in Direction), *map(backwards, Direction))
+POLICY_CHAINS: Final = (*(direction.value for direction in Direction), *map(backwards, Direction))
 
 
 def compile_ruleset(grants: Grants) -> Ruleset:
@@ -85,13 +92,14 @@ def isolated(direction: Direction, *conditions: JsonObject) -> NftRule:
 def _rules(ruleset: Ruleset, direction: Direction, side: str, verdict: JsonObject) -> Iterator[NftRule]:
     for grant in ruleset.grants[direction]:
         label = f"{grant.policy[:_MAX_COMMENT]} {direction}[{grant.rule}]"[-_MAX_COMMENT:]
-        yield from (rule(label, *each, verdict) for each in _conditions(ruleset, grant, direction, side))
+        yield from (rule(label, *matches, verdict) for matches in _conditions(ruleset, grant, direction, side))
 
 
 def _conditions(ruleset: Ruleset, grant: Grant, direction: Direction, side: str) -> Iterator[list[JsonObject]]:
     """Yield the matches of each rule that a grant needs, and add their sets to the ruleset.
 
-    ``side`` is the tuple that the far end sends. It has what is on the wire, also if the pod translates addresses.
+    ``side`` is the conntrack tuple, "original" or "reply", that the far end sends. It has what is on the wire, also if
+    the pod translates addresses.
     """
     port = {"ct": {"key": "proto-dst" if direction is Direction.INGRESS else "proto-src", "dir": side}}
     common = [match(meta("l4proto"), PROTOCOLS[grant.protocol])] if grant.protocol else []
@@ -100,6 +108,7 @@ def _conditions(ruleset: Ruleset, grant: Grant, direction: Direction, side: str)
     if grant.blocks is None and grant.peers is None:
         yield common
         return
+
     for version in ADDRESS_TYPES if grant.blocks is None else grant.blocks:
         address = {"ct": {"key": "ip saddr" if version == 4 else "ip6 saddr", "dir": side}}
         # Otherwise an IPv4 rule would compare the first four bytes of an IPv6 address.
@@ -114,5 +123,6 @@ def _conditions(ruleset: Ruleset, grant: Grant, direction: Direction, side: str)
 
 
 def _constant(ruleset: Ruleset, ranges: Ranges) -> str:
+    """Add a set of fixed ranges to the ruleset, and return the reference to it."""
     ruleset.constants[ranges.nft_set.name] = ranges
     return f"@{ranges.nft_set.name}"

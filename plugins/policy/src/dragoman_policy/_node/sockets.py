@@ -1,4 +1,8 @@
-"""A pod's open connections, from sock_diag(7), and which end has opened each."""
+"""Lists a pod's sockets with sock_diag(7), and infers which end has opened each connection.
+
+``connections`` needs that for connections that are older than the pod's first rules. The evidence is the pod's
+listening ports, TCP's byte counters, and whether a port is in the range that clients use.
+"""
 
 from __future__ import annotations
 
@@ -29,53 +33,57 @@ _TCP_INFO: Final = struct.Struct("=120xQ16xI52xQQ")
 
 
 class Socket(NamedTuple):
-    """``flow`` leads from the pod to the far end. ``sent_first_syn`` is None if the counters do not show it.
-
-    While a socket ``is_sending``, its counters may change between two readings.
-    """
+    """A TCP or UDP socket of the pod."""
 
     flow: Flow
+    """Leads from the pod to the far end."""
     listens: bool = False
     is_sending: bool = False
+    """Whether its send queue has data. Its counters may then change between two readings."""
     sent_first_syn: bool | None = None
+    """Whether the pod is the TCP client. None if the counters do not show it."""
 
 
 class Connection(NamedTuple):
-    """``flow`` leads from the client to the server."""
+    """An open connection, with its inferred direction."""
 
     flow: Flow
+    """Leads from the client to the server."""
     is_certain: bool
+    """False if the direction is only likely."""
 
 
 def read_sockets(namespace: Netns, protocol: int) -> list[Socket]:
     """Return the sockets of TCP or of UDP. Raises ``OSError``."""
-    found: list[Socket] = []
+    sockets: list[Socket] = []
     with _netlink.connected(namespace, _netlink.SOCK_DIAG) as netlink:
         for family in (socket.AF_INET, socket.AF_INET6):
             request = _REQUEST.pack(family, protocol, 1 << _INFO - 1, sum(1 << state for state in _STATES))
-            found += (_socket(protocol, reply) for reply in netlink.exchange((_BY_FAMILY, NLM_F_DUMP, request)))
-    return found
+            sockets += (_socket(protocol, reply) for reply in netlink.exchange((_BY_FAMILY, NLM_F_DUMP, request)))
+    return sockets
 
 
 def open_connections(sockets: Sequence[Socket]) -> Iterator[Connection]:
-    """Yield those whose direction is known or likely."""
-    listening = {each.flow.source_port for each in sockets if each.listens}
-    for each in sockets:
-        flow = each.flow
+    """Yield the connections whose direction is known or likely."""
+    listening = {sock.flow.source_port for sock in sockets if sock.listens}
+    for sock in sockets:
+        flow = sock.flow
         if not flow.destination_port or flow.destination.is_loopback:
             continue
         if flow.protocol == socket.IPPROTO_TCP:
-            yield from filter(None, [_tcp_connection(each, has_listener=flow.source_port in listening)])
+            yield from filter(None, [_tcp_connection(sock, has_listener=flow.source_port in listening)])
         elif is_like_a_reply(flow.reply):  # a fixed port does not prove a server: RTP sends from one
             yield Connection(flow, is_certain=False)
 
 
 def _tcp_connection(own: Socket, *, has_listener: bool) -> Connection | None:
+    """Infer the direction of a TCP socket's connection. Returns None if the evidence is not enough."""
     flow = own.flow
     if own.sent_first_syn and not (own.is_sending and has_listener):
         return Connection(flow, is_certain=not own.is_sending)
     if has_listener:
         return Connection(flow.reply, is_certain=True)
+
     if own.sent_first_syn is None and flow.source_port >= FIRST_EPHEMERAL_PORT:
         return Connection(flow, is_certain=False)
     if is_like_a_reply(flow):
@@ -87,7 +95,7 @@ def _tcp_connection(own: Socket, *, has_listener: bool) -> Connection | None:
 
 
 def is_like_a_reply(flow: Flow) -> bool:
-    """Return whether it leads from a fixed port to a client's."""
+    """Return whether a flow leads from a fixed port to an ephemeral one, as a server's reply does."""
     return flow.source_port < FIRST_EPHEMERAL_PORT <= flow.destination_port
 
 
@@ -111,7 +119,10 @@ def _address(family: int, packed: bytes) -> IPv4Address | IPv6Address:
 
 
 def _sent_first_syn(info: bytes, queued: int) -> bool | None:
-    """The kernel counts a client's SYN as one acknowledged byte, and does not count a server's."""
+    """Return whether a socket is the client, from its ``tcp_info``, or None if that does not show it.
+
+    The kernel counts a client's SYN as one acknowledged byte, and does not count a server's.
+    """
     if len(info) < _TCP_INFO.size:
         return None
     acknowledged, not_sent, sent, retransmitted = _TCP_INFO.unpack_from(info)

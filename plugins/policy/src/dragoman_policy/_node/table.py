@@ -1,4 +1,8 @@
-"""The content of a link's table, and the nftables commands that change it. Pure."""
+"""Compares the content of a link's nftables table with what it should be, and builds the commands to change it.
+
+``Content`` summarises a table, from a compiled ruleset or from nft's listing. ``Table.change`` turns the difference
+between two into commands. Nothing here does I/O.
+"""
 
 from __future__ import annotations
 
@@ -24,24 +28,27 @@ _FIXED_SETS: Final[Mapping[str, JsonObject]] = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Content:
-    """What a table has: the comments of each chain's rules, the size of each set of ranges, each query's members.
-
-    ``sets`` has the names of all sets, and ``links`` the names of the links that the rules apply to.
-    """
+    """A summary of a table, which is enough to see whether and where it must change."""
 
     rules: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """The comments of each chain's rules. A comment has a digest of its rule."""
     sets: Set[str] = frozenset()
+    """The names of all sets."""
     constants: Mapping[str, int] = field(default_factory=dict)
+    """The size of each set of ranges."""
     members: Mapping[str, Set[Member]] = field(default_factory=dict)
+    """The peers of each query."""
     links: Set[str] = frozenset()
+    """The names of the links that the rules apply to."""
 
     @classmethod
     def of(cls, ruleset: Ruleset, members: Mapping[str, Set[Member]], link: str) -> Content:
         """Return the content for a link's ruleset and the members of its queries."""
         if not (rules := ruleset.comments):
             return ABSENT
+
         peer_sets = {peer_set(query, version) for query in ruleset.peers for version in ADDRESS_TYPES}
-        constants = {name: len(each.spans) for name, each in ruleset.constants.items()}
+        constants = {name: len(ranges.spans) for name, ranges in ruleset.constants.items()}
         return cls(
             rules=rules,
             sets=peer_sets | constants.keys() | {LINK_SET} | ({EARLIER_PORTS_SET} if ruleset.grants else set()),
@@ -58,13 +65,15 @@ class Content:
         for entry in listing:
             if rule := entry.get("rule"):
                 rules.setdefault(rule["chain"], []).append(rule.get("comment", ""))
-            elif found := entry.get("set"):
-                sets[found["name"]] = found.get("elem", [])
+            elif nft_set := entry.get("set"):
+                sets[nft_set["name"]] = nft_set.get("elem", [])
+
         members = {}
         for query in {name.partition("_")[2] for name in sets if name.startswith("peers")}:
             names = [peer_set(query, version) for version in ADDRESS_TYPES]
             if sets.keys() >= set(names):
-                members[query] = frozenset(_member(each) for name in names for each in sets[name])
+                members[query] = frozenset(_member(element) for name in names for element in sets[name])
+
         constants = {
             name: len(elements)
             for name, elements in sets.items()
@@ -73,15 +82,17 @@ class Content:
         return cls(rules=rules, sets=frozenset(sets), constants=constants, members=members, links=links)
 
     def may_forbid_more_than(self, old: Content) -> bool:
-        """Return whether it differs in more than additional peers."""
+        """Return whether it differs from ``old`` in more than additional peers."""
         kept = (each is (new := self.members.get(query, set())) or each <= new for query, each in old.members.items())
         return self.rules != old.rules or not all(kept)
 
 
 ABSENT = Content()
+"""The content of a table that does not exist."""
 
 
 def _member(element: Any) -> Member:
+    """Parse an element of a set of peers in nft's listing."""
     value = element["elem"]["val"] if isinstance(element, dict) and "elem" in element else element
     return (
         Member(canonical(value))
@@ -91,7 +102,7 @@ def _member(element: Any) -> Member:
 
 
 class Table:
-    """Writes the commands for one table."""
+    """A builder of the nftables commands for one table."""
 
     def __init__(self, family: str, name: str) -> None:
         self._place = {"family": family, "table": name}
@@ -111,6 +122,7 @@ class Table:
         """
         if not new.rules:
             return [], [] if old == ABSENT else self.removal()
+
         prepare = [*self.removal(), {"add": self._table}] if old == ABSENT else []
         switch: Transaction = []
         prepare += self._fixed_sets(old, new, earlier_ports)
@@ -118,6 +130,7 @@ class Table:
             if old.constants.get(name) != len(ranges.spans):
                 options: JsonObject = {"type": ranges.type, "flags": ["interval"]}
                 prepare += self._set(name, options, msgspec.Raw(ranges.nft_set.elements))
+
         for id_, query in ruleset.peers.items():
             if id_ not in old.members:
                 for version, type_ in ADDRESS_TYPES.items():
@@ -125,6 +138,7 @@ class Table:
                     prepare += self._set(peer_set(id_, version), options, _elements(new.members[id_], version))
             elif old.members[id_] is not new.members[id_]:
                 switch += self._differences(id_, old.members[id_], new.members[id_])
+
         if old.rules != new.rules:
             switch += self._rules(old, new, ruleset)
         switch += ({"delete": self._object("set", name)} for name in sorted(old.sets - new.sets))
@@ -137,22 +151,26 @@ class Table:
             yield {"add": self._object("element", EARLIER_PORTS_SET, elem=earlier_ports)}
 
     def _set(self, name: str, options: JsonObject, elements: Sequence[Any] | msgspec.Raw) -> Iterator[JsonObject]:
+        """Yield the commands that create a set, or replace its elements."""
         yield {"add": self._object("set", name, **options)}
         yield {"flush": self._object("set", name)}
         if elements:
             yield {"add": self._object("element", name, elem=elements)}
 
     def _differences(self, query: str, old: Set[Member], new: Set[Member]) -> Iterator[JsonObject]:
+        """Yield the commands that delete a query's former peers, and add its new ones."""
         for verb, members in (("delete", old - new), ("add", new - old)):
             for version in ADDRESS_TYPES:
                 if elements := _elements(members, version):
                     yield {verb: self._object("element", peer_set(query, version), elem=elements)}
 
     def _rules(self, old: Content, new: Content, ruleset: Ruleset) -> Iterator[JsonObject]:
+        """Yield the commands that create the counters and chains, and refill each chain whose rules differ."""
         yield from ({"add": self._object("counter", name)} for name in ruleset.counters)
         for chain in ruleset.chains:
             hook = {"type": "filter", "hook": chain, "prio": 0, "policy": "accept"} if chain in HOOKS else {}
             yield {"add": self._object("chain", chain, **hook)}
+
         for chain in {**old.rules, **new.rules}:
             if old.rules.get(chain) != new.rules.get(chain):
                 yield {"flush": self._object("chain", chain)}
@@ -168,5 +186,6 @@ class Table:
 
 
 def _elements(members: Iterable[Member], version: int) -> list[Any]:
-    found = (each for each in members if (":" in each.address) == (version == 6))
-    return [{"concat": list(each)} if each.port else each.address for each in found]
+    """Return the members of one IP version as the elements of an nftables set."""
+    of_version = (member for member in members if (":" in member.address) == (version == 6))
+    return [{"concat": list(member)} if member.port else member.address for member in of_version]
