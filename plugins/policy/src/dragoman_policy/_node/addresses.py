@@ -51,9 +51,8 @@ def read_addresses(link: Attachment) -> Addresses:
 
     index = next((info.index for info in links if info.name == link.interface), None)
     with_arp = {info.index for info in links if info.index != index and _has_arp(info)}
-    own = {ip_interface(each).ip for each in link.addresses} | {
-        _address(each) for each in entries if each["index"] == index
-    }
+    own = {ip_interface(address).ip for address in link.addresses}
+    own |= {_address(entry) for entry in entries if entry["index"] == index}
     others = {_address(entry) for entry in entries if entry["index"] in with_arp}
     return Addresses(
         own=frozenset(address for address in own - others if not (address.version == 6 and address.is_link_local)),

@@ -95,7 +95,8 @@ def _track(conntrack: Conntrack, connection: Connection) -> None:
     """Create a connection's entry, or replace a doubtful one. It tries again if a packet has changed it meanwhile."""
     flow = connection.flow
     for _ in range(_ATTEMPTS):
-        if (entry := conntrack.get(flow)) and not (connection.is_certain and _is_doubtful(entry, flow)):
+        entry = conntrack.get(flow)
+        if entry and not (connection.is_certain and _is_doubtful(entry, flow)):
             return
         with contextlib.suppress(FileExistsError, FileNotFoundError):
             conntrack.create(flow, replace=entry is not None)

@@ -133,8 +133,10 @@ class Link:
         known = self.attachment.pod
         pod = facts.pod or PodInfo(namespace=known.namespace, name=known.name, uid=known.uid, labels=known.labels)
         selected = selecting(facts.policies, pod, networks_of_record(self.attachment.record))
-        if (inputs := (selected, pod.ports)) != self._compiled_for:
-            self._wanted, self._compiled_for = compile_ruleset(grants_of(selected, pod)), inputs
+        inputs = (selected, pod.ports)
+        if inputs != self._compiled_for:
+            self._wanted = compile_ruleset(grants_of(selected, pod))
+            self._compiled_for = inputs
 
     def _table(self, installed: Content) -> TableState:
         """Compare the installed rules with the wanted ones."""
@@ -154,10 +156,12 @@ class Link:
         self.rollout.propose(self._wanted, now, has_pod=state.pod is PodState.LIVE)
 
         # Read once: the controller deletes an answer as soon as an edit has replaced its query.
-        answers = {
-            each: found for each in self.rollout.queries if (found := self._node.peers.get(each, networks)) is not None
-        }
-        self.unknown = {each: self.unknown.get(each, now) for each in self._wanted.peers if each not in answers}
+        answers = {}
+        for query in self.rollout.queries:
+            answer = self._node.peers.get(query, networks)
+            if answer is not None:
+                answers[query] = answer
+        self.unknown = {query: self.unknown.get(query, now) for query in self._wanted.peers if query not in answers}
         known = {**installed.members, **answers}
         delay = self.rollout.advance(known, now, at_once=action is Action.APPLY)
 

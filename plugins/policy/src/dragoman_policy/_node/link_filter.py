@@ -17,7 +17,7 @@ from dragoman_policy._netlink import ask, open_table
 from dragoman_policy._nftables import Nftables
 from dragoman_policy._node.base_chains import LINK_SET
 from dragoman_policy._node.ruleset import Ruleset
-from dragoman_policy._node.table import ABSENT, Content, Table
+from dragoman_policy._node.table import ABSENT, Content, Table, Transaction
 from dragoman_policy._peers import Member
 
 TABLE_NAME: Final = re.compile(r"dragoman_[0-9a-f]{16}")
@@ -66,13 +66,22 @@ class LinkFilter:
     ) -> None:
         """Put the ruleset of each family in force, with the members of its queries."""
         old = self._read_all(namespace)
-        if (new := {key: Content.of(each, members, interface) for key, each in rulesets.items()}) == old:
+        new = {family: Content.of(ruleset, members, interface) for family, ruleset in rulesets.items()}
+        if new == old:
             return
-        changes = [Table(key, self._name).change(old[key], new[key], rulesets[key], earlier_ports) for key in _FAMILIES]
-        prepare, switch = ([command for each in stage for command in each] for stage in zip(*changes, strict=True))
+
+        # One transaction creates the sets, and a second switches the rules. ``Table.change`` says why.
+        prepare: Transaction = []
+        switch: Transaction = []
+        for family in _FAMILIES:
+            table = Table(family, self._name)
+            set_commands, rule_commands = table.change(old[family], new[family], rulesets[family], earlier_ports)
+            prepare += set_commands
+            switch += rule_commands
         if not in_use:
             prepare, switch = prepare + switch, []
-        unnamed = [key for key in _FAMILIES if new[key].rules and old[key].links != new[key].links]
+        unnamed = [family for family in _FAMILIES if new[family].rules and old[family].links != new[family].links]
+
         before = self._read_generation(namespace) if old == _NO_TABLES else self._generation
         # After a failure, the tables have to be read again, and what is found is nobody's damage.
         self._content, self._had_rules = None, False
@@ -89,8 +98,9 @@ class LinkFilter:
 
     def remove(self, namespace: Netns) -> None:
         """Remove the tables. That needs no ``nft``."""
-        for family in _FAMILIES if self._content != _NO_TABLES else ():
-            ask(namespace, family, self._name, TableSocket.delete, None)
+        if self._content != _NO_TABLES:
+            for family in _FAMILIES:
+                ask(namespace, family, self._name, TableSocket.delete, None)
         self._content = _NO_TABLES
 
     def dropped(self, namespace: Netns) -> dict[str, int]:

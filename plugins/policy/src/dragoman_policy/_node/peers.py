@@ -55,10 +55,12 @@ class Peers:
         if (watch := self._watch) is None:
             return None
         shards = watch.shards.get(query)
-        if not any(each.index == 0 for each in shards):
+        if not any(shard.index == 0 for shard in shards):  # the controller writes shard 0 last
             return None
-        if (known := watch.answers.get(query)) is None or known.shards != shards:
-            known = watch.answers[query] = _Known(shards, Answer.joined(each.answer for each in shards), {})
+
+        known = watch.answers.get(query)
+        if known is None or known.shards != shards:
+            known = watch.answers[query] = _Known(shards, Answer.joined(shard.answer for shard in shards), {})
         if networks not in known.by_networks:
             known.by_networks.setdefault(networks, known.answer.on(networks))
         return known.by_networks[networks]

@@ -147,10 +147,11 @@ class PolicyPlugin:
 def _refuse(record: Record, policies: list[Policy], pods: Iterable[PodInfo]) -> None:
     """Raise ``DeviceError`` if a policy selects one of the pods, and that pod or the device can bypass the rules."""
     for pod in pods:
-        if (bypass := _bypass.of_record(record) or pod.bypass) and (
-            found := selecting(policies, pod, networks_of_record(record))
-        ):
+        bypass = _bypass.of_record(record) or pod.bypass
+        if not bypass:
+            continue
+        if selected_by := selecting(policies, pod, networks_of_record(record)):
             raise DeviceError(
-                f"{KIND} {found[0].name} selects pod {pod.name}, but {bypass}; this cluster refuses such pods, so "
+                f"{KIND} {selected_by[0].name} selects pod {pod.name}, but {bypass}; this cluster refuses such pods, so "
                 "change the pod, or leave it out of the policy"
             )

@@ -6,6 +6,7 @@ answers. A policy is kept as text, and is compiled only when a link in its names
 
 from __future__ import annotations
 
+import itertools
 import json
 import threading
 import time
@@ -45,9 +46,9 @@ class _Entry:
         with self.lock:
             if self.compiled is None:
                 policy = read_policy(json.loads(self.text))
-                for rule in (each for rules in policy.rules.values() for each in rules):
+                for rule in itertools.chain.from_iterable(policy.rules.values()):
                     for ranges in rule.blocks.values():
-                        _ = ranges.nft_set  # now, and not when the first link needs it
+                        _ = ranges.nft_set  # computed now, and not when the first link needs it
                 self.compiled = policy
             return self.compiled
 
@@ -128,7 +129,8 @@ class Policies:
 
     def save(self) -> None:
         """Write the list to disk if it has changed. Raises ``DragomanError``."""
-        if (entries := self._entries()) is not None and entries != self._stored:
+        entries = self._entries()
+        if entries is not None and entries != self._stored:
             try:
                 files.write_atomic(self._path, f"[{','.join(entry.text for entry in entries.values())}]".encode())
             except OSError as error:
@@ -137,8 +139,10 @@ class Policies:
 
     def problem(self) -> Problem | None:
         """Return why the list is not kept up to date, unless that is an outage of the API server."""
-        if not (error := self._informer.error or (self._is_served and self._informer.refusal)):
+        error = self._informer.error or (self._is_served and self._informer.refusal)
+        if not error:
             return None
+
         result = "it keeps its last list" if self._entries() is not None else "it enforces none"
         result = "pods with extra links wait" if self.of("") is None else result
         return Problem(

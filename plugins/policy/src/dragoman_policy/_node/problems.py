@@ -35,7 +35,8 @@ def of_links(links: Sequence[Link]) -> Iterator[Problem]:
 
     yield from _not_loaded(links)
 
-    if full := {each: limit for each in links if each.filter.has_rules and (limit := _reached_limit(each))}:
+    limits = {link: _reached_limit(link) for link in links if link.filter.has_rules}
+    if full := {link: limit for link, limit in limits.items() if limit}:
         yield Problem(
             reason="ConnectionTableFull",
             message=f"the table of tracked connections is full in {_pods(list(full))}, at {min(full.values())} "
@@ -46,7 +47,9 @@ def of_links(links: Sequence[Link]) -> Iterator[Problem]:
 
 
 def _not_loaded(links: Sequence[Link]) -> Iterator[Problem]:
-    failed = {each: found for each in links if (found := each.failure) and found.link is LinkState.IN_USE}
+    """Yield a problem if the rules of links in use cannot be loaded. It names an open link, if there is one."""
+    failures = {link: link.failure for link in links}
+    failed = {link: failure for link, failure in failures.items() if failure and failure.link is LinkState.IN_USE}
     if failed:
         link, failure = min(failed.items(), key=lambda item: not item[1].is_open)
         result = "is open" if failure.is_open else "keeps its earlier rules"

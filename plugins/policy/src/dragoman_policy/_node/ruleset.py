@@ -72,15 +72,19 @@ def compile_ruleset(grants: Grants) -> Ruleset:
     The one named after it accepts what is allowed, and returns otherwise. The ``backwards`` one returns what is
     allowed, and drops the rest. So a caller can ask for either of them, or for both.
     """
-    ruleset = Ruleset(grants=grants, counters=[direction.value for direction in Direction] if grants else ())
-    for direction in Direction if grants else ():
+    if not grants:
+        return Ruleset(grants=grants)
+
+    ruleset = Ruleset(grants=grants, counters=[direction.value for direction in Direction])
+    for direction in Direction:
         if direction not in grants:
             ruleset.chains[direction.value] = [rule("not isolated", ACCEPT)]
             ruleset.chains[backwards(direction)] = [rule("not isolated", _RETURN)]
             continue
-        sides = ("original", "reply") if direction is Direction.INGRESS else ("reply", "original")
-        ruleset.chains[direction.value] = list(_rules(ruleset, direction, sides[0], ACCEPT))
-        ruleset.chains[backwards(direction)] = [*_rules(ruleset, direction, sides[1], _RETURN), isolated(direction)]
+
+        far_side, own_side = ("original", "reply") if direction is Direction.INGRESS else ("reply", "original")
+        ruleset.chains[direction.value] = list(_rules(ruleset, direction, far_side, ACCEPT))
+        ruleset.chains[backwards(direction)] = [*_rules(ruleset, direction, own_side, _RETURN), isolated(direction)]
     return ruleset
 
 

@@ -83,8 +83,13 @@ class Content:
 
     def may_forbid_more_than(self, old: Content) -> bool:
         """Return whether it differs from ``old`` in more than additional peers."""
-        kept = (each is (new := self.members.get(query, set())) or each <= new for query, each in old.members.items())
-        return self.rules != old.rules or not all(kept)
+        if self.rules != old.rules:
+            return True
+        for query, old_members in old.members.items():
+            new_members = self.members.get(query, set())
+            if not (old_members is new_members or old_members <= new_members):
+                return True
+        return False
 
 
 ABSENT = Content()
@@ -94,11 +99,9 @@ ABSENT = Content()
 def _member(element: Any) -> Member:
     """Parse an element of a set of peers in nft's listing."""
     value = element["elem"]["val"] if isinstance(element, dict) and "elem" in element else element
-    return (
-        Member(canonical(value))
-        if isinstance(value, str)
-        else Member(canonical(value["concat"][0]), value["concat"][1])
-    )
+    if isinstance(value, str):
+        return Member(canonical(value))
+    return Member(canonical(value["concat"][0]), value["concat"][1])
 
 
 class Table:
@@ -175,11 +178,8 @@ class Table:
             if old.rules.get(chain) != new.rules.get(chain):
                 yield {"flush": self._object("chain", chain)}
                 for rule in ruleset.chains.get(chain, ()):
-                    yield {
-                        "add": {
-                            "rule": self._place | {"chain": chain, "comment": rule.comment, "expr": rule.expressions}
-                        }
-                    }
+                    body = self._place | {"chain": chain, "comment": rule.comment, "expr": rule.expressions}
+                    yield {"add": {"rule": body}}
 
     def _object(self, kind: str, name: str, **fields: object) -> JsonObject:
         return {kind: {**self._place, "name": name, **fields}}
