@@ -1,4 +1,7 @@
-"""The program ``nft``. Everything here raises ``FileNotFoundError`` once the namespace is gone."""
+"""Runs the program ``nft`` in a pod's network namespace, to load or list rules.
+
+Every call raises ``FileNotFoundError`` once the namespace is gone.
+"""
 
 from __future__ import annotations
 
@@ -21,11 +24,15 @@ _UNSUPPORTED: Final = re.compile(r"Could not process rule: No such file|not supp
 
 
 class Unsupported(DeviceError):
-    """The kernel has answered as it does when it lacks something. Only in an empty namespace is that a proof."""
+    """The kernel has refused rules as it does when it lacks a feature. Only in an empty namespace is that a proof."""
 
 
 class Nftables:
-    """Rules go through the program, as JSON. What is polled, or has a link's name, goes through ``_netlink``."""
+    """A runner for ``nft``, which exchanges rules with it as JSON.
+
+    Whatever is polled, or contains a link's name, goes through ``_netlink`` instead. ``needed_because`` begins the
+    error message if the program is not installed.
+    """
 
     def __init__(self, program: str, *, needed_because: str = "a network policy selects the pod") -> None:
         self._program = program
@@ -41,13 +48,15 @@ class Nftables:
         return listing
 
     def _call(self, namespace: Netns, arguments: Sequence[str], text: str = "") -> str:
+        """Run ``nft`` with ``text`` as its input, and return its output."""
         # An ordinary user's PATH lacks the folders in which distributions install it.
         path = shutil.which(self._program, path=os.pathsep.join([*os.get_exec_path(), "/usr/sbin", "/sbin"]))
         if path is None:
             raise DeviceError(f"{self._needed_because}, but the agent has no program {self._program}; install nftables")
+
         with netns.opened(namespace) as handle, netns.entered(handle):
             try:
-                done = subprocess.run(  # noqa: S603 - only the table's name, a hash, is an argument
+                result = subprocess.run(  # noqa: S603 - only the table's name, a hash, is an argument
                     [path, "--json", *arguments],
                     input=text,
                     capture_output=True,
@@ -57,8 +66,9 @@ class Nftables:
                 )
             except (OSError, subprocess.TimeoutExpired) as error:
                 raise DeviceError(f"{path} cannot be run: {error}") from error
-        if done.returncode:
-            reason = next((line for line in done.stderr.splitlines() if line.strip()), f"status {done.returncode}")
-            kind = Unsupported if _UNSUPPORTED.search(reason) else DeviceError
-            raise kind(f"{path} failed on the pod's filter rules: {reason.removeprefix('internal:0:0-0: ')}")
-        return done.stdout
+
+        if result.returncode:
+            reason = next((line for line in result.stderr.splitlines() if line.strip()), f"status {result.returncode}")
+            error_type = Unsupported if _UNSUPPORTED.search(reason) else DeviceError
+            raise error_type(f"{path} failed on the pod's filter rules: {reason.removeprefix('internal:0:0-0: ')}")
+        return result.stdout

@@ -1,1 +1,1 @@
-"""``dragoman policy check``, and what the plugin adds to ``config check`` and ``gather``."""
+"""``dragoman policy check``, and what the plugin adds to ``config check``, ``explain``, ``status`` and ``gather``."""

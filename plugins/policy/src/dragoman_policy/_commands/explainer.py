@@ -25,30 +25,34 @@ def explain_policies(request: ExplainSubject) -> Iterator[Cause | Fact]:
     endpoints = _endpoints(request)
     for finding in filter(None, map(_findings.not_loaded, endpoints)):
         yield Cause(text=finding.message, advice=finding.advice, reason=finding.reason)
-    # Otherwise a policy is never why a running pod has lost a device.
+
+    # Apart from rules that are not loaded, a policy is never why a running pod has lost a device.
     if endpoints:
-        yield from (each for each in _explain(request, endpoints) if isinstance(each, Fact) or not request.stuck)
+        yield from (line for line in _explain(request, endpoints) if isinstance(line, Fact) or not request.stuck)
 
 
 def _explain(request: ExplainSubject, endpoints: Sequence[Endpoint]) -> Iterator[Cause | Fact]:
     # The members of a bond have no traffic of their own.
-    links = [each for each in endpoints if not (each.device and each.device.bond)]
+    links = [endpoint for endpoint in endpoints if not (endpoint.device and endpoint.device.bond)]
     if (bodies := request.objects.list(NETWORK_POLICIES, endpoints[0].pod.namespace)) is None:
         text = "policies: unknown; you may not list multi-networkpolicies, or the files have none"
-        yield from (Fact(interface=each.interface, text=text) for each in links)
+        yield from (Fact(interface=endpoint.interface, text=text) for endpoint in links)
         return
-    policies = sorted(map(read_policy, bodies), key=lambda each: each.name)
-    selected = [each for each in endpoints if selecting(policies, each.pod, each.networks)]
-    for finding in (each for each in _findings.of_pods(selected) if each.reason != _findings.NOT_LOADED):
+
+    policies = sorted(map(read_policy, bodies), key=lambda policy: policy.name)
+    selected = [endpoint for endpoint in endpoints if selecting(policies, endpoint.pod, endpoint.networks)]
+    for finding in (problem for problem in _findings.of_pods(selected) if problem.reason != _findings.NOT_LOADED):
         yield Cause(text=f"its policies are not enforced: {finding.message}", advice=finding.advice)
     for policy in policies:
         if policy.selector.matches(endpoints[0].pod.labels):
             yield from _mistakes(request, policy, endpoints)
+
     for link in links:
         yield from _rules(policies, link) if link in selected else [_open(policies, link)]
 
 
 def _endpoints(request: ExplainSubject) -> Sequence[Endpoint]:
+    """Return the links of the explained object if it is a running pod, and otherwise nothing."""
     subject = request.subject
     if subject["kind"] != "Pod" or (subject.get("status") or {}).get("phase") != "Running":
         return ()
@@ -59,7 +63,8 @@ def _endpoints(request: ExplainSubject) -> Sequence[Endpoint]:
 
 
 def _mistakes(request: ExplainSubject, policy: Policy, endpoints: Sequence[Endpoint]) -> Iterator[Cause]:
-    own = {network for each in endpoints for network in each.networks}
+    """Yield the mistakes of a policy that selects the pod."""
+    own = {network for endpoint in endpoints for network in endpoint.networks}
     if policy.faults and not own.isdisjoint(policy.networks):
         text = f"policy {policy.name} has a mistake: {_findings.mistake(policy, policy.faults[0])}"
         yield Cause(text=text, advice=_findings.ADVICE[_findings.INVALID])
@@ -69,14 +74,16 @@ def _mistakes(request: ExplainSubject, policy: Policy, endpoints: Sequence[Endpo
 
 
 def _may_exist(request: ExplainSubject, network: str) -> bool:
+    """Return False only for a network that is known to be missing."""
     classes = request.objects.list(DEVICE_CLASSES)
-    if any(network in read_class(each, request.driver) for each in classes or ()):
+    if any(network in read_class(body, request.driver) for body in classes or ()):
         return True
+
     namespace, slash, name = network.partition("/")
     if not slash:
         return classes is None
     definitions = request.objects.list(NETWORK_DEFINITIONS, namespace)
-    return definitions is None or any(each["metadata"]["name"] == name for each in definitions)
+    return definitions is None or any(body["metadata"]["name"] == name for body in definitions)
 
 
 def _open(policies: Sequence[Policy], link: Endpoint) -> Fact:
@@ -88,14 +95,16 @@ def _open(policies: Sequence[Policy], link: Endpoint) -> Fact:
 
 
 def _rules(policies: Sequence[Policy], link: Endpoint) -> Iterator[Cause | Fact]:
+    """Describe the policies that select a link, and what they allow in each direction."""
     chosen = selecting(policies, link.pod, link.networks)
     yield Fact(interface=link.interface, text=f"policies: {_names(chosen)}{_enforcement_note(link)}")
+
     when = ", once the rules are loaded" if _findings.not_loaded(link) else ""
     for direction, word in _WORDS.items():
-        isolating = [each for each in chosen if direction in each.rules]
+        isolating = [policy for policy in chosen if direction in policy.rules]
         if not isolating:
             text = "all are allowed"
-        elif any(each.rules[direction] for each in isolating):
+        elif any(policy.rules[direction] for policy in isolating):
             text = _allowed_connections(isolating, direction, link)
         else:
             text = f"all are dropped ({_names(isolating)})"
@@ -133,4 +142,4 @@ def _all_dropped(policies: Sequence[Policy], direction: Direction, link: Endpoin
 
 
 def _names(policies: Sequence[Policy]) -> str:
-    return ", ".join(each.name for each in policies)
+    return ", ".join(policy.name for policy in policies)

@@ -1,4 +1,7 @@
-"""Reads the objects that decide a flow, from a cluster or from a dump."""
+"""Loads the policies, pods, claims and other objects from which ``dragoman policy check`` decides a connection.
+
+They come from a cluster or from files. ``for_bundle`` collects the same objects for the support bundle.
+"""
 
 from __future__ import annotations
 
@@ -26,27 +29,30 @@ _KINDS: Final = (KIND, "Pod", "ResourceClaim", "DeviceClass", kinds.NETWORK_DEFI
 
 @dataclass(slots=True, kw_only=True)
 class Objects:
-    """``pods`` has every pod by ``namespace/name``, with the reason in case it has no endpoint.
-
-    ``namespaces`` are those whose labels are known. ``shards`` is None if the PeerSets are not known. With ``scope``,
-    only these namespaces could be read. ``links`` has the reported devices by pod UID and interface.
-    ``networks`` is complete for the namespaces in ``networks_listed``, where "" stands for the DeviceClasses.
-    """
+    """What is known of a cluster's policies and pods. A tenant or a dump may have only a part of it."""
 
     driver: str
     source: str
+    """Where the objects are from, for messages: "the cluster" or "the dump"."""
     topology: Topology = field(default_factory=Topology)
     policies: list[_policy.Policy] = field(default_factory=list)
     pods: dict[str, str] = field(default_factory=dict)
+    """Every pod by ``namespace/name``, with the reason to show in case it has no endpoint."""
     namespaces: set[str] = field(default_factory=set)
+    """The namespaces whose labels are known."""
     shards: list[Shard] | None = None
+    """The PeerSets, or None if they are not known."""
     scope: Collection[str] = ()
+    """The only namespaces that could be read. Empty if all could."""
     links: dict[tuple[str, str], ReportedDevice] = field(default_factory=dict)
+    """The reported devices, by pod UID and interface."""
     networks: set[str] = field(default_factory=set)
+    """The networks that are known to exist."""
     networks_listed: set[str] = field(default_factory=set)
+    """The namespaces for which ``networks`` is complete. The empty name stands for the DeviceClasses."""
 
     def add(self, body: JsonObject) -> None:
-        """Take an object with the metadata that the API server guarantees."""
+        """Add an object of one of the known kinds. It must have the metadata that the API server guarantees."""
         metadata = body["metadata"]
         key = f"{metadata.get('namespace')}/{metadata['name']}"
         match body["kind"]:
@@ -55,7 +61,7 @@ class Objects:
                 self.pods[key] = self._why_no_endpoint(body, pod)
             case "ResourceClaim":
                 self.topology.set_claim(key, read_devices(body, self.driver))
-                self.links |= {(each.pod_uid, each.interface): each for each in reported_devices(body, self.driver)}
+                self.links |= {(link.pod_uid, link.interface): link for link in reported_devices(body, self.driver)}
             case "Namespace":
                 self.topology.set_namespace(metadata["name"], metadata.get("labels") or {})
                 self.namespaces.add(metadata["name"])
@@ -77,10 +83,10 @@ class Objects:
         return network in self.networks or network.rpartition("/")[0] not in self.networks_listed
 
     def published(self, query: str) -> Answer:
-        """Return the answer to a query that the nodes have."""
-        shards = [each for each in self.shards or () if each.query == query]
-        is_complete = any(each.index == 0 for each in shards)
-        return Answer.joined(each.answer for each in shards) if is_complete else Answer()
+        """Return the peers of a query as the nodes see them in the PeerSets."""
+        shards = [shard for shard in self.shards or () if shard.query == query]
+        is_complete = any(shard.index == 0 for shard in shards)
+        return Answer.joined(shard.answer for shard in shards) if is_complete else Answer()
 
     def _why_no_endpoint(self, body: JsonObject, pod: _pods.PodInfo | None) -> str:
         if (phase := (body.get("status") or {}).get("phase")) in ("Succeeded", "Failed"):
@@ -118,13 +124,14 @@ def _metadata(given: JsonObject, namespace: str) -> JsonObject:
 
 
 def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> Objects:
-    """Read all namespaces, or only these for a tenant. Raises ``DragomanError``."""
+    """Read the objects of all namespaces, or only of these if the user may not. Raises ``DragomanError``."""
     reader, objects = CompactReader(cluster), Objects(driver=driver, source="the cluster")
     for kind in (kinds.NETWORK_POLICIES, kinds.PODS, kinds.RESOURCE_CLAIMS):
         if (bodies := reader.list(kind)) is None:
             bodies, objects.scope = list(_in_namespaces(reader, kind, namespaces)), namespaces
         for body in bodies:
             objects.add(body)
+
     for body in reader.list(_NAMESPACES) or _own_namespaces(reader, namespaces):
         objects.add(body)
     if (peer_sets := reader.list(_PEER_SETS)) is not None:
@@ -136,8 +143,8 @@ def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> 
 
 
 def _add_networks(reader: CompactReader, objects: Objects, namespaces: Collection[str]) -> None:
-    """No verdict depends on them, so a user who may not list them still gets one."""
-    named = {network.rpartition("/")[0] for each in objects.policies for network in each.networks} - {""}
+    """Add the classes and definitions. No verdict depends on them, so a user who may not list them still gets one."""
+    named = {network.rpartition("/")[0] for policy in objects.policies for network in policy.networks} - {""}
 
     def add(kind: ObjectKind, covered: Iterable[str], namespace: str = "") -> bool:
         if (bodies := reader.list(kind, namespace)) is not None:
@@ -157,14 +164,15 @@ def for_bundle(cluster: Cluster, driver: str) -> list[JsonObject]:
     reader = CompactReader(cluster)
     if not (policies := reader.require(kinds.NETWORK_POLICIES)):
         return []
-    pods = [each for each in reader.require(kinds.PODS) if _pods.read_pod(each)]
-    claims = [each for each in reader.require(kinds.RESOURCE_CLAIMS) if read_devices(each, driver)]
+
+    pods = [pod for pod in reader.require(kinds.PODS) if _pods.read_pod(pod)]
+    claims = [claim for claim in reader.require(kinds.RESOURCE_CLAIMS) if read_devices(claim, driver)]
     return [
-        *(_header(each) | _policy.trimmed(each) for each in policies),
-        *(_header(each, "spec") for each in reader.require(_PEER_SETS)),
-        *(_header(each) for each in reader.require(_NAMESPACES)),
-        *(_header(each) | _pods.trimmed(each) for each in pods),
-        *(_header(each, "spec", "status") for each in claims),
+        *(_header(policy) | _policy.trimmed(policy) for policy in policies),
+        *(_header(peer_set, "spec") for peer_set in reader.require(_PEER_SETS)),
+        *(_header(namespace) for namespace in reader.require(_NAMESPACES)),
+        *(_header(pod) | _pods.trimmed(pod) for pod in pods),
+        *(_header(claim, "spec", "status") for claim in claims),
     ]
 
 

@@ -1,4 +1,7 @@
-"""The hooks and the options. Every command imports this module, so the work is imported on use."""
+"""Defines the command ``dragoman policy``, and registers the plugin's additions to other commands.
+
+Every ``dragoman`` command imports this module, so the implementations are imported only when they are used.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +23,7 @@ from dragoman_policy._names import API_VERSION, KIND
 
 
 class PolicyCommands:
-    """Adds the command, the check, the explainer and the file of the support bundle."""
+    """The plugin that adds the command, the check of manifests, the explainers and the file of the support bundle."""
 
     def __init__(self, context: Context, settings: object) -> None:
         pass

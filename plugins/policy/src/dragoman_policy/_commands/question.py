@@ -1,4 +1,8 @@
-"""From the arguments of ``policy check`` to the flows that they mean."""
+"""Runs ``dragoman policy check``: turns its arguments into the connections that they mean, and has each decided.
+
+A pod can have several links and addresses, and a port's name several numbers. So one question can stand for several
+*flows*, each of which gets a verdict and a row in the output.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +44,7 @@ class Question:
 
 
 class _Target(NamedTuple):
-    """An address, or a pod whose ``namespace`` may be left out."""
+    """The argument FROM or TO: an address, or a pod whose ``namespace`` may be left out."""
 
     address: str = ""
     namespace: str = ""
@@ -48,15 +52,17 @@ class _Target(NamedTuple):
 
 
 class _Port(NamedTuple):
-    """``protocol`` is empty for a name that was given without one."""
+    """The argument PORT."""
 
     protocol: str
+    """Empty for a port's name that was given without a protocol."""
     port: int | str
 
 
 def answer(question: Question, connect: Connect) -> list[Verdict]:
     """Return a verdict for each pair of links, IP family and port number. Raises ``DragomanError``."""
     targets, port = (_target(question.source, "FROM"), _target(question.destination, "TO")), _port(question.port)
+
     if question.files:
         home = question.namespace or "default"
         objects = from_files(question.files, question.driver, home)
@@ -65,7 +71,7 @@ def answer(question: Question, connect: Connect) -> list[Verdict]:
             lambda: connect(question.kubeconfig, question.context, question.request_timeout)
         ) as cluster:
             home = question.namespace or cluster.namespace
-            objects = from_cluster(cluster, question.driver, sorted({each.namespace or home for each in targets}))
+            objects = from_cluster(cluster, question.driver, sorted({end.namespace or home for end in targets}))
     networks = _networks(question.network, home)
     sources, destinations = (_ends(objects, each, home, networks) for each in targets)
     flows = [flow for pair in _pairs(objects, sources, destinations, question) for flow in _flows(*pair, port)]
@@ -73,12 +79,14 @@ def answer(question: Question, connect: Connect) -> list[Verdict]:
 
 
 def _target(text: str, hint: str) -> _Target:
+    """Parse FROM or TO. ``hint`` is the argument's name, for errors."""
     try:
         if not text.endswith(("/32", "/128")) and re.fullmatch(r"([\d.]+|.*:.*)/\d+", text):
             raise click.BadParameter("give one address, without a prefix length", param_hint=hint)
         return _Target(address=canonical(text))
     except ValueError:
         pass
+
     *namespace, name = text.split("/")
     namespace = namespace[1:] if namespace and namespace[0] in ("pod", "pods", "po") else namespace
     is_pod = len(namespace) < 2 and not any([*map(rules.dns_label, namespace), rules.dns_subdomain(name)])
@@ -88,38 +96,44 @@ def _target(text: str, hint: str) -> _Target:
 
 
 def _port(text: str) -> _Port:
+    """Parse PORT, such as ``5432``, ``53/udp``, ``udp/53``, ``metrics`` or ``icmp``."""
     if text.upper() == ICMP:
         return _Port(ICMP, 0)
+
     protocols = get_args(_spec.Protocol)
     port, slash, protocol = text.partition("/")
     if port.upper() in protocols and protocol.upper() not in (*protocols, ""):
         port, protocol = protocol, port
     if slash and protocol.upper() not in protocols:
         raise click.BadParameter(f"the protocol must be tcp, udp or sctp, not {protocol!r}", param_hint="PORT")
+
     try:
-        found = _spec.Port(port=port).port
+        parsed = _spec.Port(port=port).port
     except InvalidConfig:
         message = f"{port!r} is not a number from 1 to {_spec.MAX_PORT}, a container port's name or icmp"
         raise click.BadParameter(message, param_hint="PORT") from None
-    assert found is not None
-    return _Port(protocol.upper() or ("TCP" if isinstance(found, int) else ""), found)
+    assert parsed is not None
+    return _Port(protocol.upper() or ("TCP" if isinstance(parsed, int) else ""), parsed)
 
 
 def _networks(name: str | None, home: str) -> frozenset[str] | None:
+    """Return the networks that ``--network`` can mean, or None without that option."""
     if not name:
         return None
     return frozenset([name] if "/" in name else [f"{home}/{name}", class_network(name)])
 
 
 def _ends(objects: Objects, target: _Target, home: str, networks: frozenset[str] | None) -> list[End]:
+    """Return each combination of a link and an address that FROM or TO stands for."""
     if target.address:
         holders = objects.topology.holders(target.address, networks)
-        return [End(target.address, each) for each in sorted(holders, key=_order)] or [End(target.address, None)]
+        return [End(target.address, holder) for holder in sorted(holders, key=_order)] or [End(target.address, None)]
+
     key = f"{target.namespace or home}/{target.name}"
     if key not in objects.pods:
         raise DragomanError(f"{objects.source} has no pod {key}{_guess(key, objects)}")
     # The members of a bond have no traffic of their own.
-    endpoints = [each for each in objects.topology.of_pod(key) if not (each.device and each.device.bond)]
+    endpoints = [link for link in objects.topology.of_pod(key) if not (link.device and link.device.bond)]
     if not endpoints:
         raise DragomanError(f"pod {key} {objects.pods[key]}")
     if not (chosen := [each for each in endpoints if networks is None or each.networks & networks]):
@@ -133,7 +147,8 @@ def _order(endpoint: Endpoint) -> tuple[str, str]:
 
 
 def _guess(key: str, objects: Objects) -> str:
-    namesakes = [each for each in sorted(objects.pods) if each.partition("/")[2] == key.partition("/")[2]]
+    """Return a clause that suggests a pod with the same or a similar name, or ""."""
+    namesakes = [pod for pod in sorted(objects.pods) if pod.partition("/")[2] == key.partition("/")[2]]
     close = namesakes or similar_names(key, objects.pods, cutoff=0.8)
     return f"; did you mean {close[0]}?" if close else ""
 
@@ -141,18 +156,25 @@ def _guess(key: str, objects: Objects) -> str:
 def _pairs(
     objects: Objects, sources: Sequence[End], destinations: Sequence[End], question: Question
 ) -> list[tuple[End, End]]:
-    """Return the pairs that share a network. Without one, any two links may share a wire or a router."""
+    """Return the pairs of ends to check: those that share a network.
+
+    If none do, it returns all pairs of one IP family, because any two links may share a wire or a router.
+    """
     names = f"{question.source} and {question.destination}"
-    if not any(each.endpoint for each in (*sources, *destinations)):
+    if not any(end.endpoint for end in (*sources, *destinations)):
         raise DragomanError(f"no pod has either of {names} on {question.network or 'an extra network'}")
+
     pairs = [
-        (one, other)
-        for one, other in itertools.product(sources, destinations)
-        if not (one.endpoint and other.endpoint and one.endpoint.pod == other.endpoint.pod)
+        (source, destination)
+        for source, destination in itertools.product(sources, destinations)
+        if not (source.endpoint and destination.endpoint and source.endpoint.pod == destination.endpoint.pod)
     ]
     if not pairs:
         raise DragomanError(f"{names} are the same pod, whose own traffic uses no extra link")
-    pairs = [(one, other) for one, other in pairs if len({one.version, other.version} - {0}) < 2]
+
+    pairs = [
+        (source, destination) for source, destination in pairs if len({source.version, destination.version} - {0}) < 2
+    ]
     if not pairs:
         raise DragomanError(f"{names} have no IP family in common")
     reached = {other.address for one, other in pairs if one.shared_networks(other)}
@@ -165,11 +187,13 @@ def _pairs(
 
 
 def _is_on_link(objects: Objects, end: End, address: str) -> bool:
+    """Return whether an address is in one of the subnets of an end's link."""
     link = objects.links.get((end.endpoint.pod.uid, end.endpoint.interface)) if end.endpoint else None
-    return bool(link and address and any(ip_address(address) in ip_interface(each).network for each in link.ips))
+    return bool(link and address and any(ip_address(address) in ip_interface(own).network for own in link.ips))
 
 
 def _flows(source: End, destination: End, port: _Port) -> Iterator[Flow]:
+    """Yield a flow for the port's number, or for each number that its name has in the destination pod."""
     if isinstance(port.port, int):
         yield Flow(source, destination, port.protocol, port.port)
         return

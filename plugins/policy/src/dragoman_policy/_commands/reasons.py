@@ -1,4 +1,4 @@
-"""Says in words what a rule allows."""
+"""Describes a policy rule's peers and ports in words, for ``dragoman policy check`` and ``dragoman explain``."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from dragoman_policy._topology import Endpoint
 
 
 def peers(policy: Policy, rule: Rule, far: Endpoint | None) -> str:
-    """Return a rule's peers. ``far`` is the one that is not among them."""
-    text = f"allows only {'; '.join(_peer(each, policy.namespace) for each in rule.peers)}"
-    if far is None or all(each.ip_block for each in rule.peers):
+    """Describe the peers that a rule allows, and why ``far``, the other end of a denied connection, is not one."""
+    text = f"allows only {'; '.join(_peer(peer, policy.namespace) for peer in rule.peers)}"
+    if far is None or all(peer.ip_block for peer in rule.peers):
         return text
     if far.networks.isdisjoint(policy.networks):
         return f"{text}, and the link of pod {far.pod.key} is on no network that the policy names"
@@ -27,17 +27,17 @@ def peers(policy: Policy, rule: Rule, far: Endpoint | None) -> str:
 
 
 def ports(rule: Rule, destination: Endpoint | None) -> str:
-    """Return a rule's ports, with the numbers that their names have at the destination."""
-    return f"allows this peer only {', '.join(_port(each, destination) for each in rule.ports)}"
+    """Describe a rule's ports, with the numbers that their names have at the destination."""
+    return f"allows this peer only {', '.join(_port(port, destination) for port in rule.ports)}"
 
 
 def allowed(policy: Policy, rule: Rule, direction: Direction, own: Endpoint) -> str:
-    """Return a rule's peers and ports, as the selected pod sees them."""
+    """Describe a rule's peers and ports, as the selected pod sees them."""
     is_ingress = direction is Direction.INGRESS
-    who = " or ".join(_peer(each, policy.namespace) for each in rule.peers) or "anywhere"
+    who = " or ".join(_peer(peer, policy.namespace) for peer in rule.peers) or "anywhere"
     names = (
-        _port(each, own) if is_ingress or isinstance(each.port, int | None) else f"{each.port}/{each.protocol}"
-        for each in rule.ports
+        _port(port, own) if is_ingress or isinstance(port.port, int | None) else f"{port.port}/{port.protocol}"
+        for port in rule.ports
     )
     return f"{'from' if is_ingress else 'to'} {who} on {', '.join(names) or 'any port'}"
 
@@ -53,15 +53,15 @@ def _peer(peer: _spec.Peer, own_namespace: str) -> str:
 
 
 def selector(labels: LabelSelector | None) -> str:
-    """Return it in the form of ``kubectl get -l``."""
+    """Return a label selector in the form of ``kubectl get -l``."""
     if labels is None:
         return ""
     terms = [f"{key}={value}" for key, value in labels.match_labels.items()]
-    for each in labels.match_expressions:
-        if each.values:
-            terms.append(f"{each.key} {each.operator.lower()} ({','.join(each.values)})")
+    for expression in labels.match_expressions:
+        if expression.values:
+            terms.append(f"{expression.key} {expression.operator.lower()} ({','.join(expression.values)})")
         else:
-            terms.append(each.key if each.operator == "Exists" else f"!{each.key}")
+            terms.append(expression.key if expression.operator == "Exists" else f"!{expression.key}")
     return ",".join(terms)
 
 

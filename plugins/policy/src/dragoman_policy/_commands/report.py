@@ -1,4 +1,4 @@
-"""What ``dragoman policy check`` prints."""
+"""Formats the verdicts of ``dragoman policy check`` as a table, JSON or YAML, and chooses its exit code."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ _COLUMNS: Final = ("network", "from", "to", "port", "egress", "ingress", "verdic
 
 
 def exit_code(verdicts: Sequence[Verdict]) -> int:
-    """Return 0 or 3 only for an answer that holds on every path."""
-    if not all(each.enforced for each in verdicts) or len({each.allowed for each in verdicts}) > 1:
+    """Return 0 for allowed or 3 for denied if that answer holds on every path, and otherwise 4."""
+    if not all(verdict.enforced for verdict in verdicts) or len({verdict.allowed for verdict in verdicts}) > 1:
         return _UNDECIDED
     return _ALLOWED if verdicts[0].allowed else _DENIED
 
@@ -58,16 +58,18 @@ def _row(verdict: Verdict) -> list[object]:
 def _network(flow: Flow) -> str:
     if shared := flow.source.shared_networks(flow.destination):
         return display_name(shared)
-    return " to ".join(display_name(each.endpoint.networks) for each in flow[:2] if each.endpoint)
+    return " to ".join(display_name(end.endpoint.networks) for end in flow[:2] if end.endpoint)
 
 
 def _cell(end: End, side: Side, direction: Direction) -> str:
+    """Return the EGRESS or INGRESS cell: the rules that allow the flow, "isolated" or "open"."""
     if side.isolated_by:
-        return ", ".join(f"{each.policy} {direction}[{each.rule}]" for each in side.allowed_by) or "isolated"
+        return ", ".join(f"{match.policy} {direction}[{match.rule}]" for match in side.allowed_by) or "isolated"
     return "open" if end.endpoint else ""
 
 
 def _explanations(verdict: Verdict) -> Iterator[tuple[str, ...]]:
+    """Yield a paragraph for each end that denies the flow, with a line for each rule that does not match."""
     for direction, end, side in (
         (Direction.EGRESS, verdict.flow.source, verdict.egress),
         (Direction.INGRESS, verdict.flow.destination, verdict.ingress),
@@ -113,7 +115,7 @@ def _side(side: Side) -> JsonObject:
     return {
         "allowed": side.allows,
         "isolatedBy": list(side.isolated_by),
-        "allowedBy": [each._asdict() for each in side.allowed_by],
-        "misses": [each._asdict() for each in side.misses],
+        "allowedBy": [match._asdict() for match in side.allowed_by],
+        "misses": [miss._asdict() for miss in side.misses],
         "warnings": list(side.doubts),
     }

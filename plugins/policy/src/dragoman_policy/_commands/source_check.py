@@ -28,9 +28,11 @@ def explain_checked_links(request: ExplainSubject) -> Iterator[Fact]:
 
 
 def _effect(device: ReportedDevice) -> str:
+    """Describe what the source check does on a checked link."""
     unrepaired = device.status.unrepaired_link_plugins
     if device.drift and (unrepaired is None or TYPE in unrepaired):
         return "demanded, but it may not be in force while the link is not repaired"
+
     allowed = object_at(device.parameters, "linkPlugins", TYPE)
     keys = [key for key in ("addresses", "routed", "macs") if allowed.get(key)]
     further = f", and those under {' and '.join(keys)} of {TYPE}" if keys else ""
@@ -54,6 +56,7 @@ def unchecked_pods(request: ExplainStatus) -> Iterator[Problem]:
             if device.device_class in demanding and not _was_demanded(device):
                 pods.update(_holders(claim))
                 networks.add(f"network {device.report_as}" if device.report_as else f"class {device.device_class}")
+
     if pods:
         yield Problem(
             reason="PodsWithoutSourceCheck",
@@ -80,7 +83,7 @@ def _demands(device_class: JsonObject, driver: str) -> bool:
 
 
 def _was_demanded(device: ReportedDevice) -> bool:
-    """The allocation keeps what the class said, also for a link that is not in its pod yet."""
+    """Return whether the check was demanded at allocation. That is known also for a link that is not in its pod yet."""
     return _has_check(device.class_parameters) or _has_check(device.claim_parameters)
 
 

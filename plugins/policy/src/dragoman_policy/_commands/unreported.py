@@ -1,4 +1,7 @@
-"""The addresses that a pod may have although no claim reports them, so that no selector matches them. Pure."""
+"""Warns in ``dragoman policy check`` of IPv6 addresses that a pod may have although no claim reports them.
+
+No selector of a policy matches such an address, so packets from it may be dropped in spite of the verdict.
+"""
 
 from __future__ import annotations
 
@@ -11,14 +14,15 @@ from dragoman_policy._topology import Endpoint
 
 
 class Caveat(NamedTuple):
-    """``is_likely``: something shows that the pod has such an address."""
+    """A reason why a pod may send from an unreported address."""
 
     text: str
     is_likely: bool
+    """Whether something shows that the pod has such an address."""
 
 
 def is_link_local(address: str) -> bool:
-    """Return whether it is an IPv6 address of the kind that every link has."""
+    """Return whether an address is an IPv6 link-local one, which every link has."""
     return ":" in address and ip_address(address).is_link_local
 
 

@@ -1,4 +1,9 @@
-"""Decides one flow from the grants that the nodes compile and the peers that the controller publishes. Pure."""
+"""Decides for ``dragoman policy check`` whether the policies allow one connection, a *flow*. Does no I/O.
+
+The sender's egress and the receiver's ingress must both allow it. Each side is judged from the same grants that the
+nodes compile, and the same peers that the controller publishes. A ``Verdict`` also has the rules that match or miss,
+and *doubts*: reasons why real traffic may not follow it.
+"""
 
 from __future__ import annotations
 
@@ -21,10 +26,12 @@ ICMP: Final = "ICMP"
 
 
 class End(NamedTuple):
-    """``endpoint`` is None for a host that is no pod. ``address`` is empty if the link has none that is reported."""
+    """The sender or the receiver of a flow."""
 
     address: str
+    """Empty if the link has no address that is reported."""
     endpoint: Endpoint | None
+    """The pod's link, or None for a host that is no pod."""
 
     @property
     def version(self) -> int:
@@ -33,7 +40,7 @@ class End(NamedTuple):
 
     def shared_networks(self, other: End) -> frozenset[str]:
         """Return the networks that both are on. A host that is no pod may be on any."""
-        networks = [each.endpoint.networks for each in (self, other) if each.endpoint]
+        networks = [end.endpoint.networks for end in (self, other) if end.endpoint]
         return frozenset.intersection(*networks)
 
 
@@ -52,11 +59,11 @@ class Flow(NamedTuple):
     def admitted_by(
         self, grants: Iterable[Grant], direction: Direction, answer: Callable[[PodQuery], Answer]
     ) -> list[Grant]:
-        """Return those of a link's grants that allow it."""
+        """Return those of a link's grants that allow the flow. ``answer`` looks up the peers of a query."""
         near, far = self.ends(direction)
         networks = near.endpoint.networks if near.endpoint else ()
         connection = far.address, self.protocol, self.port
-        return [each for each in grants if each.admits(*connection, lambda query: answer(query).on(networks))]
+        return [grant for grant in grants if grant.admits(*connection, lambda query: answer(query).on(networks))]
 
 
 class Match(NamedTuple):
@@ -76,12 +83,14 @@ class Miss(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Side:
-    """The sender's egress or the receiver's ingress. ``doubts`` say why real traffic may fare differently."""
+    """The result for the sender's egress, or for the receiver's ingress."""
 
     isolated_by: Sequence[str] = ()
+    """The names of the policies that select the link for this direction."""
     allowed_by: Sequence[Match] = ()
     misses: Sequence[Miss] = ()
     doubts: Sequence[str] = ()
+    """Why real traffic may fare differently. They are shown as warnings."""
     notes: Sequence[str] = ()
 
     @property
@@ -92,16 +101,15 @@ class Side:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Verdict:
-    """``notes`` are the assumptions behind it, and the policies that miss a pod's links by mistake.
-
-    ``missing_routes`` say which end does not send over its link.
-    """
+    """The result for one flow."""
 
     flow: Flow
     egress: Side
     ingress: Side
     notes: Sequence[str]
+    """The assumptions behind the verdict, and the policies that miss a pod's links by mistake."""
     missing_routes: Sequence[str] = ()
+    """Messages for the ends that have no route to the other on their link."""
 
     @property
     def allowed(self) -> bool:
@@ -110,9 +118,9 @@ class Verdict:
 
     @property
     def enforced(self) -> bool:
-        """Whether real traffic follows it. One side that drops the flow is enough."""
+        """Whether real traffic follows the verdict. One side that surely drops the flow is enough."""
         sides = (self.egress, self.ingress)
-        return any(not (each.allows or each.doubts) for each in sides) or not any(each.doubts for each in sides)
+        return any(not (side.allows or side.doubts) for side in sides) or not any(side.doubts for side in sides)
 
 
 def decide(objects: Objects, flow: Flow) -> Verdict:
@@ -129,6 +137,7 @@ def decide(objects: Objects, flow: Flow) -> Verdict:
 
 
 def _missing_route(objects: Objects, near: End, far: End, word: str) -> Iterator[str]:
+    """Yield a message if ``near`` is known to have no route to ``far``. ``word`` is "to", or "back to" for replies."""
     link = objects.links.get((near.endpoint.pod.uid, near.endpoint.interface)) if near.endpoint else None
     if near.endpoint is None or link is None or link.learns_routes or not (near.address and far.address):
         return
@@ -138,11 +147,13 @@ def _missing_route(objects: Objects, near: End, far: End, word: str) -> Iterator
     # Source routing sends replies to the link's gateway, without a route of the pod's.
     if word != "to" and link.parameters.get("sourceRouting"):
         return
+
     if not any(ip_address(far.address) in route.network for route in link.routes):
         yield f"pod {near.endpoint.pod.key} has no route {word} {far.address} on {link.interface}"
 
 
 def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
+    """Judge the flow by the sender's egress rules, or by the receiver's ingress rules."""
     near, far = flow.ends(direction)
     if (endpoint := near.endpoint) is None:
         return Side(doubts=list(_unknown_holder(objects, near.address)))
@@ -150,8 +161,10 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
     doubts = [*_redacted(endpoint), *_not_loaded(endpoint)]
     if not policies:
         return Side(doubts=doubts)
+
     grants = grants_of(policies, endpoint.pod)[direction]
     matched = flow.admitted_by(grants, direction, objects.topology.answer)
+
     misses: list[Miss] = []
     notes: list[str] = []
     if not matched:
@@ -169,9 +182,10 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
                 notes.append(caveat.text)
     if endpoint.device and not doubts:
         doubts += _unpublished(objects, flow, direction, grants, policies, is_allowed=bool(matched))
+
     return Side(
-        isolated_by=[each.name for each in policies],
-        allowed_by=list(dict.fromkeys(Match(each.policy, each.rule) for each in matched)),
+        isolated_by=[policy.name for policy in policies],
+        allowed_by=list(dict.fromkeys(Match(grant.policy, grant.rule) for grant in matched)),
         misses=misses,
         doubts=list(dict.fromkeys(doubts)),
         notes=notes,
@@ -179,10 +193,13 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
 
 
 def _isolating(objects: Objects, endpoint: Endpoint, direction: Direction) -> list[Policy]:
-    return [each for each in selecting(objects.policies, endpoint.pod, endpoint.networks) if direction in each.rules]
+    return [
+        policy for policy in selecting(objects.policies, endpoint.pod, endpoint.networks) if direction in policy.rules
+    ]
 
 
 def _unknown_holder(objects: Objects, address: str) -> Iterator[str]:
+    """Yield a doubt if an address that no known pod has may still be a pod's."""
     if unreported.is_link_local(address):
         yield f"{address} is link-local, which no claim reports: a pod may have it, and no selector matches it"
     elif objects.scope:
@@ -190,18 +207,21 @@ def _unknown_holder(objects: Objects, address: str) -> Iterator[str]:
 
 
 def _other_sources(flow: Flow, matched: Sequence[Grant]) -> Iterator[unreported.Caveat]:
-    """The sender's kernel chooses the source address, and may prefer one that the rules do not know."""
+    """Yield caveats about the sender's other addresses: its kernel may prefer one that the rules do not know."""
     sender, receiver = flow.source.endpoint, flow.destination.endpoint
-    if sender is None or receiver is None or any(not (each.peers or each.blocks) for each in matched):
+    if sender is None or receiver is None or any(not (grant.peers or grant.blocks) for grant in matched):
         return
     if flow.destination.version == 6:
         yield from unreported.of_sender(sender)
-    elif not any(":" in each for each in sender.addresses):  # then no row is about IPv6
-        yield from (each for each in unreported.of_sender(sender) if each.is_likely)
+    elif not any(":" in address for address in sender.addresses):  # then no row is about IPv6
+        yield from (caveat for caveat in unreported.of_sender(sender) if caveat.is_likely)
 
 
 def _ignored_exclusion(objects: Objects, flow: Flow, direction: Direction, grants: Sequence[Grant]) -> Iterator[str]:
-    """The release whose agents report autoconfigured addresses is also the first that reads a PeerSet's exclusions."""
+    """Yield a doubt if an old agent lets the flow pass, because it ignores a PeerSet's excluded members.
+
+    The release whose agents report autoconfigured addresses is also the first that reads those exclusions.
+    """
     near, far = flow.ends(direction)
     if not (near.endpoint and near.endpoint.device) or near.endpoint.device.autoconfigured is not None:
         return
@@ -211,42 +231,48 @@ def _ignored_exclusion(objects: Objects, flow: Flow, direction: Direction, grant
 
 
 def _misses(objects: Objects, policy: Policy, direction: Direction, flow: Flow, far: End) -> Iterator[Miss]:
+    """Yield why each rule of a policy does not allow the flow, and then the policy's mistakes that may be to blame."""
     for rule in policy.rules[direction]:
         grants = list(peer_grants(policy, rule))
         if flow.admitted_by(grants, direction, objects.topology.answer):
             yield Miss(policy.name, rule.index, reasons.ports(rule, flow.destination.endpoint))
-        elif far.endpoint and far.address and any(each.peers and far.endpoint.answers(each.peers) for each in grants):
+        elif (
+            far.endpoint and far.address and any(grant.peers and far.endpoint.answers(grant.peers) for grant in grants)
+        ):
             yield Miss(policy.name, rule.index, f"selects the peer, but another pod also reports {far.address}")
         else:
             yield Miss(policy.name, rule.index, reasons.peers(policy, rule, far.endpoint))
-    of_spec = (each for each in policy.faults if not _findings.in_annotation(each))
-    faults = [each for each in of_spec if _findings.direction_of(each) in (None, direction)]
-    yield from (Miss(policy.name, None, f"has a mistake: {_findings.mistake(policy, each)}") for each in faults)
+
+    of_spec = (fault for fault in policy.faults if not _findings.in_annotation(fault))
+    faults = [fault for fault in of_spec if _findings.direction_of(fault) in (None, direction)]
+    yield from (Miss(policy.name, None, f"has a mistake: {_findings.mistake(policy, fault)}") for fault in faults)
     if not (faults or policy.rules[direction]):
         yield Miss(policy.name, None, f"has no {direction} rule")
 
 
 def _not_loaded(endpoint: Endpoint) -> Iterator[str]:
-    """Earlier rules may still drop what the policies allow now."""
+    """Yield a doubt if the link's rules are not loaded. Earlier rules may still drop what the policies allow now."""
     if finding := _findings.not_loaded(endpoint):
         yield f"pod {endpoint.pod.key}: {finding.message}"
 
 
 def _unenforced(endpoint: Endpoint) -> Iterator[str]:
+    """Yield the reasons why a denied flow may pass the link all the same."""
     name = f"pod {endpoint.pod.key}"
     if endpoint.device is None:
         yield f"{name}: its link {endpoint.interface} is from Multus, so only multi-networkpolicy can filter it"
-    yield from (f"{name}: {each.message}" for each in _findings.of_pods([endpoint]))
+    yield from (f"{name}: {finding.message}" for finding in _findings.of_pods([endpoint]))
 
 
 def _unknown_peer(objects: Objects, policies: Sequence[Policy], direction: Direction, far: End) -> Iterator[str]:
+    """Yield a doubt for each unknown fact about the far end by which it might be a peer."""
     if far.endpoint is None:
         return
-    peers = [peer for each in policies for rule in each.rules[direction] for peer in rule.peers]
+    peers = [peer for policy in policies for rule in policy.rules[direction] for peer in rule.peers]
     pod = far.endpoint.pod
-    if not far.address and any(each.ip_block for each in peers):
+    if not far.address and any(peer.ip_block for peer in peers):
         yield f"pod {pod.key} has no address in its claim's status, so ipBlock was left out; give the address instead"
-    if pod.namespace not in objects.namespaces and any(each.namespace_selector for each in peers):
+    if pod.namespace not in objects.namespaces and any(peer.namespace_selector for peer in peers):
         yield f"the labels of namespace {pod.namespace} are not known, and a namespaceSelector may match them"
     yield from _redacted(far.endpoint) if peers else ()
 
@@ -271,8 +297,11 @@ def _unpublished(
     *,
     is_allowed: bool,
 ) -> Iterator[str]:
-    """The nodes know a peer only from its PeerSet. A policy without a UID is a draft, which has none yet."""
-    if objects.shards is None or not all(each.uid for each in policies):
+    """Yield a doubt if the PeerSets, from which alone the nodes know a peer, lead to another result.
+
+    A policy without a UID is a draft, which has no PeerSets yet.
+    """
+    if objects.shards is None or not all(policy.uid for policy in policies):
         return
     if bool(flow.admitted_by(grants, direction, lambda query: objects.published(query.id))) != is_allowed:
         address = flow.ends(direction)[1].address
@@ -296,8 +325,9 @@ def _notes(objects: Objects, flow: Flow, *, is_allowed: bool) -> Iterator[str]:
 
 
 def _mistakes(objects: Objects, pod: PodInfo, *, is_allowed: bool) -> Iterator[str]:
-    own = {network for each in objects.topology.of_pod(pod.key) for network in each.networks}
-    for policy in sorted(objects.policies, key=lambda each: each.name):
+    """Yield notes about the mistakes in policies that select a pod."""
+    own = {network for endpoint in objects.topology.of_pod(pod.key) for network in endpoint.networks}
+    for policy in sorted(objects.policies, key=lambda candidate: candidate.name):
         if policy.namespace == pod.namespace and policy.selector.matches(pod.labels):
             for finding in _findings.unknown_networks(policy, own, objects.may_exist):
                 yield f"policy {policy.name} selects pod {pod.key} and none of its links: {finding.message}"

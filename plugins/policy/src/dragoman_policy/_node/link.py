@@ -81,7 +81,7 @@ class Failure(NamedTuple):
 class Link:
     """A pod's link, with the rules that it has and those that it should get.
 
-    The caller holds ``filter.lock``. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone.
+    The caller holds ``filter.lock``. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the pod is gone.
     """
 
     def __init__(self, node: Node, attachment: Attachment, note: Note, *, is_new: bool) -> None:

@@ -152,6 +152,6 @@ def _refuse(record: Record, policies: list[Policy], pods: Iterable[PodInfo]) -> 
             continue
         if selected_by := selecting(policies, pod, networks_of_record(record)):
             raise DeviceError(
-                f"{KIND} {selected_by[0].name} selects pod {pod.name}, but {bypass}; this cluster refuses such pods, so "
-                "change the pod, or leave it out of the policy"
+                f"{KIND} {selected_by[0].name} selects pod {pod.name}, but {bypass}; this cluster refuses such pods, "
+                "so change the pod, or leave it out of the policy"
             )

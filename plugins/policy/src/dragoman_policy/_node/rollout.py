@@ -1,4 +1,9 @@
-"""Decides when new rules replace those of a running pod. Pure."""
+"""Decides when new nftables rules replace those of a running pod. Does no I/O.
+
+Rules without their peers' addresses or their port names would drop packets that both the old and the new policy allow.
+So each revision of the rules waits for those, and the newest complete one applies. Under constant edits, the very
+newest may never be complete.
+"""
 
 from __future__ import annotations
 
@@ -12,28 +17,27 @@ GRACE_SECONDS: Final = 10.0
 
 
 class _Revision(NamedTuple):
+    """A version of a link's rules that waits to be applied."""
+
     ruleset: Ruleset
     has_pod: bool
     deadline: float
 
 
 class Rollout:
-    """Rules without their peers or port names would drop packets that both the old and the new policy allow.
-
-    So each revision waits for those, and the newest complete one applies. Under constant edits the very newest may
-    never be complete. ``applied`` is None until one has applied.
-    """
+    """The applied and the waiting revisions of one link's rules."""
 
     def __init__(self) -> None:
         self.applied: Ruleset | None = None
+        """The rules that should be in force. None until a revision has applied."""
         self._newest: _Revision | None = None
         self._waiting: list[_Revision] = []
 
     @property
     def queries(self) -> frozenset[str]:
-        """Those of the applied and the waiting rules."""
-        rulesets = filter(None, (self.applied, *(each.ruleset for each in self._waiting)))
-        return frozenset(query for each in rulesets for query in each.peers)
+        """The ids of the queries for peers in the applied and the waiting rules."""
+        rulesets = filter(None, (self.applied, *(revision.ruleset for revision in self._waiting)))
+        return frozenset(query for ruleset in rulesets for query in ruleset.peers)
 
     def propose(self, ruleset: Ruleset, now: float, *, has_pod: bool) -> None:
         """Add a revision unless it is the newest. ``has_pod``: it was compiled for the pod as the API server has it."""
@@ -44,9 +48,10 @@ class Rollout:
     def advance(self, known: Container[str], now: float, *, at_once: bool = False) -> float | None:
         """Update ``applied``, given the queries whose members are known. Return the seconds until the next deadline."""
         for index, revision in reversed(list(enumerate(self._waiting))):
-            if revision.has_pod and all(each in known for each in revision.ruleset.peers):
+            if revision.has_pod and all(query in known for query in revision.ruleset.peers):
                 self.applied, self._waiting = revision.ruleset, self._waiting[index + 1 :]
                 break
+
         if self._waiting and (at_once or self._waiting[0].deadline <= now):
             self.applied, self._waiting = self._waiting[-1].ruleset, []
         return self._waiting[0].deadline - now if self._waiting else None

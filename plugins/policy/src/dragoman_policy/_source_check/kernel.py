@@ -1,4 +1,7 @@
-"""Whether this node's kernel can run the source check. No part of the check is optional."""
+"""Tests whether this node's kernel can run the source check, by loading sample rules into an empty namespace.
+
+No part of the check is optional, so any missing kernel option is an error.
+"""
 
 from __future__ import annotations
 
@@ -13,16 +16,17 @@ _SAMPLE = SourceAddresses(frozenset(["02:00:00:00:00:01"]), frozenset(["192.0.2.
 
 
 class KernelSupport:
-    """Only a success is remembered, because a module may get loaded. Thread-safe."""
+    """The prober of the kernel. Only a success is remembered, because a module may get loaded later. Thread-safe."""
 
     def __init__(self, nftables: Nftables) -> None:
         self._nftables = nftables
         self._working: set[str] = set()
 
     def require(self, hook: str) -> None:
-        """Load the rules at that hook of a link that no pod has. Raises ``DeviceError`` with what is missing."""
+        """Check that the rules load at this nftables hook. Raises ``DeviceError`` with what the kernel lacks."""
         if hook in self._working:
             return
+
         wanted = Wanted(chains=frame_rules(_SAMPLE, SourceCheckParameters()), hooks={Hook(hook, "lo")})
         try:
             with empty_namespace() as namespace:
@@ -36,6 +40,7 @@ class KernelSupport:
         self._working.add(hook)
 
     def _missing(self) -> str:
+        """Return a clause that names the missing kernel option, or "" if none is found."""
         if not accepts(self._nftables, "netdev"):
             return f"{lacks('NF_TABLES_NETDEV')}, so it cannot filter a link's frames"
         if not accepts(self._nftables, "inet"):

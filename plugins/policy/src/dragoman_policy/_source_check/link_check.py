@@ -1,4 +1,9 @@
-"""Keeps the tables of one link in line with the link's MAC and addresses."""
+"""Keeps the source check's nftables rules for one link in line with the link's MAC and addresses.
+
+A link has up to three tables. One in the pod checks the frames that the link sends. One on the node checks them again,
+if the link has a veth peer or a VLAN parent there. A third, in the pod, drops the pod's own router advertisements
+before they loop back to it.
+"""
 
 from __future__ import annotations
 
@@ -26,24 +31,31 @@ _frame_rules = lru_cache(maxsize=8)(frame_rules)
 
 
 class _State(NamedTuple):
-    """``present`` has the indexes of the hooked links that are in the pod, by name."""
+    """The facts about a link from which its rules are built."""
 
     own: SourceAddresses
     present: Mapping[str, int]
+    """The indexes of the hooked links that are in the pod, by name."""
     link_index: int | None
+    """The link's index in the pod. None if it is not there, or is checked only on the node."""
 
 
 class LinkCheck:
-    """The caller holds ``lock``. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the pod is gone."""
+    """The source check of one link.
+
+    The caller holds ``lock``. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the pod is gone.
+    """
 
     def __init__(self, link: Attachment, nftables: Nftables, prefix: str) -> None:
         self.lock = threading.Lock()
         self.link = link
         self.plan = msgspec.convert(link.plan, Plan)
         self._nftables = nftables
+
         name = f"{prefix}{link.id[:16]}"
         self._inside, self._loopback = Table(link.netns, "netdev", name), Table(link.netns, "inet", name)
         self._outside = Table(None, "netdev", name)
+
         self._devices = {link.interface}
         """The names to hook. A bond's member stays here while it is lost, so that it is checked when it returns."""
         self._written: _State | None = None
@@ -65,11 +77,13 @@ class LinkCheck:
         state = self._state(observed)
         if before and not follow:
             state = state._replace(own=before.own)
+
         if repair or state != before:
             self._verified = None
             for table, wanted in self._wanted(state, self._outside_name()):
                 table.write(self._nftables, wanted)
             self._written = state
+
         if observed and before:
             self._announce(observed, state.own, before.own)
 
@@ -79,12 +93,13 @@ class LinkCheck:
         tables = (self._inside, self._outside) if outside else (self._inside,)
         if (circumstances := (outside, [each.generation() for each in tables])) == self._verified:
             return ""
+
         for table, wanted in self._wanted(self._written or self._state(self._observe()), outside):
-            found, place = table.read(), "in the pod" if table.pod else "on the node"
-            if not found.comments:
+            installed, place = table.read(), "in the pod" if table.pod else "on the node"
+            if not installed.comments:
                 return f"its source check {place} was removed"
             # The previous agent's rules may be for other addresses, or of another release.
-            if not wanted.hooks <= found.hooks or (self._written and found.comments != wanted.comments):
+            if not wanted.hooks <= installed.hooks or (self._written and installed.comments != wanted.comments):
                 return f"its source check {place} was changed"
         self._verified = circumstances
         return ""
@@ -110,25 +125,28 @@ class LinkCheck:
             return links.observe(self.link)
 
     def _state(self, observed: ObservedLink | None) -> _State:
-        """What Dragoman assigns counts before it is on the link, or the kernel's first announcements would be lost."""
-        given = links.assigned(self.link, None if observed else self.plan.mac)
+        """Return the link's state, from what Dragoman has assigned to it and what the kernel shows."""
+        # What Dragoman assigns counts before it is on the link, or the kernel's first announcements would be lost.
+        assigned = links.assigned(self.link, None if observed else self.plan.mac)
         if self.plan.outside_only:
             return _State(
-                SourceAddresses(given.macs, given.addresses.union(map(links.link_local, given.macs))), {}, None
+                SourceAddresses(assigned.macs, assigned.addresses.union(map(links.link_local, assigned.macs))), {}, None
             )
         if observed is None:
-            return _State(given, {}, None)
-        self._devices |= {each.name for each in (observed.link, *observed.members)}
+            return _State(assigned, {}, None)
+
+        self._devices |= {link.name for link in (observed.link, *observed.members)}
         present = {name: index for name, index in observed.indexes.items() if name in self._devices}
-        has_lease = any(":" not in address for address in observed.own.addresses - given.addresses)
+        has_lease = any(":" not in address for address in observed.own.addresses - assigned.addresses)
         own = SourceAddresses(
-            given.macs | observed.own.macs,
-            given.addresses | observed.own.addresses,
-            awaits_lease=given.awaits_lease and not has_lease,
+            assigned.macs | observed.own.macs,
+            assigned.addresses | observed.own.addresses,
+            awaits_lease=assigned.awaits_lease and not has_lease,
         )
         return _State(own, present, observed.link.index)
 
     def _wanted(self, state: _State, outside: str) -> Iterator[tuple[Table, Wanted]]:
+        """Yield each table that the link needs, with its content. ``outside`` is the name of the node's link, or ""."""
         allowed = self.link.parameters
         if not self.plan.outside_only:
             hooks, expected = ({Hook(EGRESS, name) for name in names} for names in (state.present, self._devices))
@@ -140,21 +158,22 @@ class LinkCheck:
             yield self._loopback, Wanted(chains=loopback_rules(state.link_index), hooks={Hook(POSTROUTING)})
 
     def _outside_name(self) -> str:
+        """Return the present name of the node's link on which the pod's frames are checked, or ""."""
         if not self.plan.outside:
             return ""
         with _as_device_error(), Netlink() as netlink:
-            found = netlink.link_at(self.plan.outside)
-        return found.name if found else ""  # the pod's link has gone with it
+            link = netlink.link_at(self.plan.outside)
+        return link.name if link else ""  # the pod's link has gone with it
 
     def _announce(self, observed: ObservedLink, own: SourceAddresses, before: SourceAddresses) -> None:
         """Repeat the announcements that were dropped because the rules learnt of an address or MAC after the link."""
         parameters = self.link.record.allocation.parameters
-        notify = {
+        notify_by_is_ipv6 = {
             False: parameters.interface_sysctl_ipv4.get("arp_notify"),
             True: parameters.interface_sysctl_ipv6.get("ndisc_notify"),
         }
         known = before.addresses if observed.link.mac in before.macs else frozenset()
-        fresh = [ip for ip in sorted(observed.usable & (own.addresses - known)) if notify[":" in ip] != "0"]
+        fresh = [ip for ip in sorted(observed.usable & (own.addresses - known)) if notify_by_is_ipv6[":" in ip] != "0"]
         if fresh and observed.link.up:
             with contextlib.suppress(OSError):  # the link may go down or leave meanwhile
                 announce(self.link.netns, observed.link, fresh, router=bool(parameters.forwarding))

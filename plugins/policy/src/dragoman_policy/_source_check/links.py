@@ -1,4 +1,8 @@
-"""What the kernel shows of a pod's link. The functions raise ``OSError`` or ``DeviceError``."""
+"""Finds the MACs and addresses that count as a link's own for the source check.
+
+``observe`` reads those that the link has in its pod, and ``assigned`` returns those that Dragoman gives it. The
+functions raise ``OSError`` or ``DeviceError``.
+"""
 
 from __future__ import annotations
 
@@ -21,45 +25,47 @@ _SCOPE_GLOBAL: Final = 0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObservedLink:
-    """A link in its pod. ``usable`` are its global addresses that are past duplicate address detection.
-
-    A bond and its members send each other's frames, so ``own`` covers all of them.
-    """
+    """A link in its pod, as the kernel shows it."""
 
     link: LinkInfo
     members: Sequence[LinkInfo]
+    """Its members, if it is a bond."""
     indexes: Mapping[str, int]
-    """Of all the pod's links, by name."""
+    """The indexes of all the pod's links, by name."""
     own: SourceAddresses
+    """A bond and its members send each other's frames, so this covers all of them."""
     usable: frozenset[str]
+    """The link's global addresses that are past duplicate address detection."""
 
 
 def observe(attachment: Attachment) -> ObservedLink | None:
-    """Return None while the link is not in the pod. Raises ``FileNotFoundError`` once the pod is gone."""
+    """Read a link, or return None while it is not in the pod. Raises ``FileNotFoundError`` once the pod is gone."""
     with netns.opened(attachment.netns) as handle, Netlink.inside(handle) as netlink:
         links = netlink.links()
         if (link := _find(attachment, links)) is None:
             return None
+
         bond, members = _bond_of(link, links)
         group = [bond, *members] if bond else [link]
-        macs = {each.mac for each in group if each.mac}
+        macs = {info.mac for info in group if info.mac}
         for member in members:
             macs.update(_mac_before_bond(netlink, member))
         addresses = _addresses(netlink, group)
+
     return ObservedLink(
         link=link,
         members=members if link is bond else (),
-        indexes={each.name: each.index for each in links},
+        indexes={info.name: info.index for info in links},
         own=SourceAddresses(frozenset(macs), frozenset(addresses)),
         usable=frozenset(ip for ip, entry in addresses.items() if _is_usable(entry, link)),
     )
 
 
 def assigned(attachment: Attachment, mac: str | None) -> SourceAddresses:
-    """Return what Dragoman gives the link. ``mac`` is the one that it has on the host."""
+    """Return the MAC and addresses that Dragoman gives the link. ``mac`` is the one that it has on the host."""
     parameters = attachment.record.allocation.parameters
     macs = filter(None, [parameters.mac or mac])
-    addresses = frozenset(str(ip_interface(each).ip) for each in parameters.addresses)
+    addresses = frozenset(str(ip_interface(address).ip) for address in parameters.addresses)
     return SourceAddresses(frozenset(macs), addresses, awaits_lease=bool(parameters.dhcp))
 
 
@@ -70,30 +76,30 @@ def link_local(mac: str) -> str:
 
 
 def _find(attachment: Attachment, links: Sequence[LinkInfo]) -> LinkInfo | None:
-    """The name comes first, because a bond can change the MAC that identifies a member."""
-    named = next((each for each in links if each.name == attachment.interface), None)
+    """Find the attached link. Its name comes first, because a bond can change the MAC that identifies a member."""
+    named = next((link for link in links if link.name == attachment.interface), None)
     target = attachment.record.prepared.target if attachment.record.prepared else None
     if named or not (attachment.record.attached and isinstance(target, Link)):
         return named
-    return identity.find((each for each in links if each.kind != "bond" or target.created_in_pod), target.identity)
+    return identity.find((link for link in links if link.kind != "bond" or target.created_in_pod), target.identity)
 
 
 def _bond_of(link: LinkInfo, links: Sequence[LinkInfo]) -> tuple[LinkInfo | None, list[LinkInfo]]:
     """Return the bond that the link is or belongs to, and its members."""
     for bond in links:
         if bond.kind == "bond" and bond.index in (link.index, link.master):
-            return bond, [each for each in links if each.master == bond.index]
+            return bond, [member for member in links if member.master == bond.index]
     return None, []
 
 
 def _addresses(netlink: Netlink, links: Sequence[LinkInfo]) -> dict[str, Entry]:
     """Return the links' addresses by IP, without those that duplicate address detection found on another host."""
-    indexes = {each.index for each in links}
-    found = {}
+    indexes = {link.index for link in links}
+    by_ip = {}
     for entry in netlink.addresses(0):
         if entry["index"] in indexes and not entry["flags"] & _DAD_FAILED:
-            found[str(entry.get("local", entry["address"]))] = entry
-    return found
+            by_ip[str(entry.get("local", entry["address"]))] = entry
+    return by_ip
 
 
 def _is_usable(address: Entry, link: LinkInfo) -> bool:

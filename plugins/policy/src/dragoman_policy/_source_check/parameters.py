@@ -1,4 +1,4 @@
-"""The parameters and settings of the source check."""
+"""The source check's parameters, which a class sets under ``linkPlugins.sourceCheck``, and its settings."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dragoman_hookspecs.values import MacAddress, Network
 TYPE: Final = "sourceCheck"
 
 _MAX_ENTRIES: Final = 64
-"""A frame is compared with the entries one by one."""
+"""The longest list in the parameters. A frame is compared with the entries one by one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,4 +1,8 @@
-"""Where a link's frames can be checked, and whether that binds its pod. Only ``plan_of`` asks the kernel."""
+"""Chooses where the source check filters a link's frames, and finds pods whose privileges would defeat it.
+
+Frames are checked inside the pod, and also on the node if a link there sees all of them. Only ``plan_of`` asks the
+kernel.
+"""
 
 from __future__ import annotations
 
@@ -12,35 +16,37 @@ from dragoman_kit.pod import open_link
 from dragoman_policy import _bypass
 
 _CAPABILITIES = frozenset({"ALL", "SYS_ADMIN"})
-"""Besides NET_ADMIN. SYS_ADMIN can attach a BPF program that rewrites a frame after the check."""
+"""The capabilities besides NET_ADMIN that defeat the check. SYS_ADMIN can rewrite a checked frame with a BPF program."""
 
 
 class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True, rename="camel"):
-    """``mac`` is the link's on the host.
-
-    ``outside`` is the index of the node's link that gets all of the pod's frames: the other end of a veth pair, or
-    with ``vlan`` the parent. ``outside_only``: the pod controls its namespace, so nothing in there is believed.
-    """
+    """Where a link is checked. The agent stores this with the attached link."""
 
     mac: str | None = None
+    """The link's MAC on the host."""
     outside: int | None = None
+    """The index of the node's link that gets all of the pod's frames: the veth peer, or with ``vlan`` the parent."""
     vlan: int | None = None
     outside_only: bool = False
+    """Whether the pod controls its own network namespace, so that nothing in there is believed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PodPrivileges:
-    """What a pod can do. Each text is a clause that names the container, or ""."""
+    """A pod's privileges that matter to the check. Each text is a clause for a message, or "" if the pod lacks it."""
 
     uid: str
     bypass: str
+    """How it can defeat the check wherever that runs, for example as a privileged pod or a virtual machine."""
     net_admin: str
+    """How it can remove the rules in its own network namespace."""
     net_raw: str
+    """Which container may open raw sockets."""
     has_user_namespace: bool
 
 
 def read_privileges(body: JsonObject) -> PodPrivileges:
-    """Read a pod."""
+    """Read the privileges from a Pod object."""
     return PodPrivileges(
         uid=body["metadata"].get("uid", ""),
         bypass=_bypass.of_pod(body, _CAPABILITIES),
@@ -51,21 +57,22 @@ def read_privileges(body: JsonObject) -> PodPrivileges:
 
 
 def plan_of(link: Attachment, privileges: PodPrivileges) -> Plan:
-    """Raises ``DeviceError``."""
-    with step(f"read link {link.interface}"), open_link(link) as (_, found):
-        if found is None:
+    """Choose where to check a link that is about to be attached. Raises ``DeviceError``."""
+    with step(f"read link {link.interface}"), open_link(link) as (_, info):
+        if info is None:
             return Plan()  # its manager creates it in the pod
-    if (found.mac or "").count(":") != 5:
+    if (info.mac or "").count(":") != 5:
         raise DeviceError(f"link {link.interface} is not Ethernet, so its frames cannot be checked; use another class")
-    outside = found.lower if found.kind == "veth" or found.vlan_id else None
+
+    outside = info.lower if info.kind == "veth" or info.vlan_id else None
     # Without a user namespace, NET_ADMIN also holds for the node's links. A VLAN link can be made to skip its tag.
-    is_confined = bool(outside) and found.kind == "veth" and privileges.has_user_namespace
+    is_confined = bool(outside) and info.kind == "veth" and privileges.has_user_namespace
     outside_only = bool(privileges.net_admin) and is_confined and not link.record.allocation.parameters.dhcp
-    return Plan(mac=found.mac, outside=outside, vlan=found.vlan_id, outside_only=outside_only)
+    return Plan(mac=info.mac, outside=outside, vlan=info.vlan_id, outside_only=outside_only)
 
 
 def obstacle(link: Attachment, plan: Plan, privileges: PodPrivileges) -> str:
-    """Return why the check does not bind the pod, or ""."""
+    """Return why the check cannot be enforced on the pod, or refuses it. Returns "" if the pod may run."""
     if bypass := privileges.bypass or ("" if plan.outside_only else privileges.net_admin):
         on_bridge = "" if privileges.bypass else "; a bridge port without dhcp also accepts it with hostUsers: false"
         advice = f"recreate the pod without that, or use another class{on_bridge}"

@@ -1,4 +1,8 @@
-"""The hooks of the source check."""
+"""The hooks of the link plugin ``sourceCheck``, which lets a pod send only with its own MAC and addresses.
+
+The hooks refuse pods that could defeat the check, and load the rules when a link is attached. Afterwards a ``Watcher``
+reports changes of the pod's links and addresses, and a work queue updates the rules.
+"""
 
 from __future__ import annotations
 
@@ -46,22 +50,24 @@ _FIRST_LIST_SECONDS: Final = 1.0
 
 
 class SourceCheck:
-    """The steps load the rules, and a queue follows the links afterwards. Nothing runs before the first link."""
+    """The link plugin, with a ``LinkCheck`` for each checked link. No thread or watch runs before the first link."""
 
     def __init__(self, context: Context, settings: SourceCheckSettings) -> None:
         self._context = context
         self._nftables = Nftables(settings.nft, needed_because="the link's class demands a source check")
         self._kernel = KernelSupport(self._nftables)
         self._prefix = f"dragoman_source_{digest(context.driver_name)[:6]}_"
-        """Of the tables' names. Two releases on one node must not sweep each other's."""
+        """Begins the tables' names. Two releases on one node must not sweep each other's tables."""
         self._has_node_tables = context.state_dir / "source-check-on-node"
-        """Without this file there is nothing to sweep, and asking would make the node load nftables."""
+        """A marker file. Without it there is nothing to sweep, and asking would make the node load nftables."""
+
         self._stopped = threading.Event()
         self._lock = threading.Lock()
         self._is_active = False
         self._checks: dict[str, LinkCheck] = {}
         self._detached: set[str] = set()
         """The links that have left since the last sweep. A verification that began earlier still names them."""
+
         self._updates = WorkQueue(self._update, context.logger, workers=2, max_backoff=5)
         self._watcher = Watcher(self._updates.add)
         path = api_path("/api/v1/pods", fields={"spec.nodeName": context.node_name})
@@ -104,14 +110,17 @@ class SourceCheck:
         link = request.link
         if bypass := _bypass.of_record(link.record):
             raise DeviceError(f"the source check cannot be enforced: {bypass}; use another device or class")
+
         self._activate()
         self._pods.wait(_FIRST_LIST_SECONDS)
         if (privileges := self._privileges(link)) is None:
             cause = self._pods.refusal or "it waits for the API server"
             raise AttachPending(f"the source check has to read the pod's capabilities first: {cause}")
+
         plan = plan_of(link, privileges)
         if reason := obstacle(link, plan, privileges):
             raise DeviceError(reason)
+
         self._kernel.require(INGRESS if plan.outside_only else EGRESS)
         stored: JsonObject = msgspec.to_builtins(plan)
         return stored
@@ -138,6 +147,7 @@ class SourceCheck:
         with self._lock:
             self._detached.add(link.id)
             check = self._checks.pop(link.id, None)
+
         with check.lock if check else contextlib.nullcontext(), contextlib.suppress(FileNotFoundError):
             self._watcher.remove([link.id])
             # A new object, because the namespace may now have another path.
@@ -146,20 +156,21 @@ class SourceCheck:
     @hookimpl
     def verify_links(self, request: VerifyLinks) -> list[str]:
         """Report rules that were removed or changed, and a pod that has gained a container which can do that."""
-        return [self._verify(each) for each in request.links]
+        return [self._verify(link) for link in request.links]
 
     @hookimpl
     def sweep_links(self, request: SweepLinks) -> None:
-        """Forget the links that ended without their steps, and remove their tables from the node."""
-        keep = {each.id for each in request.links}
+        """Forget the links that have ended without being detached, and remove their tables from the node."""
+        keep = {link.id for link in request.links}
         with self._lock:
             gone = [self._checks.pop(id_) for id_ in self._checks.keys() - keep]
             self._detached &= keep
         for check in gone:
             with check.lock:
                 self._watcher.remove([check.link.id])
+
         if self._has_node_tables.exists():
-            needed = {f"{self._prefix}{each[:16]}" for each in keep}
+            needed = {f"{self._prefix}{link_id[:16]}" for link_id in keep}
             for table in self._tables(None):
                 if table.name not in needed:
                     table.remove()
@@ -179,7 +190,7 @@ class SourceCheck:
         yield dropped
 
     def _tables(self, pod: Netns | None) -> list[Table]:
-        """Return those that check frames in a pod, or on the node."""
+        """Return this driver's tables that check frames in a pod, or on the node if ``pod`` is None."""
         return [table for table in Table(pod, "netdev", "").siblings() if table.name.startswith(self._prefix)]
 
     def _has_rules(self, pod: Netns | None) -> bool:
@@ -188,8 +199,10 @@ class SourceCheck:
         return False
 
     def _verify(self, link: Attachment) -> str:
+        """Return what is wrong with a link's check, or ""."""
         if error := self._updates.error or self._pods.error:
             return f"the source check has stopped following its pod: {error!r}; restart the agent, and report this bug"
+
         try:
             if (check := self._register(link)) is None:
                 return ""
@@ -213,15 +226,18 @@ class SourceCheck:
                     self._write(check, repair=False)
 
     def _write(self, check: LinkCheck, *, repair: bool) -> None:
+        """Watch a link's pod for changes, and bring its rules up to date. The caller holds the check's lock."""
         with step("prepare the source check"):
             if check.plan.outside and not self._has_node_tables.exists():
                 files.write_atomic(self._has_node_tables, b"")
             with contextlib.suppress(FileNotFoundError):  # the pod is gone, which the next line reports
                 self._watcher.add(check.link.id, check.link.netns)
+
         # An address that a container has added is not the pod's own.
         check.write(follow=not self._obstacle(check), repair=repair)
 
     def _register(self, link: Attachment) -> LinkCheck | None:
+        """Return a link's check, which is created if need be. Returns None if the link has left its pod."""
         self._activate()
         with self._lock:
             if link.id in self._detached:
@@ -244,11 +260,11 @@ class SourceCheck:
             self._watcher.start(self._stopped)
 
     def _privileges(self, link: Attachment) -> PodPrivileges | None:
-        found = self._pods.get(f"{link.pod.namespace}/{link.pod.name}")
-        return found if found and found.uid == link.pod.uid else None
+        privileges = self._pods.get(f"{link.pod.namespace}/{link.pod.name}")
+        return privileges if privileges and privileges.uid == link.pod.uid else None
 
     def _obstacle(self, check: LinkCheck) -> str:
-        """A running pod can only gain an ephemeral container."""
+        """Return why the check no longer binds a running pod, or "". Only a new ephemeral container can cause that."""
         privileges = self._privileges(check.link)
         return obstacle(check.link, check.plan, privileges) if privileges else ""
 

@@ -1,4 +1,7 @@
-"""Compiles the check of a link's frames to nftables rules in JSON. Pure.
+"""Compiles the source check to nftables rules in JSON. Does no I/O.
+
+The rules drop the frames with which a pod could pose as another host: those with a foreign MAC or source address,
+forged ARP and neighbour discovery, router advertisements, DHCP server messages, and VLAN tags.
 
 The rules read bytes at fixed offsets from the start of the frame. nft's named fields would rely on the protocol and
 the header offsets that the kernel has noted for the packet, and a packet socket chooses those.
@@ -25,7 +28,7 @@ ENTRY: Final = "check"
 Chains = Mapping[str, Sequence[NftRule]]
 _Matches = list[JsonObject]
 
-_UDP, _ICMP, _ICMPV6 = (PROTOCOLS[each] for each in ("UDP", "ICMP", "ICMPv6"))
+_UDP, _ICMP, _ICMPV6 = (PROTOCOLS[name] for name in ("UDP", "ICMP", "ICMPv6"))
 _IPV4, _ARP, _IPV6, _DOT1Q = 0x0800, 0x0806, 0x86DD, 0x8100
 _VLAN_TYPES: Final = (_DOT1Q, 0x88A8, 0x9100, 0x9200, 0x9300)
 _HOP_BY_HOP, _ROUTING, _FRAGMENT, _DESTINATION = 0, 43, 44, 60
@@ -49,18 +52,18 @@ class Reason(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class SourceAddresses:
-    """The MACs and the addresses, without prefix lengths, that a pod has on a link.
-
-    ``awaits_lease``: the link uses DHCP, and has no address from it now.
-    """
+    """The MACs and the addresses, without prefix lengths, that a pod has on a link."""
 
     macs: frozenset[str]
     addresses: frozenset[str]
     awaits_lease: bool = False
+    """Whether the link uses DHCP, and has no address from it now."""
 
 
 def frame_rules(own: SourceAddresses, allowed: SourceCheckParameters, vlan: int | None = None) -> Chains:
-    """Return the chains. With ``vlan`` they are for the parent of a VLAN link, and check only frames with that tag.
+    """Return the chains that check a link's frames.
+
+    With ``vlan`` they are for the parent of a VLAN link, and check only frames with that tag.
 
     Behind a tag, the kernel shows the noted protocol in place of the frame's type. AF_XDP notes none, so the parent
     drops its frames as LLC. A packet socket can note a false one, but has passed the rules in the pod by then.
@@ -74,8 +77,8 @@ def loopback_rules(index: int) -> Chains:
     The kernel delivers a copy of a multicast packet to its sender without passing the link's hook. It would configure
     an address from the pod's own router advertisement, and that address would then count as the pod's.
     """
-    is_one = [match(meta("l4proto"), _ICMPV6), match(header("icmpv6", "type"), _ADVERTISE_ROUTER)]
-    return {ENTRY: [rule("router advertisement", match(meta("oif"), index), *is_one, *_drop(Reason.ROUTER))]}
+    is_advertisement = [match(meta("l4proto"), _ICMPV6), match(header("icmpv6", "type"), _ADVERTISE_ROUTER)]
+    return {ENTRY: [rule("router advertisement", match(meta("oif"), index), *is_advertisement, *_drop(Reason.ROUTER))]}
 
 
 def _drop(reason: Reason | None) -> _Matches:
@@ -87,15 +90,21 @@ def _goto(chain: str) -> JsonObject:
 
 
 class _Compiler:
-    """Offsets are in bytes from the end of the Ethernet header, so its type field is at -2."""
+    """The builder of ``chains``, with one method for each protocol.
+
+    Offsets are in bytes from the end of the Ethernet header, so its type field is at -2.
+    """
 
     def __init__(self, own: SourceAddresses, allowed: SourceCheckParameters, vlan: int | None) -> None:
         self.chains: dict[str, list[NftRule]] = {}
         self._allowed = allowed
         self._start = 14 if vlan is None else 18
         self._macs = sorted({*own.macs, *allowed.macs})
-        self._held = [ip_network(each) for each in (*sorted(own.addresses), *allowed.addresses)]
+        self._held = [ip_network(address) for address in (*sorted(own.addresses), *allowed.addresses)]
+        """The addresses for which the pod may answer ARP and neighbour discovery."""
         self._sources = [*self._held, *map(ip_network, allowed.routed)]
+        """The addresses from which the pod may send."""
+
         tagged = [] if vlan is None else [*self._is(-6, 2, _DOT1Q), *self._is(-4, 2, vlan, mask=0xFFF)]
         self._add(ENTRY, "from the pod", *tagged, _goto("frame"))
         if vlan is not None:
@@ -121,13 +130,16 @@ class _Compiler:
         self._add(ENTRY, "hidden tag", from_xdp_socket, self._require("link_header", any_first_byte, None))
 
     def _frame(self) -> None:
+        """Check the Ethernet header, and pass the frame on to its protocol's chain."""
         self._add("frame", "source MAC", self._require_mac("source_mac", 6 - self._start, Reason.MAC))
         for type_ in _VLAN_TYPES:
             self._add("frame", "VLAN tag", *self._is(-2, 2, type_), *_drop(Reason.VLAN))
+
         # An ipvlan link in mode l3 goes by the noted protocol, whatever the frame says.
         for name, type_ in (("ip", _IPV4), ("ip6", _IPV6)):
             disguised = [match(meta("protocol"), name), *self._is(-2, 2, type_, operator="!=")]
             self._add("frame", "disguised", *disguised, *_drop(Reason.UNREADABLE))
+
         for chain, type_ in (("ipv4", _IPV4), ("ipv6", _IPV6), ("arp_packet", _ARP)):
             self._add("frame", chain, *self._is(-2, 2, type_), _goto(chain))
         # Below 0x600 the field is a length. LLC follows, which can carry IP, ARP and the spanning tree protocol.
@@ -135,18 +147,22 @@ class _Compiler:
             self._add("frame", "LLC", *self._is(-2, 2, value, mask=mask), *_drop(Reason.UNREADABLE))
 
     def _arp(self, *, awaits_lease: bool) -> None:
+        """Check that the sender of an ARP packet is the pod. A probe, which has no sender address, passes."""
         chain = "arp_packet"
         for offset, size, value in ((0, 4, 0x0001_0800), (4, 2, 0x0604)):
             other = self._is(offset, size, value, operator="!=")
             self._add(chain, "not for IPv4 on Ethernet", *other, *_drop(Reason.UNREADABLE))
+
         self._add(chain, "sender MAC", self._require_mac("arp_mac", 8, Reason.NEIGHBOUR))
         self._add(chain, "probe", *self._is(6, 2, 1), *self._is(14, 4, 0), ACCEPT)
+
         # The agent's DHCP client announces a lease before these rules can know it. That is no fault of the pod, so
         # it is not counted, and the announcement is repeated once the rules have the address.
         reason = None if awaits_lease else Reason.NEIGHBOUR
         self._add(chain, "sender", self._require_ip("arp_address", 14, 4, self._held, reason))
 
     def _ipv4(self) -> None:
+        """Check the source of an IPv4 packet, and drop the messages of DHCP servers and routers."""
         chain, unspecified = "ipv4", self._is(12, 4, 0)
         is_first = self._is(6, 2, 0, mask=0x1FFF)
         client = [*self._is(0, 1, 0x45), *is_first, *self._is(9, 1, _UDP), *self._is(20, 4, 68 << 16 | 67)]
@@ -156,6 +172,7 @@ class _Compiler:
         self._add(chain, "DHCP without an address", *unspecified, *client, ACCEPT)
         self._add(chain, "IGMP without an address", *unspecified, *self._is(9, 1, PROTOCOLS["IGMP"]), ACCEPT)
         self._add(chain, "source", self._require_ip("source4", 12, 4, self._sources, Reason.ADDRESS))
+
         # A fragment has at least eight bytes, so a later one cannot hold or overwrite ports or a type.
         for protocol, target in ((_UDP, "udp4"), (_ICMP, "icmp4")):
             self._add(chain, target, *self._is(9, 1, protocol), *is_first, _goto(target))
@@ -170,33 +187,40 @@ class _Compiler:
                 self._add("icmp4", "no options", *length, ACCEPT)
 
     def _ipv6(self) -> None:
+        """Check the source of an IPv6 packet, and pass ICMPv6 and extension headers on to their chains."""
         chain, unspecified = "ipv6", self._within(8, ip_network("::/128"))
         solicits = [*self._is(6, 1, _ICMPV6), *self._is(40, 1, _SOLICIT)]
         self._add(chain, "duplicate address detection", *unspecified, *solicits, _goto("solicitation"))
         for type_ in _MLD_REPORTS:
             reports = [*self._is(6, 1, _HOP_BY_HOP), *self._is(40, 2, _ICMPV6 << 8), *self._is(48, 1, type_)]
             self._add(chain, "MLD without an address", *unspecified, *reports, ACCEPT)
+
         self._add(chain, "source", self._require_ip("source6", 8, 6, self._sources, Reason.ADDRESS))
         self._add(chain, "TCP", *self._is(6, 1, PROTOCOLS["TCP"]), ACCEPT)
         self._refuse_dhcpv6(chain, self._is(6, 1, _UDP), 40)
         self._add(chain, "UDP", *self._is(6, 1, _UDP), ACCEPT)
         self._add(chain, "ICMPv6", *self._is(6, 1, _ICMPV6), _goto("icmp6"))
+
         later = self._is(42, 2, 0, mask=0xFFF8, operator="!=")
         self._add(chain, "later fragment", *self._is(6, 1, _FRAGMENT), *later, ACCEPT)
         for type_ in _EXTENSIONS:
             self._add(chain, "extension header", *self._is(6, 1, type_), _goto("extension"))
 
     def _extensions(self) -> None:
-        """Rules cannot loop. They follow one header of eight bytes, and drop what could hide UDP or ICMPv6 deeper."""
+        """Check the packets that have an IPv6 extension header.
+
+        Rules cannot loop. They follow one header of eight bytes, and drop what could hide UDP or ICMPv6 deeper.
+        """
         chain = "extension"
         for type_ in _EXTENSIONS:
             self._add(chain, "second header", *self._is(40, 1, type_), *_drop(Reason.UNREADABLE))
-        harmless = [each for type_ in (_UDP, _ICMPV6) for each in self._is(40, 1, type_, operator="!=")]
+        harmless = [test for type_ in (_UDP, _ICMPV6) for test in self._is(40, 1, type_, operator="!=")]
         self._add(chain, "other protocol", *harmless, ACCEPT)
         self._add(chain, "first fragment", *self._is(6, 1, _FRAGMENT), _goto("extended"))
         for type_ in (_HOP_BY_HOP, _DESTINATION):
             self._add(chain, "short options", *self._is(6, 1, type_), *self._is(41, 1, 0), _goto("extended"))
         self._add(chain, "long header", *_drop(Reason.UNREADABLE))
+
         self._refuse_dhcpv6("extended", self._is(40, 1, _UDP), 48)
         for type_ in range(_SOLICIT_ROUTER, _REDIRECT + 1):
             hidden = [*self._is(40, 1, _ICMPV6), *self._is(48, 1, type_)]
@@ -207,6 +231,7 @@ class _Compiler:
             self._add(chain, "DHCP server", *is_udp, *self._is(start + offset, 2, port), *_drop(Reason.DHCP))
 
     def _icmpv6(self) -> None:
+        """Drop the messages of routers, and check the target and MAC that neighbour discovery announces."""
         for type_ in () if self._allowed.router else (_ADVERTISE_ROUTER, _REDIRECT):
             self._add("icmp6", "router", *self._is(40, 1, type_), *_drop(Reason.ROUTER))
         target = self._require_ip("target", 48, 6, self._held, Reason.NEIGHBOUR)
@@ -225,8 +250,9 @@ class _Compiler:
             self._add(chain, "MAC", self._require_mac(f"{chain}_mac", 42 + size, Reason.NEIGHBOUR))
 
     def _require_mac(self, chain: str, offset: int, reason: Reason) -> JsonObject:
-        numbers = (int(each.replace(":", ""), 16) for each in self._macs)
-        choices = ([*self._is(offset, 4, each >> 16), *self._is(offset + 4, 2, each & 0xFFFF)] for each in numbers)
+        """Add a chain that drops a frame unless it has one of the pod's MACs at ``offset``. Return the jump to it."""
+        numbers = (int(text.replace(":", ""), 16) for text in self._macs)
+        choices = ([*self._is(offset, 4, mac >> 16), *self._is(offset + 4, 2, mac & 0xFFFF)] for mac in numbers)
         return self._require(chain, choices, reason)
 
     def _require_ip(
@@ -237,25 +263,29 @@ class _Compiler:
         networks: Sequence[IPv4Network | IPv6Network],
         reason: Reason | None,
     ) -> JsonObject:
-        return self._require(chain, (self._within(offset, n) for n in networks if n.version == version), reason)
+        """Add a chain that drops a frame unless the address at ``offset`` is in ``networks``. Return the jump to it."""
+        return self._require(
+            chain, (self._within(offset, network) for network in networks if network.version == version), reason
+        )
 
     def _require(self, chain: str, choices: Iterable[_Matches], reason: Reason | None) -> JsonObject:
         """Add a chain that drops a frame unless one of the choices matches, and return the jump to it."""
-        for each in choices:
-            self._add(chain, "allowed", *each, {"return": None})
+        for matches in choices:
+            self._add(chain, "allowed", *matches, {"return": None})
         self._add(chain, "foreign", *_drop(reason))
         return {"jump": {"target": chain}}
 
     def _within(self, offset: int, network: IPv4Network | IPv6Network) -> _Matches:
-        """One comparison for each four bytes, because JSON has no larger numbers."""
-        found, address, netmask = [], network.network_address.packed, network.netmask.packed
+        """Match an address in a network, with one comparison for each four bytes: JSON has no larger numbers."""
+        matches, address, netmask = [], network.network_address.packed, network.netmask.packed
         for start in range(0, len(address), 4):
             if mask := int.from_bytes(netmask[start : start + 4]):
                 value = int.from_bytes(address[start : start + 4])
-                found += self._is(offset + start, 4, value, mask=None if mask == 0xFFFFFFFF else mask)
-        return found
+                matches += self._is(offset + start, 4, value, mask=None if mask == 0xFFFFFFFF else mask)
+        return matches
 
     def _is(self, offset: int, size: int, value: int, *, mask: int | None = None, operator: str = "==") -> _Matches:
+        """Compare the ``size`` bytes at ``offset`` with a value."""
         field: JsonObject = {"payload": {"base": "ll", "offset": 8 * (self._start + offset), "len": 8 * size}}
         return [match(field if mask is None else {"&": [field, mask]}, value, operator)]
 

@@ -1,4 +1,7 @@
-"""One table of the source check, in the pod's namespace or the node's."""
+"""Reads, writes and removes one nftables table of the source check, in the pod's network namespace or the node's.
+
+The rules are loaded with ``nft``. The base chains that attach them to a link are added through netlink.
+"""
 
 from __future__ import annotations
 
@@ -23,16 +26,17 @@ INGRESS, EGRESS, POSTROUTING = "ingress", "egress", "postrouting"
 
 _BASE_CHAIN: Final = "hook_"
 _HOOK_NUMBERS: Final = {INGRESS: 0, EGRESS: 1, POSTROUTING: 4}
-"""The names of the base chains in running pods are derived from these."""
+"""The kernel's numbers for the hooks. The names of the base chains in running pods are derived from these."""
 _PRIORITY: Final = 1 << 30
-"""After other chains, so that what they rewrite is checked."""
+"""The base chains run after other chains, so that what those rewrite is checked."""
 
 
 class Hook(NamedTuple):
-    """``device`` is the name of the link, for the family ``netdev``."""
+    """A netfilter hook to which the rules are attached."""
 
     name: str
     device: str = ""
+    """The name of the link, for the family ``netdev``."""
 
     @property
     def chain(self) -> BaseChain:
@@ -43,7 +47,7 @@ class Hook(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Content:
-    """The comments of each chain's rules, and the hooks that lead to them."""
+    """What a table has now: the comments of each chain's rules, and the hooks that lead to them."""
 
     comments: Mapping[str, Sequence[str]] = field(default_factory=dict)
     hooks: Set[Hook] = frozenset()
@@ -51,23 +55,25 @@ class Content:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wanted:
-    """``expected`` are hooks of links that are yet to arrive. Linux accepts those from 6.16 on."""
+    """What a table should have."""
 
     chains: Chains
     hooks: Set[Hook]
     expected: Set[Hook] = frozenset()
+    """The hooks of links that are yet to arrive. Linux accepts those from 6.16 on, so they are optional."""
 
     @property
     def comments(self) -> Mapping[str, Sequence[str]]:
         """The rules' comments by chain."""
-        return {chain: [each.comment for each in rules] for chain, rules in self.chains.items()}
+        return {chain: [rule.comment for rule in rules] for chain, rules in self.chains.items()}
 
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """``pod`` is None for the node. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the pod is gone."""
+    """A handle for an nftables table. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the pod is gone."""
 
     pod: Netns | None
+    """The network namespace that it is in. None for the node's."""
     family: str
     name: str
 
@@ -93,12 +99,12 @@ class Table:
 
     def write(self, nftables: Nftables, wanted: Wanted) -> None:
         """Change what differs. The rules change in one transaction, and a hook that works is never taken off."""
-        found = self.read()
+        installed = self.read()
         # A link that has just arrived should not wait for the program.
-        if is_loaded := ENTRY in found.comments:
-            self._add_hooks(wanted, found)
-        if found.comments != wanted.comments:
-            nftables.run(self._namespace, list(self._commands(wanted.chains, found)))
+        if is_loaded := ENTRY in installed.comments:
+            self._add_hooks(wanted, installed)
+        if installed.comments != wanted.comments:
+            nftables.run(self._namespace, list(self._commands(wanted.chains, installed)))
         if not is_loaded:
             self._add_hooks(wanted, self.read())
 
@@ -139,9 +145,12 @@ def _not_attached(hook: Hook, error: OSError) -> DeviceError:
 def _read(table: TableSocket) -> Content:
     if not table.is_active():
         return Content()
+
     comments: dict[str, list[str]] = {}
     for rule in table.rules():
         comments.setdefault(rule.chain, []).append(rule.comment)
+
+    # A base chain counts as a hook only if it is as it was created: with one rule, and named after its hook.
     hooks = set()
     for name in [name for name in comments if name.startswith(_BASE_CHAIN)]:
         has_one_rule = len(comments.pop(name)) == 1

@@ -1,4 +1,4 @@
-"""Reports when a link or an address changes in a pod."""
+"""Listens to rtnetlink in the pods with a source check, so that its rules can follow their links and addresses."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _STOP_SECONDS: Final = 1.0
 
 
 class Watcher:
-    """Calls ``on_change(key)`` in one thread for all pods. Thread-safe.
+    """One thread that polls a netlink socket in each watched namespace, and calls ``on_change(key)``. Thread-safe.
 
     A socket keeps its namespace alive, so the caller removes a key when its link leaves.
     """
@@ -41,7 +41,7 @@ class Watcher:
                 self._poll.register(self._sockets[key], select.EPOLLIN)
 
     def remove(self, keys: Collection[str]) -> None:
-        """Stop watching."""
+        """Stop watching the namespaces of these keys."""
         with self._lock:
             for events in filter(None, (self._sockets.pop(key, None) for key in keys)):
                 with contextlib.suppress(ValueError):  # the thread has ended
