@@ -87,10 +87,15 @@ def _may_exist(request: ExplainSubject, network: str) -> bool:
 
 
 def _open(policies: Sequence[Policy], link: Endpoint) -> Fact:
-    others = [each for each in policies if each.networks & link.networks]
-    parts = [f"{each.name} selects only pods with {reasons.selector(each.selector)}" for each in others[:_OTHERS_SHOWN]]
-    parts += [f"{len(others) - _OTHERS_SHOWN} more select other pods"] if len(others) > _OTHERS_SHOWN else []
-    parts += ["'dragoman policy check' tests a connection to those"] if others else []
+    """Describe a link that no policy selects, and name the policies of its network that select other pods."""
+    others = [policy for policy in policies if policy.networks & link.networks]
+    parts = []
+    for policy in others[:_OTHERS_SHOWN]:
+        parts.append(f"{policy.name} selects only pods with {reasons.selector(policy.selector)}")
+    if len(others) > _OTHERS_SHOWN:
+        parts.append(f"{len(others) - _OTHERS_SHOWN} more select other pods")
+    if others:
+        parts.append("'dragoman policy check' tests a connection to those")
     return Fact(interface=link.interface, text="; ".join(["policies: none selects this link", *parts]))
 
 

@@ -89,7 +89,8 @@ class Objects:
         return Answer.joined(shard.answer for shard in shards) if is_complete else Answer()
 
     def _why_no_endpoint(self, body: JsonObject, pod: _pods.PodInfo | None) -> str:
-        if (phase := (body.get("status") or {}).get("phase")) in ("Succeeded", "Failed"):
+        phase = (body.get("status") or {}).get("phase")
+        if phase in ("Succeeded", "Failed"):
             return "has ended"
         if phase in (None, "Pending"):
             return "has no extra link yet; 'dragoman explain' shows what a pod waits for"
@@ -101,26 +102,33 @@ class Objects:
 def from_files(files: Sequence[Path], driver: str, namespace: str) -> Objects:
     """Read manifests; ``namespace`` is that of objects that name none. Raises ``Unreadable``."""
     objects, seen = Objects(driver=driver, source="the dump"), set()
-    found = manifests.unique(manifests.read(files, _KINDS), namespace)
-    for each in found:
-        seen.add(kind := str(each.body.get("kind", "documents without a kind")))
+    documents = manifests.unique(manifests.read(files, _KINDS), namespace)
+    for document in documents:
+        kind = str(document.body.get("kind", "documents without a kind"))
+        seen.add(kind)
         if kind in _KINDS:
             try:
-                objects.add(each.body | {"metadata": _metadata(each.body["metadata"], namespace)})
+                objects.add(document.body | {"metadata": _metadata(document.body["metadata"], namespace)})
             except (KeyError, TypeError, AttributeError, ValueError) as error:
-                where = f"{each.source}: {manifests.title(each.body)}"
+                where = f"{document.source}: {manifests.title(document.body)}"
                 raise manifests.Unreadable(f"{where} is malformed; give it as kubectl get -o yaml writes it") from error
+
     # Without this, a dump that lacks the policies would look like an open network.
     for kind in (KIND, "Pod"):
         if kind not in seen:
             raise manifests.none_of(files, [kind], seen)
-    manifests.note_unused(each for each in found if each.body.get("kind") not in _KINDS)
+    manifests.note_unused(document for document in documents if document.body.get("kind") not in _KINDS)
     return objects
 
 
-def _metadata(given: JsonObject, namespace: str) -> JsonObject:
-    labels = {key: str(value) for key, value in (given.get("labels") or {}).items()}
-    return given | {"name": str(given["name"]), "namespace": str(given.get("namespace") or namespace), "labels": labels}
+def _metadata(metadata: JsonObject, namespace: str) -> JsonObject:
+    """Return a manifest's metadata as the API server would have it: with a namespace, and with text as values."""
+    labels = {key: str(value) for key, value in (metadata.get("labels") or {}).items()}
+    return metadata | {
+        "name": str(metadata["name"]),
+        "namespace": str(metadata.get("namespace") or namespace),
+        "labels": labels,
+    }
 
 
 def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> Objects:

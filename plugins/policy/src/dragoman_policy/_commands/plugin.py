@@ -96,7 +96,7 @@ def command(connect: Connect) -> click.Command:
         show_default=True,
         help="Output format.",
     )
-    def check(output: str, **given: Any) -> None:
+    def check(output: str, **arguments: Any) -> None:
         """Show whether FROM may connect to TO on an extra network, and by which rule of which policy.
 
         FROM and TO are pods (NAME, pod/NAME or NAMESPACE/NAME) or IP addresses. PORT is a number or a container port's
@@ -107,7 +107,7 @@ def command(connect: Connect) -> click.Command:
         """
         from dragoman_policy._commands import question, report  # noqa: PLC0415 - too slow for --help
 
-        verdicts = question.answer(question.Question(**given), connect)
+        verdicts = question.answer(question.Question(**arguments), connect)
         click.echo(report.text(verdicts, output))
         raise click.exceptions.Exit(report.exit_code(verdicts))
 

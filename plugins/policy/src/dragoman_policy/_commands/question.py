@@ -72,10 +72,13 @@ def answer(question: Question, connect: Connect) -> list[Verdict]:
         ) as cluster:
             home = question.namespace or cluster.namespace
             objects = from_cluster(cluster, question.driver, sorted({end.namespace or home for end in targets}))
+
     networks = _networks(question.network, home)
-    sources, destinations = (_ends(objects, each, home, networks) for each in targets)
-    flows = [flow for pair in _pairs(objects, sources, destinations, question) for flow in _flows(*pair, port)]
-    return [decide(objects, each) for each in flows]
+    sources, destinations = (_ends(objects, target, home, networks) for target in targets)
+    flows: list[Flow] = []
+    for source, destination in _pairs(objects, sources, destinations, question):
+        flows.extend(_flows(source, destination, port))
+    return [decide(objects, flow) for flow in flows]
 
 
 def _target(text: str, hint: str) -> _Target:
@@ -136,10 +139,12 @@ def _ends(objects: Objects, target: _Target, home: str, networks: frozenset[str]
     endpoints = [link for link in objects.topology.of_pod(key) if not (link.device and link.device.bond)]
     if not endpoints:
         raise DragomanError(f"pod {key} {objects.pods[key]}")
-    if not (chosen := [each for each in endpoints if networks is None or each.networks & networks]):
-        names = sorted({display_name(each.networks) for each in endpoints})
+
+    chosen = [link for link in endpoints if networks is None or link.networks & networks]
+    if not chosen:
+        names = sorted({display_name(link.networks) for link in endpoints})
         raise DragomanError(f"pod {key} is not on that network, but on {', '.join(names)}")
-    return [End(address, each) for each in sorted(chosen, key=_order) for address in each.addresses or [""]]
+    return [End(address, link) for link in sorted(chosen, key=_order) for address in link.addresses or [""]]
 
 
 def _order(endpoint: Endpoint) -> tuple[str, str]:
@@ -177,13 +182,16 @@ def _pairs(
     ]
     if not pairs:
         raise DragomanError(f"{names} have no IP family in common")
-    reached = {other.address for one, other in pairs if one.shared_networks(other)}
+
     # If two of the sender's links have the destination's subnet, the kernel chooses, whatever their networks are.
-    return [
-        (one, other)
-        for one, other in pairs
-        if one.shared_networks(other) or (other.address in reached and _is_on_link(objects, one, other.address))
-    ] or pairs
+    reached = {destination.address for source, destination in pairs if source.shared_networks(destination)}
+    connected = [
+        (source, destination)
+        for source, destination in pairs
+        if source.shared_networks(destination)
+        or (destination.address in reached and _is_on_link(objects, source, destination.address))
+    ]
+    return connected or pairs
 
 
 def _is_on_link(objects: Objects, end: End, address: str) -> bool:
@@ -199,9 +207,11 @@ def _flows(source: End, destination: End, port: _Port) -> Iterator[Flow]:
         return
     if destination.endpoint is None:
         raise DragomanError(f"no pod has {destination.address}, so the port {port.port} is unknown; give its number")
+
     pod = destination.endpoint.pod
-    if not (found := [each for each in pod.ports if each.name == port.port and port.protocol in ("", each.protocol)]):
-        others = ", ".join(f"{each.name}/{each.protocol.lower()}" for each in pod.ports)
+    matching = [named for named in pod.ports if named.name == port.port and port.protocol in ("", named.protocol)]
+    if not matching:
+        others = ", ".join(f"{named.name}/{named.protocol.lower()}" for named in pod.ports)
         wanted = f"{port.protocol} port {port.port}".strip()
         raise DragomanError(f"pod {pod.key} has no {wanted}; give a number{f' or one of {others}' if others else ''}")
-    yield from (Flow(source, destination, each.protocol, each.number) for each in dict.fromkeys(found))
+    yield from (Flow(source, destination, named.protocol, named.number) for named in dict.fromkeys(matching))

@@ -18,9 +18,14 @@ def peers(policy: Policy, rule: Rule, far: Endpoint | None) -> str:
         return f"{text}, and the link of pod {far.pod.key} is on no network that the policy names"
     if not far.addresses:
         return f"{text}, and pod {far.pod.key} has no address in its claim's status"
-    selectors = [each.pod_selector for each in rule.peers if each.pod_selector]
-    keys = {key for each in selectors for key in (*each.match_labels, *(one.key for one in each.match_expressions))}
-    if not keys or any(each.matches(far.pod.labels) for each in selectors):
+
+    # Show the pod's values for the labels that the rule looks at.
+    selectors = [peer.pod_selector for peer in rule.peers if peer.pod_selector]
+    keys: set[str] = set()
+    for pod_selector in selectors:
+        keys.update(pod_selector.match_labels)
+        keys.update(expression.key for expression in pod_selector.match_expressions)
+    if not keys or any(pod_selector.matches(far.pod.labels) for pod_selector in selectors):
         return text
     labels = (f"{key}={far.pod.labels[key]}" if key in far.pod.labels else f"no label {key}" for key in sorted(keys))
     return f"{text}, and pod {far.pod.key} has {', '.join(labels)}"
@@ -45,7 +50,9 @@ def allowed(policy: Policy, rule: Rule, direction: Direction, own: Endpoint) -> 
 def _peer(peer: _spec.Peer, own_namespace: str) -> str:
     if block := peer.ip_block:
         return " except ".join(filter(None, (block.cidr, ", ".join(block.except_))))
-    pods = f"pods with {labels}" if (labels := selector(peer.pod_selector)) else "pods"
+
+    pod_labels = selector(peer.pod_selector)
+    pods = f"pods with {pod_labels}" if pod_labels else "pods"
     if peer.namespace_selector is None:
         return f"{pods} in namespace {own_namespace}"
     labels = selector(peer.namespace_selector)

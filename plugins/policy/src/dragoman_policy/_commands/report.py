@@ -29,15 +29,16 @@ def text(verdicts: Sequence[Verdict], output: str) -> str:
     if output != "table":
         rows = list(map(_data, verdicts))
         return json.dumps(rows, indent=2) if output == "json" else to_yaml(rows).rstrip()
-    sides = [(each, side) for each in verdicts for side in (each.egress, each.ingress)]
-    remarks = [f"Warning: {doubt}" for _, side in sides for doubt in side.doubts]
-    remarks += (f"Warning: {route}" for each in verdicts for route in each.missing_routes)
-    remarks += (f"Note: {note}" for each in verdicts for note in each.notes)
-    paragraphs = [
-        tuple(table(_COLUMNS, map(_row, verdicts))),
-        *(lines for each in verdicts for lines in _explanations(each)),
-        tuple(dict.fromkeys(remarks)),
-    ]
+
+    sides = [side for verdict in verdicts for side in (verdict.egress, verdict.ingress)]
+    remarks = [f"Warning: {doubt}" for side in sides for doubt in side.doubts]
+    remarks += (f"Warning: {route}" for verdict in verdicts for route in verdict.missing_routes)
+    remarks += (f"Note: {note}" for verdict in verdicts for note in verdict.notes)
+
+    paragraphs = [tuple(table(_COLUMNS, map(_row, verdicts)))]
+    for verdict in verdicts:
+        paragraphs.extend(_explanations(verdict))
+    paragraphs.append(tuple(dict.fromkeys(remarks)))
     return "\n\n".join("\n".join(map(printable, lines)) for lines in dict.fromkeys(paragraphs) if lines)
 
 
@@ -76,13 +77,11 @@ def _explanations(verdict: Verdict) -> Iterator[tuple[str, ...]]:
     ):
         if end.endpoint and not side.allows:
             link = f" on {end.endpoint.interface}" if end.endpoint.interface else ""
-            yield (
-                f"Pod {end.endpoint.pod.key} is isolated for {direction}{link}:",
-                *(
-                    f"  {each.policy} {'' if each.rule is None else f'{direction}[{each.rule}] '}{each.reason}"
-                    for each in side.misses
-                ),
-            )
+            lines = [f"Pod {end.endpoint.pod.key} is isolated for {direction}{link}:"]
+            for miss in side.misses:
+                rule = "" if miss.rule is None else f"{direction}[{miss.rule}] "
+                lines.append(f"  {miss.policy} {rule}{miss.reason}")
+            yield tuple(lines)
 
 
 def _data(verdict: Verdict) -> JsonObject:

@@ -44,8 +44,12 @@ def _effect(device: ReportedDevice) -> str:
 
 def unchecked_pods(request: ExplainStatus) -> Iterator[Problem]:
     """Yield one problem for the pods that got a device before its class demanded the check."""
-    if request.is_local or not (demanding := _demanding_classes(request)):
+    if request.is_local:
         return
+    demanding = _demanding_classes(request)
+    if not demanding:
+        return
+
     pods = set[str]()
     networks = set[str]()
     for claim in request.objects.list(RESOURCE_CLAIMS) or ():

@@ -20,8 +20,12 @@ from dragoman_policy._names import PLUGIN_TYPE
 
 def explain_status(request: ExplainStatus) -> Iterator[Problem]:
     """Yield one problem for all such nodes that have links in a namespace with policies."""
-    if request.is_local or not (unfiltered := _unfiltered_nodes(request)):
+    if request.is_local:
         return
+    unfiltered = _unfiltered_nodes(request)
+    if not unfiltered:
+        return
+
     with_policies = {policy["metadata"]["namespace"] for policy in request.objects.list(NETWORK_POLICIES) or ()}
     if namespaces := sorted(with_policies & unfiltered.keys()):
         nodes = sorted({node for namespace in namespaces for node in unfiltered[namespace]})

@@ -132,7 +132,10 @@ def decide(objects: Objects, flow: Flow) -> Verdict:
         egress=egress,
         ingress=ingress,
         notes=list(dict.fromkeys([*notes, *egress.notes, *ingress.notes])),
-        missing_routes=[*_missing_route(objects, *flow[:2], "to"), *_missing_route(objects, *flow[1::-1], "back to")],
+        missing_routes=[
+            *_missing_route(objects, flow.source, flow.destination, "to"),
+            *_missing_route(objects, flow.destination, flow.source, "back to"),
+        ],
     )
 
 
@@ -274,7 +277,8 @@ def _unknown_peer(objects: Objects, policies: Sequence[Policy], direction: Direc
         yield f"pod {pod.key} has no address in its claim's status, so ipBlock was left out; give the address instead"
     if pod.namespace not in objects.namespaces and any(peer.namespace_selector for peer in peers):
         yield f"the labels of namespace {pod.namespace} are not known, and a namespaceSelector may match them"
-    yield from _redacted(far.endpoint) if peers else ()
+    if peers:
+        yield from _redacted(far.endpoint)
 
 
 def _redacted(endpoint: Endpoint) -> Iterator[str]:

@@ -91,7 +91,8 @@ class LinkCheck:
         """Return what somebody else has done to the rules, or ""."""
         outside = self._outside_name()
         tables = (self._inside, self._outside) if outside else (self._inside,)
-        if (circumstances := (outside, [each.generation() for each in tables])) == self._verified:
+        circumstances = (outside, [table.generation() for table in tables])
+        if circumstances == self._verified:
             return ""
 
         for table, wanted in self._wanted(self._written or self._state(self._observe()), outside):
@@ -108,13 +109,18 @@ class LinkCheck:
         """Remove the rules."""
         if self.plan.outside:
             self._outside.remove()
-        for table in (self._inside, self._loopback) if has_pod else ():
-            table.remove()
+        if has_pod:
+            self._inside.remove()
+            self._loopback.remove()
 
     def dropped(self) -> Mapping[str, int]:
         """Return the dropped frames by reason. This needs no lock."""
+        tables = [self._inside, self._loopback]
+        if self.plan.outside:
+            tables.append(self._outside)
+
         total = Counter[str]()
-        for table in (self._inside, self._loopback, *([self._outside] if self.plan.outside else ())):
+        for table in tables:
             total.update(table.counters())
         return total
 
@@ -149,7 +155,8 @@ class LinkCheck:
         """Yield each table that the link needs, with its content. ``outside`` is the name of the node's link, or ""."""
         allowed = self.link.parameters
         if not self.plan.outside_only:
-            hooks, expected = ({Hook(EGRESS, name) for name in names} for names in (state.present, self._devices))
+            hooks = {Hook(EGRESS, name) for name in state.present}
+            expected = {Hook(EGRESS, name) for name in self._devices}
             yield self._inside, Wanted(chains=_frame_rules(state.own, allowed, None), hooks=hooks, expected=expected)
         if outside:
             hook = Hook(INGRESS if self.plan.vlan is None else EGRESS, outside)

@@ -176,12 +176,16 @@ class _Compiler:
         # A fragment has at least eight bytes, so a later one cannot hold or overwrite ports or a type.
         for protocol, target in ((_UDP, "udp4"), (_ICMP, "icmp4")):
             self._add(chain, target, *self._is(9, 1, protocol), *is_first, _goto(target))
+
+        # The offset of the UDP or ICMP header depends on the IP header's length, so there are rules for each length.
         for words in range(5, 16):
             length, start = self._is(0, 1, words, mask=0x0F), 4 * words
-            for offset, port in () if self._allowed.dhcp_server else ((0, 67), (2, 68)):
-                self._add("udp4", "DHCP server", *length, *self._is(start + offset, 2, port), *_drop(Reason.DHCP))
-            for type_ in () if self._allowed.router else (5, 9):  # redirect, router advertisement
-                self._add("icmp4", "router", *length, *self._is(start, 1, type_), *_drop(Reason.ROUTER))
+            if not self._allowed.dhcp_server:
+                for offset, port in ((0, 67), (2, 68)):
+                    self._add("udp4", "DHCP server", *length, *self._is(start + offset, 2, port), *_drop(Reason.DHCP))
+            if not self._allowed.router:
+                for type_ in (5, 9):  # redirect, router advertisement
+                    self._add("icmp4", "router", *length, *self._is(start, 1, type_), *_drop(Reason.ROUTER))
             if words == 5:
                 self._add("udp4", "no options", *length, ACCEPT)
                 self._add("icmp4", "no options", *length, ACCEPT)
@@ -227,13 +231,17 @@ class _Compiler:
             self._add("extended", "neighbour discovery", *hidden, *_drop(Reason.NEIGHBOUR))
 
     def _refuse_dhcpv6(self, chain: str, is_udp: _Matches, start: int) -> None:
-        for offset, port in () if self._allowed.dhcp_server else ((0, 547), (2, 546)):
+        if self._allowed.dhcp_server:
+            return
+        for offset, port in ((0, 547), (2, 546)):
             self._add(chain, "DHCP server", *is_udp, *self._is(start + offset, 2, port), *_drop(Reason.DHCP))
 
     def _icmpv6(self) -> None:
         """Drop the messages of routers, and check the target and MAC that neighbour discovery announces."""
-        for type_ in () if self._allowed.router else (_ADVERTISE_ROUTER, _REDIRECT):
-            self._add("icmp6", "router", *self._is(40, 1, type_), *_drop(Reason.ROUTER))
+        if not self._allowed.router:
+            for type_ in (_ADVERTISE_ROUTER, _REDIRECT):
+                self._add("icmp6", "router", *self._is(40, 1, type_), *_drop(Reason.ROUTER))
+
         target = self._require_ip("target", 48, 6, self._held, Reason.NEIGHBOUR)
         self._add("advertisement", "target", target)
         for chain, type_, size, option in (

@@ -112,18 +112,20 @@ class Table:
     def _namespace(self) -> Netns:
         return self.pod or netns.own()
 
-    def _commands(self, chains: Chains, found: Content) -> Iterator[JsonObject]:
+    def _commands(self, chains: Chains, installed: Content) -> Iterator[JsonObject]:
+        """Yield the commands that create the table if need be, and replace all its rules."""
         place = {"family": self.family, "table": self.name}
         yield {"add": {"table": {"family": self.family, "name": self.name}}}
-        yield from ({"add": {"counter": place | {"name": each.value}}} for each in Reason)
-        yield from ({"add": {"chain": place | {"name": each}}} for each in chains)
-        yield from ({"flush": {"chain": place | {"name": each}}} for each in sorted({*chains, *found.comments}))
+        yield from ({"add": {"counter": place | {"name": reason.value}}} for reason in Reason)
+        yield from ({"add": {"chain": place | {"name": chain}}} for chain in chains)
+        yield from ({"flush": {"chain": place | {"name": chain}}} for chain in sorted({*chains, *installed.comments}))
         for chain, rules in chains.items():
-            for each in rules:
-                yield {"add": {"rule": place | {"chain": chain, "comment": each.comment, "expr": each.expressions}}}
+            for rule in rules:
+                yield {"add": {"rule": place | {"chain": chain, "comment": rule.comment, "expr": rule.expressions}}}
 
-    def _add_hooks(self, wanted: Wanted, found: Content) -> None:
-        for hook in sorted({*wanted.hooks, *wanted.expected} - found.hooks):
+    def _add_hooks(self, wanted: Wanted, installed: Content) -> None:
+        """Attach the rules to the hooks that lack them. A link that is only expected may be missing."""
+        for hook in sorted({*wanted.hooks, *wanted.expected} - installed.hooks):
             with open_table(self._namespace, self.family, self.name) as table:
                 try:
                     table.attach(hook.chain, ENTRY)
