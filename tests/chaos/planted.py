@@ -32,8 +32,8 @@ BUGS = {
     "forget-addresses": Bug(
         "plugins/addresses/src/dragoman_addresses",
         "pool/provider.py",
-        "for each in known.leases if each.assigned",
-        "for each in ()",
+        "for lease in known.leases if lease.assigned",
+        "for lease in ()",
         {"address outside its block", "address held twice"},
     ),
     # Harmless until a sandbox starts while its agent is away.

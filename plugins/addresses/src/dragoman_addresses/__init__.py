@@ -1,6 +1,11 @@
-"""IP addresses for devices: ``addressFrom: {pool: NAME}`` and ``addressFrom: {cni: NAME}``.
+"""Assigns IP addresses to the devices of claims.
 
-Every ``dragoman`` command imports this module, so the implementations are imported when they are created.
+- ``pool`` serves ``addressFrom: {pool: NAME}`` on each node, from AddressPool objects.
+- ``cni`` serves ``addressFrom: {cni: NAME}`` by running a CNI IPAM plugin.
+- ``controller`` keeps the pools' status, frees the addresses of dead nodes, and reports duplicates.
+
+This module has their descriptors. Every ``dragoman`` command imports it, so the implementations are imported only when
+they are created.
 """
 
 from __future__ import annotations
@@ -14,6 +19,8 @@ from dragoman_hookspecs import AddressProvider, Commands, Context, Controller
 
 
 def _lazy(name: str) -> Callable[[Context, object], object]:
+    """Return a factory that imports the class ``module:Class`` of this package when it is called."""
+
     def create(context: Context, settings: object) -> object:
         return resolve_name(f"{__name__}.{name}")(context, settings)
 
@@ -42,6 +49,6 @@ plugin = (
     Controller(
         settings_key="addressController", settings=ControllerSettings, create=_lazy("controller.loop:AddressController")
     ),
-    # It shares the section, so that no key is added to the settings.
+    # The commands share the controller's section, so that no key is added to the settings.
     Commands(settings_key="addressController", settings=ControllerSettings, create=_lazy("_command:AddressCommands")),
 )

@@ -100,18 +100,18 @@ class IpSet:
 
     def __init__(self, intervals: Iterable[range] = ()) -> None:
         merged: list[range] = []
-        for each in sorted(filter(None, intervals), key=START):
-            if merged and each.start <= merged[-1].stop:
-                merged[-1] = range(merged[-1].start, max(merged[-1].stop, each.stop))
+        for interval in sorted(filter(None, intervals), key=START):
+            if merged and interval.start <= merged[-1].stop:
+                merged[-1] = range(merged[-1].start, max(merged[-1].stop, interval.stop))
             else:
-                merged.append(each)
+                merged.append(interval)
         self.intervals = tuple(merged)
-        self.size = sum(each.stop - each.start for each in merged)
+        self.size = sum(interval.stop - interval.start for interval in merged)
 
     @classmethod
     def of(cls, addresses: Iterable[int]) -> IpSet:
         """Return the set of single addresses."""
-        return cls(range(each, each + 1) for each in addresses)
+        return cls(range(address, address + 1) for address in addresses)
 
     @property
     def span(self) -> range:
@@ -131,38 +131,40 @@ class IpSet:
         return bool(self._touching(range(address, address + 1)))
 
     def __sub__(self, other: IpSet) -> IpSet:
-        return IpSet(piece for each in self.intervals for piece in other._gaps(each))
+        return IpSet(piece for interval in self.intervals for piece in other._gaps(interval))
 
     def __and__(self, other: IpSet) -> IpSet:
         """Return the intersection. Its cost grows with the part of ``other`` that this set spans."""
-        return IpSet(piece for each in other._touching(self.span) for piece in self.within(each).intervals)
+        return IpSet(piece for interval in other._touching(self.span) for piece in self.within(interval).intervals)
 
     def within(self, network: range) -> IpSet:
         """Return the addresses that are also in ``network``."""
         touching = self._touching(network)
-        return IpSet(range(max(each.start, network.start), min(each.stop, network.stop)) for each in touching)
+        return IpSet(range(max(part.start, network.start), min(part.stop, network.stop)) for part in touching)
 
     def nth(self, index: int) -> int:
         """Return the address at a position, counted from 0. Raises ``IndexError``."""
-        for each in self.intervals:
-            if each.start + index < each.stop:
-                return each.start + index
-            index -= each.stop - each.start
+        for interval in self.intervals:
+            if interval.start + index < interval.stop:
+                return interval.start + index
+            index -= interval.stop - interval.start
         raise IndexError(index)
 
     def networks(self, size: int) -> Iterator[range]:
         """Yield every network of ``size`` addresses (a power of two) that lies completely in the set."""
-        for each in self.intervals:
-            for start in range(each.start + -each.start % size, each.stop - size + 1, size):
+        for interval in self.intervals:
+            for start in range(interval.start + -interval.start % size, interval.stop - size + 1, size):
                 yield range(start, start + size)
 
     def _touching(self, outer: range) -> tuple[range, ...]:
+        """Return the intervals that share an address with ``outer``."""
         first = bisect.bisect_right(self.intervals, outer.start, key=STOP)
         return self.intervals[first : bisect.bisect_left(self.intervals, outer.stop, first, key=START)]
 
     def _gaps(self, outer: range) -> Iterator[range]:
+        """Yield the parts of ``outer`` that are not in the set. Some may be empty."""
         start = outer.start
-        for each in self._touching(outer):
-            yield range(start, each.start)
-            start = each.stop
+        for interval in self._touching(outer):
+            yield range(start, interval.start)
+            start = interval.stop
         yield range(start, outer.stop)

@@ -1,4 +1,4 @@
-"""Settings of the two providers and the controller, and the names of pools."""
+"""The settings of the pool provider, the CNI provider and the address controller, and the check of a pool's name."""
 
 from __future__ import annotations
 

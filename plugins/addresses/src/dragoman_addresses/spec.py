@@ -1,4 +1,8 @@
-"""The AddressPool object: parsing and validation. Nodes and the controller use the same rules."""
+"""Parses and validates AddressPool objects into ``Pool`` records. Nodes and the controller use the same rules.
+
+``read_pool`` reads one object. ``compare_pools`` then refuses the pools that overlap an older one. Addresses are
+integers, as ``ipset`` numbers them.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,7 @@ BLOCKS = f"/apis/{API_VERSION}/addressblocks"
 
 
 def network_named(name: str) -> str:
-    """Return the name that addresses are numbered by. People write ``default`` for the network that has none."""
+    """Return a network's internal name. That of the default network, which people write as ``default``, is empty."""
     return "" if name == "default" else name
 
 
@@ -31,6 +35,7 @@ def _without_host_bits(text: str) -> str:
 
 
 def _exclusion(text: str) -> str:
+    """Return an entry of ``exclude`` in its canonical form. Raises ``ValueError``."""
     if "/" in text:
         return _without_host_bits(text)
     ipset.parse(text := text.replace(" ", ""))
@@ -48,6 +53,8 @@ _EXCLUSION = values.Format(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _RangeSpec:
+    """An entry of ``spec.ranges``, as it is written."""
+
     cidr: Annotated[str, _SUBNET]
     start: values.IpAddress | None = None
     end: values.IpAddress | None = None
@@ -68,6 +75,7 @@ class _RangeSpec:
             raise InvalidConfig.at("gateway", f"{self.gateway} is not in {self.cidr}")
 
     def bounds(self, network: str = "") -> range:
+        """Return the addresses from ``start`` to ``end``, numbered on a network."""
         subnet = ipset.parse(self.cidr, network)
         start = ipset.number(self.start, network) if self.start else subnet.start
         return range(start, ipset.number(self.end, network) + 1 if self.end else subnet.stop)
@@ -75,6 +83,8 @@ class _RangeSpec:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _RouteSpec:
+    """An entry of ``spec.routes``."""
+
     destination: values.RouteDestination
     gateway: values.IpAddress | None = None
     metric: int | None = None
@@ -88,10 +98,12 @@ class _RouteSpec:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WhereaboutsSpec:
-    """``network_name`` is the one in whereabouts' configuration, and ``namespace`` that of its IPPool objects."""
+    """A pool's ``spec.whereabouts``: how it shares its ranges with the IPAM plugin whereabouts."""
 
     network_name: str = ""
+    """The ``network_name`` in whereabouts' configuration."""
     namespace: str = ""
+    """The namespace of whereabouts' IPPool objects."""
 
     def __post_init__(self) -> None:
         if self.namespace and (message := rules.dns_label(self.namespace)):
@@ -100,6 +112,8 @@ class WhereaboutsSpec:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _PoolSpec:
+    """An AddressPool's ``spec``, as it is written."""
+
     ranges: tuple[_RangeSpec, ...] = ()
     routes: tuple[_RouteSpec, ...] = ()
     namespaces: tuple[str, ...] = ()
@@ -112,12 +126,14 @@ class _PoolSpec:
     def __post_init__(self) -> None:
         if not self.ranges:
             raise InvalidConfig.at("ranges", "needs at least one range")
-        bounds = [each.bounds() for each in self.ranges]
-        for index, each in enumerate(bounds):
-            for position, earlier in enumerate(bounds[:index]):
-                if ipset.overlap(each, earlier):
-                    where = f"overlaps ranges[{position}] at {ipset.ip(max(each.start, earlier.start))}"
+
+        all_bounds = [entry.bounds() for entry in self.ranges]
+        for index, bounds in enumerate(all_bounds):
+            for position, earlier in enumerate(all_bounds[:index]):
+                if ipset.overlap(bounds, earlier):
+                    where = f"overlaps ranges[{position}] at {ipset.ip(max(bounds.start, earlier.start))}"
                     raise InvalidConfig.at(f"ranges[{index}].cidr", f"{where}; separate them with start and end")
+
         if self.network and (message := rules.dns_label(self.network)):
             raise InvalidConfig.at("network", message)
         for index, name in enumerate(self.namespaces):
@@ -127,12 +143,15 @@ class _PoolSpec:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Subnet:
-    """One entry of ``spec.ranges``. ``usable`` is ``bounds`` without exclusions, gateways and reserved addresses."""
+    """One entry of ``spec.ranges``, with its addresses as numbers."""
 
     network: range
+    """All addresses of its ``cidr``."""
     bounds: range
+    """The addresses from its ``start`` to its ``end``."""
     gateway: str | None
     usable: IpSet
+    """``bounds`` without exclusions, gateways, and the network and broadcast address."""
 
     @property
     def family(self) -> int:
@@ -142,30 +161,33 @@ class Subnet:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pool:
-    """A valid pool. ``usable`` is keyed by IP family. ``low``: the controller reports few unclaimed addresses.
-
-    Its addresses are numbered on its ``network``, which is empty for the default network. ``reserved`` are those
-    that the controller found in use without coming from a pool on that network. ``renamed``: the network was edited,
-    and the controller has not yet reserved what was assigned before. ``other_gateways`` are those of other pools
-    among its addresses; None unless the controller has accepted the pool in its present form.
-    """
+    """A valid AddressPool, with the facts from its status that nodes need."""
 
     name: str
     network: str
+    """The layer 2 network on which its addresses are numbered. Empty for the default network."""
     subnets: tuple[Subnet, ...]
     usable: Mapping[int, IpSet]
+    """The addresses that it may assign, by IP family."""
     routes: tuple[Route, ...]
     namespaces: tuple[str, ...]
+    """The namespaces that may use it. Empty means all."""
     gateways: frozenset[int]
+    """The gateways of its ranges and routes."""
     detect_conflicts: bool
     allow_overlap: bool
     stable: bool
     whereabouts: WhereaboutsSpec | None
     low: bool = False
+    """Whether the controller reports that few addresses are outside the nodes' blocks."""
     reserved: tuple[int, ...] = ()
+    """The addresses that the controller has found in use although they do not come from a pool on this network."""
     renamed: bool = False
+    """Whether ``network`` was edited, and the controller has not yet reserved what was assigned before."""
     origin: str = ""
+    """For a generated pool, the object that the user wrote, such as a Multus definition."""
     other_gateways: tuple[int, ...] | None = None
+    """The gateways of other pools among its addresses. None until the controller accepts the pool's present spec."""
 
     @property
     def title(self) -> str:
@@ -192,10 +214,11 @@ class Pool:
         """Return the addresses with their prefix lengths, and the routes that apply to their subnets."""
         texts, routes, gateways = [], [], []
         for address in addresses:
-            subnet = next(each for each in self.subnets if address in each.bounds)
+            subnet = next(candidate for candidate in self.subnets if address in candidate.bounds)
             texts.append(f"{ipset.ip(address)}/{ipset.prefix_length(subnet.network)}")
             gateways += [subnet.gateway] if subnet.gateway else []
             routes += [_in_subnet(route, subnet) for route in self.routes if _applies(route, subnet, self.subnets)]
+
         # The ledger and the claim's status keep this, whatever becomes of the pool.
         state = {"pool": self.name} | ({"network": self.network} if self.network else {})
         return AssignedAddresses(
@@ -209,7 +232,7 @@ class Pool:
 
 def addresses_of(assigned: AssignedAddresses) -> tuple[int, ...]:
     """Return the addresses that ``Pool.configuration`` was called with."""
-    return tuple(ipset.number(each, assigned.state.get("network", "")) for each in assigned.addresses)
+    return tuple(ipset.number(address, assigned.state.get("network", "")) for address in assigned.addresses)
 
 
 @dataclass(frozen=True, slots=True)
@@ -222,10 +245,11 @@ class RefusedPool:
 
 @dataclass(frozen=True, slots=True)
 class StoredPool:
-    """A pool that is parsed, but not compared with the others yet. ``age`` sorts older pools first."""
+    """An AddressPool that is parsed, but not compared with the others yet."""
 
     name: str
     age: tuple[str, bool]
+    """A sort key that puts older pools first."""
     pool: Pool | RefusedPool
 
     @classmethod
@@ -235,6 +259,7 @@ class StoredPool:
             pool: Pool | RefusedPool = read_pool(body)
         except InvalidConfig as error:
             pool = RefusedPool("InvalidSpec", str(error))
+
         # Timestamps count whole seconds. Within one second, a pool that was already accepted is the older one.
         accepted = bool((body.get("status") or {}).get("size"))
         return cls(body["metadata"]["name"], (body["metadata"].get("creationTimestamp", ""), not accepted), pool)
@@ -250,11 +275,13 @@ def compare_pools(stored: Iterable[StoredPool]) -> dict[str, Pool | RefusedPool]
 
     No pool assigns the gateway of another pool on its network.
     """
-    pools = {each.name: each.pool for each in sorted(stored, key=lambda each: (each.age, each.name))}
+    pools = {entry.name: entry.pool for entry in sorted(stored, key=lambda entry: (entry.age, entry.name))}
     valid = {name: pool for name, pool in pools.items() if isinstance(pool, Pool)}
-    found = overlaps([_footprint(pool) for pool in valid.values()])
-    refused = {name: RefusedPool("Overlap", message) for name, message in found.items()}
-    gateways = IpSet.of(each for name, pool in valid.items() if name not in refused for each in pool.gateways)
+
+    overlap_messages = overlaps([_footprint(pool) for pool in valid.values()])
+    refused = {name: RefusedPool("Overlap", message) for name, message in overlap_messages.items()}
+
+    gateways = IpSet.of(gateway for name, pool in valid.items() if name not in refused for gateway in pool.gateways)
     return pools | {name: refused.get(name) or pool.without(gateways) for name, pool in valid.items()}
 
 
@@ -264,18 +291,21 @@ def read_pool(body: JsonObject) -> Pool:
         pool = _pool(body["metadata"]["name"], json.dumps(_without_nulls(body.get("spec"))))
     except RecursionError:
         raise InvalidConfig.at("spec", "is nested too deeply") from None
+
     status = body.get("status") or {}
     low = any((each.get("type"), each.get("status")) == ("Low", "True") for each in status.get("conditions") or ())
     reserved = _numbers(status.get("reserved") or (), pool.network)
     if "otherGateways" in status and status.get("observedGeneration") == body["metadata"].get("generation", 0):
         pool = replace(pool, other_gateways=_numbers(status["otherGateways"] or (), pool.network))
     renamed = bool(status.get("size")) and status.get("network", "") != (body["spec"].get("network") or "")
+
     annotations = body["metadata"].get("annotations")
     origin = str(annotations.get("dragoman.dev/origin", "")) if isinstance(annotations, dict) else ""
     return replace(pool, low=low, reserved=reserved, renamed=renamed, origin=origin)
 
 
 def _numbers(addresses: Iterable[str], network: str) -> tuple[int, ...]:
+    """Return the numbers of addresses on a network, and skip those that are invalid."""
     numbers = []
     for address in addresses:
         with contextlib.suppress(ValueError):
@@ -285,13 +315,14 @@ def _numbers(addresses: Iterable[str], network: str) -> tuple[int, ...]:
 
 @functools.lru_cache(maxsize=1024)
 def _pool(name: str, spec_json: str) -> Pool:
-    """Cached, because a pool's status changes far more often than its spec."""
+    """Parse a pool's spec. It is cached, because a pool's status changes far more often than its spec."""
     spec = schema.decode(_PoolSpec, json.loads(spec_json), "spec")
     spec = replace(spec, network=network_named(spec.network))
-    routes = tuple(Route(**asdict(each)) for each in spec.routes)
-    named = (*(each.gateway for each in spec.ranges), *(each.gateway for each in routes))
-    gateways = frozenset(ipset.number(each, spec.network) for each in named if each)
-    subnets = tuple(_subnet(each, spec.network, gateways) for each in spec.ranges)
+    routes = tuple(Route(**asdict(entry)) for entry in spec.routes)
+    named = (*(entry.gateway for entry in spec.ranges), *(route.gateway for route in routes))
+    gateways = frozenset(ipset.number(gateway, spec.network) for gateway in named if gateway)
+    subnets = tuple(_subnet(entry, spec.network, gateways) for entry in spec.ranges)
+
     for index, route in enumerate(routes):
         if not any(_applies(route, subnet, subnets) for subnet in subnets):
             raise InvalidConfig.at(f"spec.routes[{index}]", _why_unused(route, subnets))
@@ -313,7 +344,7 @@ def _pool(name: str, spec_json: str) -> Pool:
 
 
 def _footprint(pool: Pool) -> Footprint:
-    return Footprint(pool.name, tuple(each.usable for each in pool.subnets if each.usable), pool.allow_overlap)
+    return Footprint(pool.name, tuple(subnet.usable for subnet in pool.subnets if subnet.usable), pool.allow_overlap)
 
 
 def _of_family(route: Route, subnet: Subnet) -> bool:
@@ -327,6 +358,7 @@ def _why_unused(route: Route, subnets: Iterable[Subnet]) -> str:
 
 
 def _applies(route: Route, subnet: Subnet, subnets: Iterable[Subnet]) -> bool:
+    """Return whether a pod with an address from ``subnet``, one of the pool's ``subnets``, gets the route."""
     if not _of_family(route, subnet):
         return False
     if route.gateway:
@@ -336,11 +368,12 @@ def _applies(route: Route, subnet: Subnet, subnets: Iterable[Subnet]) -> bool:
 
 def is_on_link_default(route: Route, subnets: Iterable[Subnet]) -> bool:
     """Return whether it is a default route, in any spelling, for which neither it nor a range has a gateway."""
-    gateways = (route.gateway, *(each.gateway for each in subnets if _of_family(route, each)))
+    gateways = (route.gateway, *(subnet.gateway for subnet in subnets if _of_family(route, subnet)))
     return route.network.prefixlen == 0 and not any(gateways)
 
 
 def _in_subnet(route: Route, subnet: Subnet) -> Route:
+    """Return a route as a pod in this subnet gets it: through the subnet's gateway, unless it names its own."""
     gateway = route.gateway or subnet.gateway
     if route.destination == "default" and not gateway:  # only a gateway would show its family
         return replace(route, destination="::/0" if subnet.family == 6 else "0.0.0.0/0")
@@ -348,6 +381,7 @@ def _in_subnet(route: Route, subnet: Subnet) -> Route:
 
 
 def _on_link(gateway: str, network: range) -> bool:
+    """Return whether a gateway is in the subnet, or is link-local for an IPv6 subnet."""
     address = ipset.number(gateway, ipset.network_name(network.start))
     both_ipv6 = ipset.family(address) == ipset.family(network.start) == 6
     return address in network or (both_ipv6 and ipset.ip(address).is_link_local)
@@ -355,7 +389,7 @@ def _on_link(gateway: str, network: range) -> bool:
 
 def _subnet(entry: _RangeSpec, network: str, gateways: Iterable[int]) -> Subnet:
     subnet, bounds = ipset.parse(entry.cidr, network), entry.bounds(network)
-    reserved = [*(ipset.parse(each, network) for each in entry.exclude), *IpSet.of(gateways).intervals]
+    reserved = [*(ipset.parse(text, network) for text in entry.exclude), *IpSet.of(gateways).intervals]
     # Network and broadcast address, or the subnet-router anycast address. A /31 or /127 has none (RFC 3021, 6164).
     if subnet.stop - subnet.start > 2:
         reserved += [subnet[:1], subnet[-1:]] if ipset.family(subnet.start) == 4 else [subnet[:1]]

@@ -1,8 +1,10 @@
-"""Notices when a node's entries and reservations in the objects of whereabouts need a repair, without polling.
+"""Watches the objects of the IPAM plugin whereabouts, to notice when this node's records in them need a repair.
 
-A pass that finds nothing to change leaves a ``Reading`` of what it saw. While the watches show the same, the next pass
-is skipped. States are compared instead of events being counted, so it does not matter what happened before the watches
-began, or what a restore of etcd has undone. Writes never rely on the watches: a pass reads from the API server.
+A node that shares a range with whereabouts records its addresses there, and repairs those records in periodic *passes*
+(``_whereabouts``). A pass that finds nothing to change leaves a ``Reading`` of what it saw. While the watches show the
+same, the next pass is skipped. States are compared instead of events being counted, so it does not matter what happened
+before the watches began, or what a restore of etcd has undone. Writes never rely on the watches: a pass reads from the
+API server.
 """
 
 from __future__ import annotations
@@ -24,36 +26,44 @@ _RETRY_SECONDS = 60.0
 
 @dataclass(frozen=True, slots=True)
 class Interest:
-    """The shared pools that a node uses, and all its addresses, numbered on the default network."""
+    """What decides which entries in whereabouts' IPPools concern a node."""
 
     container_id: str
+    """The ID that marks the node's own entries."""
     pools: tuple[Pool, ...] = ()
+    """The pools that the node uses, and that share their ranges with whereabouts."""
     addresses: frozenset[int] = frozenset()
+    """All addresses that the node uses, numbered on the default network."""
 
     def holders(self, ip_pools: Iterable[IpPool | None]) -> dict[str, dict[int, str]]:
         """Return who has the entries that concern the node, by IPPool. The pods of others make no difference."""
-        found = {}
+        by_ip_pool = {}
         for ip_pool in filter(None, ip_pools):
             own = ip_pool.of_node(self.container_id)
             if own or any(map(ip_pool.is_for, self.pools)):
                 addresses = own | (ip_pool.entries.keys() & self.addresses)
                 key = f"{ip_pool.namespace}/{ip_pool.name}"
-                found[key] = {address: ip_pool.entries[address].get("id", "") for address in addresses}
-        return found
+                by_ip_pool[key] = {address: ip_pool.entries[address].get("id", "") for address in addresses}
+        return by_ip_pool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reading:
-    """A state that needs no write. ``reservations`` are ``namespace/name``."""
+    """What a pass saw when it found that nothing needs a write."""
 
     interest: Interest
     holders: dict[str, dict[int, str]]
+    """The result of ``Interest.holders``."""
     reservations: set[str]
+    """The node's OverlappingRangeIPReservations, as ``namespace/name``."""
     problems: list[Problem]
 
 
 class EntryWatch:
-    """Calls ``changed`` when a pass may be due. ``reservations`` is the path of the node's. Not thread-safe."""
+    """The watches of whereabouts' IPPools and of this node's reservations there. Not thread-safe.
+
+    ``reservations`` is the API path of the node's reservations. ``changed`` is called when a pass may be due.
+    """
 
     def __init__(self, cluster: Cluster, reader: IpPoolReader, reservations: str, changed: Callable[[], None]) -> None:
         self._cluster = cluster
@@ -72,6 +82,7 @@ class EntryWatch:
             if self._ip_pools:
                 self._ip_pools.stop()
             self._ip_pools = self._start(path, self._reader.parse, self._ip_pool_changed)
+
         if self._reservations is None or self._reservations.error:
             self._reservations = self._start(self._reservations_path, reserved_address, lambda *_: self._changed())
 

@@ -1,7 +1,8 @@
-"""The pods of KubeVirt's virtual machines. A guest takes its addresses along when it migrates to a new pod.
+"""Lets a KubeVirt virtual machine, a *guest*, keep its addresses when it migrates to a new pod.
 
-Both pods have the same VirtualMachineInstance as their owner, so its UID names the reservation. A restart creates
-another instance, which is why the reservation ends with its last holder. No object of KubeVirt is read.
+The addresses are kept in an AddressReservation. Both pods have the same VirtualMachineInstance as their owner, so its
+UID names the reservation. A restart creates another instance, which is why the reservation ends with its last holder.
+No object of KubeVirt is read.
 """
 
 from __future__ import annotations
@@ -44,7 +45,7 @@ class GuestLink:
 
     @classmethod
     def find(cls, context: Context, cluster: Cluster, pods: StartingPods, request: AssignAddresses) -> GuestLink | None:
-        """Return None for any other pod."""
+        """Return the link that a request is for, or None if its pod is not that of a virtual machine."""
         pod = pods.find(request)
         if pod is None or pod["metadata"]["uid"] != request.pod_uid:
             return None
@@ -52,11 +53,15 @@ class GuestLink:
         return cls(context, cluster, request, pod, instance) if instance else None
 
     def identity(self) -> Identity:
-        """The pool is part of the name, because KubeVirt migrates a guest to move it to another network."""
+        """Return the reservation that the link has in all pods of its instance.
+
+        The pool is part of the name, because KubeVirt migrates a guest to move it to another network.
+        """
         allocation = self.request.allocation
         driver = self.context.driver_name
         pool = self.request.lease.source
         device = self._interface or device_in_pod(self.pod, read_claim(self.cluster, allocation), allocation, driver)
+
         key = (driver, pool, self._namespace, self.instance.kind, self.instance.uid, device)
         digest = hashlib.sha256(repr(key).encode()).hexdigest()
         name = f"{self._namespace}.{self.instance.name[:150].rstrip('.-')}.{digest[:12]}"
@@ -104,6 +109,7 @@ class GuestLink:
         labels = object_at(self.pod, "metadata", "labels")
         if _TARGET_LABEL not in labels:
             return False
+
         common = {key: labels[key] for key in _COMMON_LABELS if key in labels}
         for pod in self.cluster.list(api_path("/api/v1/namespaces", self._namespace, "pods", labels=common)):
             # The target may be running by now too.
@@ -113,7 +119,7 @@ class GuestLink:
         return True
 
     def _interfaces_of(self, pod: JsonObject) -> set[str]:
-        """A pod that Multus serves has no claims, but the annotation."""
+        """Return a pod's interface names: from its claims, and from the annotation if Multus serves it."""
         names = set()
         with contextlib.suppress(ValueError, TypeError, RecursionError):
             for entry in json.loads(text_at(pod, "metadata", "annotations", _NETWORK_STATUS)):

@@ -1,4 +1,8 @@
-"""Which reservation a device belongs to: what stays the same when its pod and claim are recreated."""
+"""Finds the AddressReservation in which a device of a stable pool keeps its addresses.
+
+The reservation's name is a hash of what stays the same when the pod and its claim are recreated: the pool, the owner
+(a StatefulSet's pod or a claim that the user has named), and the device's place in the claim.
+"""
 
 from __future__ import annotations
 
@@ -21,14 +25,14 @@ _MEMBER_LABEL = "statefulset.kubernetes.io/pod-name"
 
 
 class Identity(NamedTuple):
-    """A device's reservation as it would be created, and the ``instance`` of its ``Holder``.
-
-    ``is_of_kubevirt``: KubeVirt has chosen the name of its IPAMClaim, so the user cannot name another.
-    """
+    """Which reservation a device belongs to."""
 
     blank: Reservation
+    """The reservation as it would be created, without addresses or a holder."""
     instance: str = ""
+    """The ``instance`` of its ``Holder``."""
     is_of_kubevirt: bool = False
+    """Whether KubeVirt has chosen the name of its IPAMClaim, so that the user cannot name another."""
 
 
 def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, driver: str) -> Identity | None:
@@ -91,6 +95,7 @@ def stateful_set_member(pod: JsonObject) -> Owner | None:
     name, labels = pod["metadata"]["name"], pod["metadata"].get("labels") or {}
     if not (parts := re.fullmatch(r"(?P<set>.+)-(?P<ordinal>0|[1-9][0-9]{0,9})", name)):
         return None
+
     references = {(owner["apiVersion"], owner["kind"], owner["name"]) for owner in owners(pod)}
     awaits_adoption = not references and labels.get(_MEMBER_LABEL) == name
     if awaits_adoption or ("apps/v1", "StatefulSet", parts["set"]) in references:
@@ -101,18 +106,18 @@ def stateful_set_member(pod: JsonObject) -> Owner | None:
 def _pod_claim_name(pod: JsonObject, claim: JsonObject) -> str:
     """Return the claim's name in the pod; empty for the one that the scheduler creates for extended resources."""
     entries, metadata = pod["spec"].get("resourceClaims") or (), claim["metadata"]
-    named = (each["name"] for each in entries if each.get("resourceClaimName") == metadata["name"])
+    named = (entry["name"] for entry in entries if entry.get("resourceClaimName") == metadata["name"])
     return str(next(named, (metadata.get("annotations") or {}).get(_POD_CLAIM_NAME, "")))
 
 
 def _device(claim: JsonObject, allocation: Allocation, driver: str) -> str:
-    """Return the request and the position in it. Device names and the chosen subrequest differ between nodes."""
+    """Return ``request/position`` for a device. Device names and the chosen subrequest differ between nodes."""
     request = allocation.request.partition("/")[0]
     results = (((claim.get("status") or {}).get("allocation") or {}).get("devices") or {}).get("results") or ()
     devices = [
-        (each["driver"], each["pool"], each["device"], each.get("shareID"))
-        for each in results
-        if each["request"].partition("/")[0] == request
+        (result["driver"], result["pool"], result["device"], result.get("shareID"))
+        for result in results
+        if result["request"].partition("/")[0] == request
     ]
     if (ours := (driver, allocation.pool, allocation.device.name, allocation.share_id)) not in devices:
         raise DeviceError(f"claim {allocation.claim_name} no longer has device {allocation.device.name}")

@@ -1,4 +1,6 @@
-"""The IPPool objects of whereabouts, and how a node reads only those that concern it.
+"""Reads the IPPool objects, in which the IPAM plugin whereabouts lists the addresses that are in use.
+
+A node that shares a range with whereabouts needs the IPPools of that range, and should not receive the others.
 
 IPPools have no labels, and whereabouts may create one at any time that overlaps a range of ours, under a name that we
 cannot predict. So a node cannot select the ones that it needs. It excludes the others instead: it lists all IPPools
@@ -22,27 +24,30 @@ from dragoman_hookspecs import ApiRefused, Cluster, JsonObject
 
 IP_POOLS = f"/apis/{API_VERSION}/ippools"
 _OFFSETS = 2**63
-"""whereabouts drops entries further into a subnet, and never gets that far itself."""
+"""The limit for an entry's offset in its subnet. whereabouts drops those beyond, and never gets that far itself."""
 _MAX_EXCLUDED = 1024
-"""The API server compares each event with each name. Further IPPools are received and ignored."""
+"""The most names in a selector. The API server compares each event with each. Further IPPools are read and ignored."""
 _TOO_LONG = (HTTPStatus.BAD_REQUEST, HTTPStatus.REQUEST_URI_TOO_LONG, HTTPStatus.REQUEST_HEADER_FIELDS_TOO_LARGE)
 """What proxies answer to a long URL. The API server itself takes a megabyte."""
 
 
 @dataclass(frozen=True, slots=True)
 class IpPool:
-    """``prefix`` is what its name has before the subnet: the network's name, and for a node slice the node's."""
+    """An IPPool object of whereabouts. Its addresses are numbered on the default network."""
 
     body: JsonObject
     prefix: str
+    """What its name has before the subnet: the network's name, and for a node slice the node's."""
     subnet: range
     entries: Mapping[int, JsonObject]
+    """Its ``spec.allocations``, by address."""
 
     @classmethod
     def of(cls, body: JsonObject) -> IpPool:
+        """Parse an object. A malformed one gets no subnet and no entries."""
         try:
             subnet = ipset.parse(str(ipaddress.ip_network(body["spec"]["range"], strict=False)))
-            entries = {subnet.start + int(key): each for key, each in body["spec"]["allocations"].items()}
+            entries = {subnet.start + int(key): entry for key, entry in body["spec"]["allocations"].items()}
         except (AttributeError, KeyError, TypeError, ValueError):
             return cls(body, "", range(0), {})  # whereabouts cannot use it either
         prefix = body["metadata"]["name"].removesuffix(range_name(body["spec"]["range"]))
@@ -57,8 +62,9 @@ class IpPool:
         return str(self.body["metadata"]["namespace"])
 
     def is_for(self, pool: Pool) -> bool:
+        """Return whether whereabouts assigns from it in the ranges that an AddressPool shares."""
         network = pool.whereabouts.network_name if pool.whereabouts else None
-        subnets = [each for each in plain_subnets(pool) if ipset.overlap(each, self.subnet)]
+        subnets = [subnet for subnet in plain_subnets(pool) if ipset.overlap(subnet, self.subnet)]
         if network is None or not subnets:
             return False
         is_slice = self.subnet not in subnets and (not network or self.prefix.startswith(f"{network}-"))
@@ -71,28 +77,29 @@ class IpPool:
         return self.can_record(address) and address not in self.entries
 
     def is_theirs(self, address: int) -> bool:
+        """Return whether an address's entry was written by whereabouts, and not by a node."""
         return not self.entries[address].get("id", "").startswith(OWN)
 
     def of_whereabouts(self) -> set[int]:
+        """Return the addresses that whereabouts has assigned."""
         return set(filter(self.is_theirs, self.entries))
 
     def of_node(self, container_id: str) -> set[int]:
-        return {address for address, each in self.entries.items() if each.get("id") == container_id}
+        """Return the addresses that one node has recorded."""
+        return {address for address, entry in self.entries.items() if entry.get("id") == container_id}
 
 
 class IpPoolReader:
-    """Remembers the range of each IPPool that it has seen. Any thread may read.
-
-    ``pinned`` names those that are read whatever their range, because they may have entries of ``container_id``.
-    """
+    """A reader of IPPools that remembers the range of each, to exclude it from later lists. Any thread may read."""
 
     def __init__(self, cluster: Cluster, container_id: str, max_excluded: int = _MAX_EXCLUDED) -> None:
         self._cluster = cluster
         self._id = container_id
         self._max_excluded = max_excluded
         self._seen: dict[str, IpPool] = {}
-        """Without their entries."""
+        """The IPPools that have been read, by name and without their entries."""
         self.pinned: set[str] = set()
+        """The names of those that are read whatever their range, because they may have entries of ``container_id``."""
 
     @property
     def namespace(self) -> str:
@@ -113,7 +120,7 @@ class IpPoolReader:
                 self._max_excluded = min(self._max_excluded, len(self._seen)) // 2
 
     def path(self, pools: Sequence[Pool]) -> str:
-        """Return the collection without the IPPools that are known to be for other ranges."""
+        """Return the API path of the IPPools, without those that are known to be for other ranges."""
         others = [name for name, seen in self._seen.copy().items() if not any(map(seen.is_for, pools))]
         terms = [f"metadata.name!={name}" for name in others if name not in self.pinned]
         selector = ",".join(terms[: self._max_excluded])
@@ -141,9 +148,9 @@ def container_id(driver: str, node: str) -> str:
 
 def plain_subnets(pool: Pool) -> Iterator[range]:
     """Yield the pool's subnets, numbered on the default network."""
-    for each in pool.subnets:
-        start = ipset.on_network(each.network.start, "")
-        yield range(start, start + each.network.stop - each.network.start)
+    for subnet in pool.subnets:
+        start = ipset.on_network(subnet.network.start, "")
+        yield range(start, start + subnet.network.stop - subnet.network.start)
 
 
 def range_name(cidr: str) -> str:

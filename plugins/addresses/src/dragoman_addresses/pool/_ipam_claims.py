@@ -1,4 +1,6 @@
-"""Which pods may have the addresses of an IPAMClaim, the object of the Multus standard 1.3 for virtual machines.
+"""Decides which pods may have the addresses of an IPAMClaim.
+
+An IPAMClaim is the object of the Multus standard 1.3 with which a virtual machine keeps its addresses across restarts.
 
 A tenant can write all of an IPAMClaim. So its status is never read: the addresses are those of the AddressReservation,
 which also records the pool and the workload that used the claim first.
@@ -36,10 +38,12 @@ _REPLICATING = ("apps/v1", "batch/v1")
 
 
 class _Workload(NamedTuple):
-    """``name`` stays when the workload restarts, and is empty for a pod without a controller. See ``Holder``."""
+    """The controller of a pod that uses an IPAMClaim."""
 
     name: str
+    """Stays the same when the workload restarts. Empty for a pod without a controller."""
     instance: str
+    """See ``Holder.instance``."""
 
 
 def ipam_claim_path(namespace: str, name: str, *subresource: str) -> str:
@@ -59,15 +63,18 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
     pod = find_pod(cluster, namespace, request.pod_name)
     if pod is None or pod["metadata"]["uid"] != request.pod_uid:
         raise DeviceError(f"pod {namespace}/{request.pod_name} was deleted while its claim was prepared")
-    if owners(claim) and not any(_belongs_to(pod, each) for each in owners(claim)):
-        names = " and ".join(f"{each['kind']} {each['name']}" for each in owners(claim))
+
+    if owners(claim) and not any(_belongs_to(pod, claim_owner) for claim_owner in owners(claim)):
+        names = " and ".join(f"{claim_owner['kind']} {claim_owner['name']}" for claim_owner in owners(claim))
         raise DeviceError(f"IPAMClaim {name} belongs to {names}, and this pod does not; name another IPAMClaim")
-    is_of_kubevirt = any(is_kubevirt(each, "VirtualMachine") for each in owners(claim))
+
+    is_of_kubevirt = any(is_kubevirt(claim_owner, "VirtualMachine") for claim_owner in owners(claim))
     network = reference.network or pool
-    theirs = (claim.get("spec") or {}).get("network")
-    if theirs and theirs != network:
+    claim_network = (claim.get("spec") or {}).get("network")
+    if claim_network and claim_network != network:
         advice = _advice_for_kubevirt(namespace, name) if is_of_kubevirt else "name another IPAMClaim"
-        raise DeviceError(f"IPAMClaim {name} is for the network {theirs!r}, not {network!r}; {advice}")
+        raise DeviceError(f"IPAMClaim {name} is for the network {claim_network!r}, not {network!r}; {advice}")
+
     owner = Owner(kind=IPAM_CLAIM, name=name, uid=claim["metadata"]["uid"])
     workload = _workload(pod, owner)
     reservation = reservation_name(driver, namespace, owner)
@@ -108,7 +115,7 @@ def check_user(stored: Reservation, identity: Identity) -> None:
 
 def check_one_interface(reservation: Reservation, new: Holder) -> None:
     """Raise ``DeviceError`` if another interface of the same pod holds the IPAMClaim's addresses."""
-    if reservation.owner.kind == IPAM_CLAIM and any(each.pod_uid == new.pod_uid for each in reservation.holders):
+    if reservation.owner.kind == IPAM_CLAIM and any(holder.pod_uid == new.pod_uid for holder in reservation.holders):
         raise DeviceError(
             f"two interfaces of this pod name {reservation.owner}, which keeps the addresses of one; "
             "name another IPAMClaim for the second"
@@ -116,10 +123,14 @@ def check_one_interface(reservation: Reservation, new: Holder) -> None:
 
 
 def is_migration(cluster: Cluster, reservation: Reservation, others: Sequence[Holder], target: Holder) -> bool:
-    """Return whether a pod may have the addresses beside their other holders. Raises ``DragomanError``."""
+    """Return whether ``target`` is where the only other holder migrates to, so that both may have the addresses.
+
+    Raises ``DragomanError``.
+    """
     source, *more = others
     if more or not target.instance or source.instance != target.instance or source.pod_uid == target.pod_uid:
         return False
+
     # A pod that is starting still probes its addresses, and one that is ending or gone is being replaced.
     pod = find_pod(cluster, reservation.namespace, source.pod)
     if pod is None or pod["metadata"]["uid"] != source.pod_uid or "deletionTimestamp" in pod["metadata"]:
@@ -143,15 +154,20 @@ def _read(cluster: Cluster, namespace: str, name: str) -> JsonObject:
 
 
 def _belongs_to(pod: JsonObject, owner: JsonObject) -> bool:
-    """A VirtualMachine owns the claim, and its VirtualMachineInstance, which has the same name, owns the pods."""
-    if owner["uid"] in (pod["metadata"]["uid"], *(each["uid"] for each in owners(pod))):
+    """Return whether an IPAMClaim's owner is the pod, one of the pod's owners, or the pod's VirtualMachine."""
+    if owner["uid"] in (pod["metadata"]["uid"], *(reference["uid"] for reference in owners(pod))):
         return True
+
+    # A VirtualMachine owns the claim, and its VirtualMachineInstance, which has the same name, owns the pods.
     instance = machine_instance(pod)
     return instance is not None and is_kubevirt(owner, "VirtualMachine") and owner["name"] == instance.name
 
 
 def _advice_for_kubevirt(namespace: str, claim: str) -> str:
-    """ipam-extensions never updates an IPAMClaim, and keeps its finalizer there as long as the machine exists."""
+    """Return the advice for an IPAMClaim of KubeVirt that no longer fits its machine's network.
+
+    KubeVirt's ipam-extensions never updates an IPAMClaim, and keeps its finalizer there as long as the machine exists.
+    """
     target = f"ipamclaim {claim} -n {namespace}"
     patch = """--type=merge -p '{"metadata":{"finalizers":null}}'"""
     return (
@@ -170,10 +186,11 @@ def _adopter(pod: JsonObject) -> str:
 
 
 def _workload(pod: JsonObject, claim: Owner) -> _Workload:
-    controller = next((each for each in owners(pod) if each.get("controller")), None)
+    controller = next((reference for reference in owners(pod) if reference.get("controller")), None)
     if controller is None:
         adopter = _adopter(pod)
         return _Workload(adopter[:253], "" if adopter else claim.uid)
+
     kind, name = controller["kind"], controller["name"]
     if kind == "ReplicaSet" and (revision := (pod["metadata"].get("labels") or {}).get("pod-template-hash")):
         kind, name = "Deployment", name.removesuffix(f"-{revision}")

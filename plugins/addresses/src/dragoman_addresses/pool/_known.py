@@ -1,4 +1,4 @@
-"""Addresses that a pool covers, but that are not free because they are known from elsewhere.
+"""Finds the addresses in a pool's ranges that a node must not assign, because hosts, other claims or routers have them.
 
 A node cannot tell which of its links lead to a pool's network: two cards may be on one switch. So these addresses count
 on every network. Skipping one too many costs an address; assigning one twice breaks two pods.
@@ -19,12 +19,12 @@ from dragoman_hookspecs import AssignAddresses
 def held(request: AssignAddresses, pool: Pool) -> IpSet:
     """Return the addresses of this node and its devices, and those that the controller found on other nodes."""
     here = (*request.allocation.parameters.addresses, *request.in_use, *_maybe_in(pool, request.host_addresses()))
-    return IpSet.of((*pool.reserved, *(ipset.number(each, pool.network) for each in here)))
+    return IpSet.of((*pool.reserved, *(ipset.number(address, pool.network) for address in here)))
 
 
 def _maybe_in(pool: Pool, addresses: Sequence[str]) -> list[str]:
     """Drop most addresses outside the pool by their text: a node may have one for each of 20,000 Services."""
-    starts = tuple({_common_start(each.network) for each in pool.subnets})
+    starts = tuple({_common_start(subnet.network) for subnet in pool.subnets})
     return [address for address in addresses if address.startswith(starts)]
 
 
@@ -40,4 +40,4 @@ def _common_start(network: range) -> str:
 def routers(request: AssignAddresses, pool: Pool) -> IpSet:
     """Return the gateways that claims on this node name. A pod that acts as a router may ask for one of them."""
     gateways = {*request.gateways, *(route.gateway for route in request.allocation.parameters.routes)}
-    return IpSet.of(ipset.number(each, pool.network) for each in gateways if each)
+    return IpSet.of(ipset.number(gateway, pool.network) for gateway in gateways if gateway)

@@ -1,4 +1,6 @@
-"""The OverlappingRangeIPReservations of whereabouts: one object for each address, whichever IPPool it comes from.
+"""Writes an OverlappingRangeIPReservation of the IPAM plugin whereabouts for each address that a node assigns beside it.
+
+whereabouts has one such object for each address, whichever IPPool it comes from.
 
 whereabouts skips an address that has one, and must create one before a pod gets the address
 (pkg/storage/kubernetes/ipam.go). So they also protect our addresses from an IPPool that does not exist yet.
@@ -31,11 +33,13 @@ _LIST_SECONDS = 5.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OverlappingReservation:
-    """``network`` is whereabouts' ``network_name``, and ``address`` is numbered on the default network."""
+    """What identifies an OverlappingRangeIPReservation."""
 
     namespace: str
     network: str
+    """whereabouts' ``network_name``."""
     address: int
+    """Numbered on the default network."""
 
     @property
     def name(self) -> str:
@@ -53,19 +57,24 @@ class OverlappingReservation:
 
 
 class OverlappingReservations:
-    """Those of one node. Without their CRD, the methods do nothing. They raise ``DragomanError``."""
+    """The reservations of one node. Without their CRD, the methods do nothing. They raise ``DragomanError``."""
 
     def __init__(self, cluster: Cluster, container_id: str, label: str) -> None:
         self._cluster = cluster
         self._id = container_id
         self._label = label
         self._theirs: dict[str, tuple[float, list[str]]] = {}
+        """By namespace: when whereabouts' own reservations were last listed, and their names."""
         self.path = api_path(f"/apis/{API_VERSION}/{_PLURAL}", labels={HOLDER_LABEL: label})
 
     def take(self, wanted: OverlappingReservation) -> set[int]:
-        """Reserve an address of this node's blocks. If that fails, return it and all that whereabouts has reserved."""
+        """Reserve an address of this node's blocks, and return the addresses to avoid.
+
+        Those are none if it succeeds. Otherwise they are this address and all that whereabouts has reserved.
+        """
         if self.create(wanted):
             return set()
+
         for existing in self._cluster.list(
             api_path(_collection(wanted.namespace), fields={"metadata.name": wanted.name})
         ):
@@ -77,13 +86,14 @@ class OverlappingReservations:
         return set() if self.create(wanted) else {wanted.address}
 
     def create(self, wanted: OverlappingReservation) -> bool:
-        """Return False if it exists."""
+        """Create a reservation. Returns False if it already exists."""
         metadata = {
             "name": wanted.name,
             "labels": {HOLDER_LABEL: self._label},
             "annotations": {_ADDRESS: str(ipset.ip(wanted.address))},
         }
         head = {"apiVersion": API_VERSION, "kind": "OverlappingRangeIPReservation", "metadata": metadata}
+
         try:
             self._cluster.create(
                 _collection(wanted.namespace), head | {"spec": {"containerid": self._id, "podref": ""}}
@@ -95,20 +105,23 @@ class OverlappingReservations:
         return True
 
     def prune(self, used: Collection[int]) -> set[str]:
-        """Delete those of other addresses, if the agent may. Returns ``namespace/name`` of those in use."""
-        kept, texts = set(), {str(ipset.ip(each)) for each in used}
+        """Delete the node's reservations of unused addresses, if the agent may. Returns ``namespace/name`` of the rest."""
+        kept, texts = set(), {str(ipset.ip(address)) for address in used}
         with _unless_refused():
-            for each in self._cluster.list(self.path):
-                metadata = each["metadata"]
+            for body in self._cluster.list(self.path):
+                metadata = body["metadata"]
                 if (metadata.get("annotations") or {}).get(_ADDRESS) in texts:
                     kept.add(f"{metadata['namespace']}/{metadata['name']}")
                 else:
                     with _unless_refused():
-                        self._delete(each)
+                        self._delete(body)
         return kept
 
     def _their_names(self, namespace: str) -> list[str]:
-        """A reservation without an entry is left over, and seldom alone. One list spares a write for each of them."""
+        """Return the names of whereabouts' own reservations, from a recent list.
+
+        A reservation without an IPPool entry is left over, and seldom alone. One list spares a write for each of them.
+        """
         listed_at, names = self._theirs.get(namespace, (-math.inf, []))
         if time.monotonic() - listed_at > _LIST_SECONDS:
             listed = self._cluster.list(_collection(namespace))
@@ -151,6 +164,7 @@ def _container_id(body: JsonObject) -> str:
 
 
 def _addresses(names: Collection[str], prefix: str) -> Iterator[int]:
+    """Yield the addresses that the names of reservations spell, for the network with this prefix."""
     for name in names:
         if name.startswith(prefix):
             with contextlib.suppress(ValueError):  # that of another network

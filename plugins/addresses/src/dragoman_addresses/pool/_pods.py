@@ -1,4 +1,7 @@
-"""Reads pods. A read that decides a release or a migration uses ``find_pod``, which never answers from memory."""
+"""Reads pods from the API server, to learn who owns a device's pod, and whether a reservation's holder still runs.
+
+A read that decides a release or a migration uses ``find_pod``, which never answers from memory.
+"""
 
 from __future__ import annotations
 

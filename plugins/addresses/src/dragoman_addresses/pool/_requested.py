@@ -1,4 +1,7 @@
-"""The parameter ``requestedAddresses``, and how a particular address is obtained from the node whose block has it."""
+"""Serves the parameter ``requestedAddresses``, with which a claim asks a pool for particular addresses.
+
+Such an address may be in another node's block. That node is then asked to return it, and the claim waits.
+"""
 
 from __future__ import annotations
 
@@ -12,24 +15,27 @@ from dragoman_kit.nodes import shutdown_advice
 
 
 def requested(request: AssignAddresses, pool: Pool, held: IpSet) -> dict[int, int]:
-    """Return the requested addresses by IP family. Raises ``DeviceError`` for one that the pool cannot assign."""
-    found = {}
+    """Return the requested addresses by IP family. ``held`` are in use elsewhere.
+
+    Raises ``DeviceError`` for an address that the pool cannot assign.
+    """
+    by_family = {}
     for text in request.allocation.parameters.requested_addresses:
         address = ipset.number(text, pool.network)
         if address not in pool.usable.get(ipset.family(address), IpSet()):
-            inside = any(address in each.network for each in pool.subnets)
+            inside = any(address in subnet.network for subnet in pool.subnets)
             why = "is excluded from" if inside else "is outside" if pool.origin else "is in no range of"
             raise DeviceError(f"the requested address {text} {why} {pool.title}; ask for another one")
         if address in held:
             raise DeviceError(f"the requested address {text} is in use by a node or as a static address")
-        found[ipset.family(address)] = address
-    return found
+        by_family[ipset.family(address)] = address
+    return by_family
 
 
 def obtain(blocks: NodeBlocks, address: int) -> None:
-    """Make sure that a held block covers the address.
+    """Make sure that one of ``blocks`` is held and covers the address, by creating a block for it if need be.
 
-    Raises ``AddressUnavailable``, after asking its holder to return it.
+    Raises ``AddressUnavailable`` if another has the address, after asking that node to return it.
     """
     ip = ipset.ip(address)
     ours, others = blocks.covering(address)
@@ -45,10 +51,12 @@ def obtain(blocks: NodeBlocks, address: int) -> None:
             f"if that node is down, {shutdown_advice(node)}",
             IpSet.of([address]),
         )
-    if any(each.state is not State.RETURNING for each in ours):
+
+    if any(own.state is not State.RETURNING for own in ours):
         return
     for returning in ours:
         blocks.give_back(returning)
+
     block = blocks.create(ipset.enclosing(address, 1))
     if block and not blocks.verify(block):
         blocks.give_back(block)

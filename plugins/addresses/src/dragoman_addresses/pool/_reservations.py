@@ -45,22 +45,21 @@ _FINALIZER = "dragoman.dev/address-in-use"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Holder:
-    """The lease that has the addresses. ``pod`` is the first pod of its claim, or empty.
-
-    ``label`` is the value by which the node finds its reservations. ``instance`` is the same for the source and the
-    target of a migration, and empty for a pod that cannot migrate.
-    """
+    """The lease on a node that has a reservation's addresses now."""
 
     node: str
     lease: str
     pod: str
+    """The name of the first pod of the lease's claim, or empty."""
     pod_uid: str
     label: str = ""
+    """The label value by which the node finds its reservations."""
     instance: str = ""
+    """The same for the source and the target of a migration. Empty for a pod that cannot migrate."""
 
     @classmethod
     def of(cls, fields: JsonObject, label: str) -> Holder:
-        """The inverse of ``fields``."""
+        """Read a holder from its part of the reservation's spec. The inverse of ``fields``."""
         lease, pod, pod_uid, instance = (fields.get(key, "") for key in ("lease", "podName", "podUID", "instance"))
         return cls(node=fields["nodeName"], lease=lease, pod=pod, pod_uid=pod_uid, label=label, instance=instance)
 
@@ -72,7 +71,10 @@ class Holder:
 
 @dataclass(frozen=True, slots=True)
 class Reservation:
-    """Reads the object, and returns changed copies. The CRD's schema guarantees the required fields."""
+    """An AddressReservation object. Changes return a copy, which ``write`` stores.
+
+    The CRD's schema guarantees the required fields.
+    """
 
     body: JsonObject
 
@@ -125,11 +127,11 @@ class Reservation:
 
     @property
     def addresses(self) -> tuple[int, ...]:
-        found = []
+        numbers = []
         for text in self.body["spec"].get("addresses") or ():
             with contextlib.suppress(ValueError):
-                found.append(ipset.parse(text).start)
-        return tuple(found)
+                numbers.append(ipset.parse(text).start)
+        return tuple(numbers)
 
     @property
     def holders(self) -> tuple[Holder, ...]:
@@ -138,32 +140,34 @@ class Reservation:
         return tuple(Holder.of(fields, labels.get(key, "")) for fields, key in places if fields.get("nodeName"))
 
     def with_holders(self, holders: Sequence[Holder]) -> Reservation:
-        """Return it with up to two holders. While it has one, deleting it only marks it."""
+        """Return a copy with these holders, at most two. While it has one, a finalizer keeps it from being deleted."""
         metadata = self.body["metadata"]
         labels = {key: value for key, value in self.labels.items() if key not in _LABELS}
         if self.is_restored:
             labels[RESTORED_LABEL] = self.namespace
-        labels |= zip(_LABELS, (each.label for each in holders), strict=False)
-        finalizers = [each for each in metadata.get("finalizers") or () if each != _FINALIZER]
+        labels |= zip(_LABELS, (holder.label for holder in holders), strict=False)
+
+        finalizers = [finalizer for finalizer in metadata.get("finalizers") or () if finalizer != _FINALIZER]
         spec = {key: value for key, value in self.body["spec"].items() if key not in _HOLDER_KEYS}
         if holders:
             finalizers.append(_FINALIZER)
             # An update that changed nothing would keep the version, and a release still under way could then succeed.
             spec |= holders[0].fields() | {"nonce": secrets.token_hex(8)}
             spec |= {"second": holders[1].fields()} if holders[1:] else {}
+
         metadata = metadata | {"labels": labels, "finalizers": finalizers}
         return Reservation(self.body | {"metadata": metadata, "spec": spec})
 
     def without(self, holder: Holder) -> Reservation:
-        """Return it without one of its holders."""
-        return self.with_holders([each for each in self.holders if each != holder])
+        """Return a copy without one of its holders."""
+        return self.with_holders([other for other in self.holders if other != holder])
 
     def with_addresses(self, addresses: tuple[int, ...]) -> Reservation:
-        """Return it with other addresses."""
+        """Return a copy with other addresses."""
         return Reservation(self.body | {"spec": self.body["spec"] | {"addresses": list(map(ipset.label, addresses))}})
 
     def taken_over(self) -> Reservation:
-        """Return it without the label of a restored reservation."""
+        """Return a copy without the label of a restored reservation."""
         labels = {key: value for key, value in self.labels.items() if key != RESTORED_LABEL}
         return Reservation(self.body | {"metadata": self.body["metadata"] | {"labels": labels}})
 
@@ -186,14 +190,19 @@ class Reservation:
             raise
 
     def delete_if_unused(self, cluster: Cluster) -> None:
-        """If a node takes it just now, its finalizer keeps it until that pod ends. Raises ``DragomanError``."""
+        """Delete the object unless it has a holder. Raises ``DragomanError``.
+
+        If a node takes it just now, its finalizer keeps it until that pod ends.
+        """
         if (current := read_reservation(cluster, self.name)) and not current.holders:
             cluster.delete(api_path(RESERVATIONS, self.name), uid=self.uid)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Owner:
-    """A ``ResourceClaim``, one ordinal of a ``StatefulSet``, an ``IPAMClaim``, or a ``VirtualMachineInstance``.
+    """Whom a reservation keeps its addresses for.
+
+    That is a ``ResourceClaim``, one ordinal of a ``StatefulSet``, an ``IPAMClaim``, or a ``VirtualMachineInstance``.
 
     Only the last two have a ``uid``. The others keep their addresses when they are recreated.
     """
@@ -228,7 +237,7 @@ def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: 
 
 
 def read_reservation(cluster: Cluster, name: str) -> Reservation | None:
-    """Read the current version. Raises ``DragomanError``."""
+    """Read a reservation from the API server, or return None if it does not exist. Raises ``DragomanError``."""
     body = find(cluster, api_path(RESERVATIONS, name))
     return None if body is None else Reservation(body)
 
@@ -245,5 +254,5 @@ def find(cluster: Cluster, path: str) -> JsonObject | None:
 
 def find_claim(cluster: Cluster, namespace: str, name: str) -> JsonObject | None:
     """Return a ResourceClaim in whichever version is served. Raises ``DragomanError``."""
-    found = (find(cluster, api_path(each, name)) for each in collection_paths(RESOURCE_CLAIMS, namespace).values())
-    return next(filter(None, found), None)
+    bodies = (find(cluster, api_path(path, name)) for path in collection_paths(RESOURCE_CLAIMS, namespace).values())
+    return next(filter(None, bodies), None)

@@ -1,4 +1,10 @@
-"""A node's side of stable addresses: it holds a reservation from the assignment until no link has the addresses."""
+"""A node's side of stable addresses, which a recreated pod or a migrating virtual machine gets again.
+
+Such addresses are stored in an AddressReservation (see ``_reservations``). To assign them, the node writes its lease
+into the reservation as the *holder*. It stays the holder until no link has the addresses. A background queue compares
+the reservations with the node's leases: it gives up those that are no longer used, and repairs those that a restore of
+etcd has changed.
+"""
 
 from __future__ import annotations
 
@@ -52,6 +58,7 @@ _WATCH_RETRY_SECONDS = 2.0
 _LONGEST_DELAY = 300.0
 _ENDED_KEPT = 4096
 _LEFTOVERS = "the address reservations of this node"
+"""The queue's key for the search for reservations that name this node. All other keys are names of reservations."""
 
 
 class CrdOutdated(DeviceError):
@@ -60,15 +67,21 @@ class CrdOutdated(DeviceError):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choices:
-    """``requested``: by IP family. ``held``: in use elsewhere. ``avoided``: further ones that are not chosen anew."""
+    """What limits the choice of a reservation's addresses."""
 
     requested: Mapping[int, int]
+    """The addresses that the claim asks for, by IP family."""
     held: IpSet
+    """Those that are in use elsewhere."""
     avoided: IpSet
+    """Further ones that are not chosen as a new address. A reservation that already has one keeps it."""
 
 
 class StableAddresses:
-    """Thread-safe without a lock: a lease is known before a write names it, and is looked up after each read."""
+    """The reservations that this node holds.
+
+    It is thread-safe without a lock: a lease is known before a write names it, and is looked up after each read.
+    """
 
     def __init__(self, context: Context, cluster: Cluster, known: RecoverAddresses, ip_pools: IpPoolReader) -> None:
         self._ip_pools = ip_pools
@@ -78,6 +91,7 @@ class StableAddresses:
         self._driver = context.driver_name
         self._label = holder_label(context.driver_name, context.node_name)
         self._unrecorded = known.unrecorded
+
         answers = {lease.id: lease.assigned for lease in known.leases if lease.assigned}
         self._assigned = {lease: answer for lease, answer in answers.items() if STATE_KEY in answer.state}
         names = {lease: answer.state[STATE_KEY] for lease, answer in self._assigned.items()}
@@ -87,6 +101,7 @@ class StableAddresses:
         """The leases that were released here. A restore of etcd can bring them back as holders, with their pods."""
         self._displaced: set[str] = set()
         """The leases whose loss of their reservation has been logged."""
+
         self._closed = threading.Event()
         self._queue = WorkQueue(self._work, self._logger, workers=4, max_backoff=_RECHECK_SECONDS)
         self._informers = {
@@ -102,6 +117,7 @@ class StableAddresses:
         }
         """By the label that names this node. One selector cannot ask for either of two labels."""
         self._unstarted = dict(self._informers)
+
         self._leftovers_delay = 1.0
         for name in (_LEFTOVERS, *names.values()):
             self._queue.add(name)
@@ -117,12 +133,13 @@ class StableAddresses:
         holder = replace(holder, label=self._label, instance=identity.instance)
         self._assigned.pop(holder.lease, None)
         self._leases[holder.lease] = blank.name
+
         self._watch(HOLDER_LABEL)
         try:
-            found = read_reservation(self._cluster, blank.name)
-            found = found or inherit_restored(self._cluster, blank, self._driver) or blank
-            check_user(found, identity)
-            reservation = self._hold(found, holder)
+            stored = read_reservation(self._cluster, blank.name)
+            stored = stored or inherit_restored(self._cluster, blank, self._driver) or blank
+            check_user(stored, identity)
+            reservation = self._hold(stored, holder)
         except ApiRefused as error:
             if error.status not in _NOT_SET_UP:
                 raise
@@ -130,6 +147,7 @@ class StableAddresses:
             # An API server that is starting denies everything, so a 403 shows nothing about the CRD.
             refusal = DeviceError if error.status == HTTPStatus.FORBIDDEN else CrdOutdated
             raise refusal(f"{pool.title} cannot keep addresses: {error}; {advice}") from error
+
         shared = len(reservation.holders) > 1
         addresses = _in_use(reservation, pool) if shared else self._choose(reservation, pool, choices)
         assigned = pool.configuration(addresses)
@@ -141,8 +159,8 @@ class StableAddresses:
 
     def is_first_holder(self, lease: str) -> bool:
         """Return whether the watch shows that no other lease holds the reservation ahead of this one."""
-        found = self._informers[HOLDER_LABEL].get(self._leases.get(lease) or "")
-        return bool(found and found.holders and found.holders[0].lease == lease)
+        watched = self._informers[HOLDER_LABEL].get(self._leases.get(lease) or "")
+        return bool(watched and watched.holders and watched.holders[0].lease == lease)
 
     def release(self, lease: str) -> None:
         """Give up a lease's reservation in the background, so that a pod can end while the API server is away."""
@@ -187,9 +205,9 @@ class StableAddresses:
     def _why_held(self, holders: Sequence[Holder]) -> str:
         users, awaited = f"an earlier pod on node {holders[0].node}", "that node"
         if len(holders) > 1:
-            users, awaited = " and ".join(f"pod {each.pod} on node {each.node}" for each in holders), "one of them"
+            users, awaited = " and ".join(f"pod {user.pod} on node {user.node}" for user in holders), "one of them"
         why = f"may still be in use by {users}; this pod starts once {awaited} has released it"
-        if all(each.node == self._node for each in holders):
+        if all(holder.node == self._node for holder in holders):
             return why
         node = holders[0].node if len(holders) == 1 else "NAME"
         return f"{why}; if that node is down, {shutdown_advice(node)}"
@@ -208,9 +226,12 @@ class StableAddresses:
         """Store an address of each family, in a block of the reservation. Only its sole holder changes its blocks."""
         blocks = self._read_blocks(reservation)
         earlier, stored = reservation.addresses, reservation
-        # Such a block is from an attempt that was interrupted, and may have lost against another node's.
-        for unlisted in [each for each in blocks.blocks.values() if each.network.start not in earlier]:
+
+        # A block that the reservation does not list is from an attempt that was interrupted, and may have lost against
+        # another node's.
+        for unlisted in [owned for owned in blocks.blocks.values() if owned.network.start not in earlier]:
             blocks.give_back(unlisted)
+
         addresses = tuple(_address(reservation, blocks, pool, family, choices) for family in pool.usable)
         if addresses != earlier or reservation.is_restored:
             if (written := reservation.with_addresses(addresses).taken_over().write(self._cluster)) is None:
@@ -218,6 +239,7 @@ class StableAddresses:
                     f"AddressReservation {reservation.name} is being changed; the kubelet will retry"
                 )
             stored = written
+
         for block in list(blocks.blocks.values()):
             if block.network.start not in addresses or block.state is State.RETURNING:
                 blocks.give_back(block)
@@ -243,29 +265,37 @@ class StableAddresses:
             raise DragomanError(f"unexpected {error!r}") from error
 
     def _reconcile(self, name: str) -> None:
+        """Give up a reservation that no lease uses, or repair one that no longer matches its lease."""
         if name == _LEFTOVERS:
             self._find_leftovers()
             return
+
         answers = {lease: answer for lease, answer in self._assigned.copy().items() if answer.state[STATE_KEY] == name}
-        found = read_reservation(self._cluster, name)
+        reservation = read_reservation(self._cluster, name)
         if self._closed.is_set():
             return
-        ours = {each.lease: each for each in (found.holders if found else ()) if each.label == self._label}
+
+        ours = {own.lease: own for own in (reservation.holders if reservation else ()) if own.label == self._label}
         for holder in ours.values():
-            if found and holder.lease not in self._leases:
-                self._give_up(found, holder)
+            if reservation and holder.lease not in self._leases:
+                self._give_up(reservation, holder)
+
         for lease, answer in answers.items():
-            if self._assigned.get(lease) is not answer:
+            if self._assigned.get(lease) is not answer:  # released or assigned again during the read
                 continue
-            if found is None or lease not in ours:
-                self._hold_again(name, found, lease, answer)
-            elif len(found.holders) == 1 and found.addresses != addresses_of(answer):
-                self._store_again(found, addresses_of(answer))
+            if reservation is None or lease not in ours:
+                self._hold_again(name, reservation, lease, answer)
+            elif len(reservation.holders) == 1 and reservation.addresses != addresses_of(answer):
+                self._store_again(reservation, addresses_of(answer))
 
     def _find_leftovers(self) -> None:
-        """Reservations can outlive the ledger that used them. A node without any opens no watch and logs nothing."""
+        """Enqueue the reservations that name this node, because they can outlive the ledger that used them.
+
+        A node without any opens no watch and logs nothing.
+        """
         if self._assigned:
             self._watch(HOLDER_LABEL)
+
         try:
             # In this order, because a second holder can become the first meanwhile.
             second, first = (self._cluster.list(self._informers[key].paths[0]) for key in (SECOND_LABEL, HOLDER_LABEL))
@@ -275,11 +305,12 @@ class StableAddresses:
                 self._queue.add(_LEFTOVERS, after=self._leftovers_delay)
                 self._leftovers_delay = min(self._leftovers_delay * 2, _LONGEST_DELAY)
             return
+
         if second:
             self._watch(SECOND_LABEL)
-        for each in (*second, *first):
+        for body in (*second, *first):
             self._watch(HOLDER_LABEL)
-            self._queue.add(Reservation(each).name)
+            self._queue.add(Reservation(body).name)
 
     def _give_up(self, found: Reservation, holder: Holder) -> None:
         # The ledger may have lost a lease whose pod still runs.
@@ -323,26 +354,29 @@ class StableAddresses:
             self._logger.error("AddressReservation %s was taken from this node, but its pod has not ended here", name)
 
     def _store_again(self, held: Reservation, addresses: tuple[int, ...]) -> None:
-        """The blocks come first, so that an interrupted attempt is repeated."""
+        """Write the addresses that a pod here has back into its reservation."""
+        # The blocks come first, so that an interrupted attempt is repeated.
         for address in addresses:
             held.blocks(self._cluster).create(ipset.enclosing(address, 1))
         if not held.with_addresses(addresses).write(self._cluster):
             self._queue.add(held.name)
 
     def _is_in_a_pod(self, reservation: Reservation) -> bool:
-        unrecorded = {ipset.number(each) for each in self._unrecorded()}
-        return any(ipset.on_network(each, "") in unrecorded for each in reservation.addresses)
+        """Return whether a pod on this node has one of the addresses without a lease."""
+        unrecorded = {ipset.number(text) for text in self._unrecorded()}
+        return any(ipset.on_network(address, "") in unrecorded for address in reservation.addresses)
 
 
 def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: int, choices: Choices) -> int:
     """Return the requested address of an IP family, else the earlier one, else a new one, in one of the blocks."""
     usable = pool.usable[family]
-    address = choices.requested.get(family) or next((each for each in reservation.addresses if each in usable), None)
+    address = choices.requested.get(family) or next((kept for kept in reservation.addresses if kept in usable), None)
     if address is None:
         candidates = usable - choices.held - choices.avoided
         if (block := blocks.take(candidates, 1)) is None:
             raise Exhausted(pool, family, candidates)
         return block.network.start
+
     if address in choices.held:
         raise DeviceError(
             f"the stable address {ipset.ip(address)} of {reservation.owner} is in use by a node or as a static "
@@ -350,6 +384,7 @@ def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: i
         )
     if address not in usable:
         raise AddressUnavailable(f"whereabouts has assigned the requested address {ipset.ip(address)}; ask for another")
+
     try:
         obtain(blocks, address)
     except AddressUnavailable as taken:
@@ -365,7 +400,7 @@ def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: i
 def _in_use(reservation: Reservation, pool: Pool) -> tuple[int, ...]:
     """Return the addresses that the source of a migration has, even if the pool excludes them by now."""
     for address in reservation.addresses:
-        if not any(address in each.bounds for each in pool.subnets):
+        if not any(address in subnet.bounds for subnet in pool.subnets):
             raise DeviceError(
                 f"the address {ipset.ip(address)} of {reservation.owner} is no longer in a range of AddressPool "
                 f"{pool.name}; restore the range, or restart the virtual machine to give it another address"

@@ -1,4 +1,7 @@
-"""Lets a claim wait for an address that is about to be released. After an error, the kubelet waits over a minute."""
+"""Lets a claim wait for an address that is about to be released, because after an error the kubelet waits over a minute.
+
+An attempt that may soon succeed raises ``AddressUnavailable``, and ``Waiters.retry`` repeats it until a timeout.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ from dragoman_hookspecs import DeviceError
 
 _T = TypeVar("_T")
 _MAX_WAITERS = 240
-"""Each takes one of the provider's threads. The rest of them stay free for other claims."""
+"""The most claims that wait at once. Each takes one of the provider's threads, and the rest stay free for others."""
 _FIRST_PAUSE, _LONGEST_PAUSE = 0.2, 1.0
 _RANGES_SHOWN = 3
 _ADDRESSES_PER_SECOND = 1024
@@ -26,25 +29,23 @@ _FAST_QUEUES = 4
 
 
 class AddressUnavailable(DeviceError):
-    """An address is not available now, but may be in a moment.
-
-    ``pause``: least seconds before the next attempt. ``candidates`` would do, if the nodes whose blocks they are in
-    returned them.
-    """
+    """An address is not available now, but may be in a moment."""
 
     pause = 0.0
+    """The least seconds before the next attempt."""
 
     def __init__(self, message: str, candidates: IpSet | None = None) -> None:
         super().__init__(message)
         self.candidates = candidates or IpSet()
+        """The addresses that would do, if the nodes whose blocks they are in returned them."""
 
 
 class Exhausted(AddressUnavailable):
-    """No address is free."""
+    """A pool has no free address of an IP family."""
 
     def __init__(self, pool: Pool, family: int, candidates: IpSet) -> None:
-        subnets = [each for each in pool.subnets if each.family == family]
-        size = sum(each.usable.size for each in subnets)
+        subnets = [subnet for subnet in pool.subnets if subnet.family == family]
+        size = sum(subnet.usable.size for subnet in subnets)
         ranges = ", ".join(map(_range_text, subnets[:_RANGES_SHOWN])) + (" and more" if subnets[_RANGES_SHOWN:] else "")
         super().__init__(
             f"{pool.title} is exhausted: all {size} IPv{family} addresses of {ranges} are in use, reserved or in other "
@@ -55,7 +56,10 @@ class Exhausted(AddressUnavailable):
 
 
 def _advice(pool: Pool, subnets: Sequence[Subnet]) -> str:
-    """The harmless ways come first. Pods with different prefixes do not reach each other."""
+    """Return the advice for a full pool.
+
+    Widening the subnet comes last, because pods with different prefixes do not reach each other.
+    """
     where = "its definition" if pool.origin else "the pool"
     outside = IpSet(subnet.network[1:-1] for subnet in subnets) - IpSet(subnet.bounds for subnet in subnets)
     harmless = "delete pods that use it"
@@ -69,22 +73,29 @@ def _range_text(subnet: Subnet) -> str:
     first, last, limits = subnet.bounds[0], subnet.bounds[-1], []
     if subnet.bounds != subnet.network:
         limits.append(f"from {ipset.ip(first)} to {ipset.ip(last)}")
+
     inner = range(max(first, subnet.network[0] + 1), min(last, subnet.network[-1] - 1) + 1)
     gateway = IpSet.of([ipset.number(subnet.gateway, ipset.network_name(first))] if subnet.gateway else [])
     if excluded := (IpSet([inner]) - subnet.usable - gateway).size:
         limits.append(f"{excluded} excluded")
+
     subnet_text = f"{ipset.ip(subnet.network[0])}/{ipset.prefix_length(subnet.network)}"
     return f"{subnet_text} ({', '.join(limits)})" if limits else subnet_text
 
 
 class Waiters:
-    """Claims with the same error form a queue, in which only the first polls. So many cost no more than one."""
+    """The claims that wait for an address.
+
+    Claims with the same error form a queue, in which only the first polls. So many cost no more than one.
+    """
 
     def __init__(self, closed: threading.Event) -> None:
         self._closed = closed
         self._lock = threading.Lock()
         self._lengths = Counter[str]()
+        """The number of claims in each queue, by the error's message."""
         self._turns: dict[str, threading.Lock] = {}
+        """A lock for each queue, which its first claim holds."""
 
     def retry(self, attempt: Callable[[], _T], timeout: float) -> _T:
         """Call ``attempt`` until it no longer raises ``AddressUnavailable``, for up to ``timeout`` seconds."""
@@ -116,6 +127,7 @@ class Waiters:
             has_room = self._lengths.total() < _MAX_WAITERS
             self._lengths[queue] += 1
             turn = self._turns.setdefault(queue, threading.Lock())
+
         left = deadline - time.monotonic()
         is_first = has_room and left > 0 and turn.acquire(timeout=left)
         try:

@@ -1,4 +1,7 @@
-"""Runs the checks that can only end in a warning, so that no pod waits for their requests."""
+"""Runs checks in the background that can only end in a warning, so that no pod waits for their API requests.
+
+The provider uses this to warn a virtual machine whose addresses would not survive a migration.
+"""
 
 from __future__ import annotations
 

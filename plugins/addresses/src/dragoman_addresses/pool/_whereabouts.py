@@ -29,7 +29,7 @@ _ATTEMPTS = 25
 _ABSENT_SECONDS = 60.0
 """For this long after finding that whereabouts is not installed, a node does not ask again."""
 KEPT = ""
-"""In place of a node's name, for the addresses of reservations. Nodes add them, and the controller keeps them."""
+"""Stands in for a node's name in the entries of stable addresses. Nodes add those, and the controller keeps them."""
 
 
 class _Denied(Exception):
@@ -37,7 +37,9 @@ class _Denied(Exception):
 
 
 class Whereabouts:
-    """The entries and reservations of one node. Not thread-safe. Methods raise ``DragomanError``.
+    """What one node records in whereabouts' objects: IPPool entries and OverlappingRangeIPReservations.
+
+    Not thread-safe. Methods raise ``DragomanError``.
 
     With ``changed``, it watches while the node has entries, and calls that when another ``update`` may be due.
     """
@@ -57,11 +59,14 @@ class Whereabouts:
         self.reservations = OverlappingReservations(cluster, self._id, holder_label(driver, node))
         self._watch = EntryWatch(cluster, self._reader, self.reservations.path, changed) if changed else None
         self._settled: Reading | None = None
+        """What the last ``update`` saw, if it had nothing to write."""
         self._clock = clock
         self._absent_until = clock()
         self._random = random.SystemRandom()
         self._is_new = True
+        """Whether the entries of an earlier run have yet to be looked for."""
         self.has_entries = False
+        """Whether an IPPool may have entries of this node."""
 
     def assign(self, pool: Pool, allocate: Callable[[Pool], tuple[int, ...]]) -> tuple[int, ...]:
         """Have ``allocate`` choose among the addresses that whereabouts has not given out, and record the choice."""
@@ -88,13 +93,13 @@ class Whereabouts:
         """Return ``has_entries``. The first call looks for those of an earlier run, whose pool may be gone."""
         if self._is_new:
             try:
-                found = self._reader.read(())
+                ip_pools = self._reader.read(())
             except ApiRefused as error:
                 if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN):
                     raise
                 self._is_new = error.status == HTTPStatus.FORBIDDEN
             else:
-                self.has_entries |= any(each.of_node(self._id) for each in found)
+                self.has_entries |= any(ip_pool.of_node(self._id) for ip_pool in ip_pools)
                 self._is_new = False
         return self.has_entries
 
@@ -108,12 +113,14 @@ class Whereabouts:
         """
         using = [(pool, own) for pool in pools if (own := _plain(filter(pool.assigns, used(pool.network))))]
         interest = Interest(self._id, tuple(pool for pool, _ in using), frozenset(_plain(used(""))))
+
         settled = self._settled
         if settled and settled.interest == interest and self._watch and self._watch.shows(settled):
             problems = settled.problems
         else:
             self._settled = None
             problems = self._repair(interest, using, confirmed)
+
         if self._watch and self.has_entries:
             self._watch.follow(interest)
         else:
@@ -159,6 +166,7 @@ class Whereabouts:
             needed = _reservations(pool, shared, own - duplicates - unrecorded)
             unrecorded |= self._restore(needed, reserved)
             reserved |= {reservation.key for reservation in needed}
+
         problems = [
             *map(_duplicate, sorted(duplicates)),
             *(_unrecorded(pool) for pool, own in using if own & unrecorded),
@@ -168,7 +176,7 @@ class Whereabouts:
         return problems
 
     def _reserve(self, wanted: Iterable[OverlappingReservation]) -> set[int]:
-        """Return addresses to avoid, if one of the wanted ones is reserved for another."""
+        """Create the reservations. Returns the addresses to avoid if one of them is reserved for another, else none."""
         try:
             return next(filter(None, map(self.reservations.take, wanted)), set())
         except ApiRefused as error:
@@ -179,14 +187,14 @@ class Whereabouts:
 
     def _restore(self, wanted: Sequence[OverlappingReservation], existing: Collection[str]) -> set[int]:
         """Create the missing reservations. Returns their addresses if the agent may not."""
-        missing = [each for each in wanted if each.key not in existing]
+        missing = [reservation for reservation in wanted if reservation.key not in existing]
         try:
-            for each in missing:
-                self.reservations.create(each)
+            for absent in missing:
+                self.reservations.create(absent)
         except ApiRefused as error:
             if error.status != HTTPStatus.FORBIDDEN:
                 raise
-            return {each.address for each in missing}
+            return {reservation.address for reservation in missing}
         return set()
 
     def _refuse_beside_whereabouts(self, pool: Pool, shared: Iterable[IpPool]) -> None:
@@ -203,6 +211,7 @@ class Whereabouts:
                     )
 
     def _list(self, pools: Sequence[Pool]) -> list[IpPool] | None:
+        """Read the IPPools of these pools, or return None if whereabouts is not installed."""
         if self._clock() < self._absent_until:
             return None
         try:
@@ -228,20 +237,22 @@ class Whereabouts:
         return shared
 
     def _write(self, ip_pool: IpPool, add: Iterable[int], remove: Collection[int]) -> bool:
-        """Return False if the object has changed since it was read."""
+        """Add and remove this node's entries in an IPPool. Returns False if it has changed since it was read."""
         start, metadata = ip_pool.subnet.start, ip_pool.body["metadata"]
-        entries = {address: each for address, each in ip_pool.entries.items() if address not in remove}
+        entries = {address: value for address, value in ip_pool.entries.items() if address not in remove}
         # The nightly clean-up of whereabouts frees an entry whose pod does not show the address yet, and keeps one
         # that names no pod.
         entry = {"id": self._id, "podref": ""}
-        entries |= {each: entry for each in add if ip_pool.can_record(each)}
+        entries |= {address: entry for address in add if ip_pool.can_record(address)}
         if entries == ip_pool.entries:
             return True
-        spec = ip_pool.body["spec"] | {"allocations": {str(each - start): entries[each] for each in entries}}
+
+        spec = ip_pool.body["spec"] | {"allocations": {str(address - start): entries[address] for address in entries}}
         body = ip_pool.body | {"apiVersion": API_VERSION, "kind": "IPPool", "spec": spec}
         collection = api_path(f"/apis/{API_VERSION}/namespaces", metadata["namespace"], "ippools")
         self.has_entries = True  # also if the answer is lost
         self._reader.pinned.add(ip_pool.name)
+
         try:
             if "uid" in metadata:
                 self._cluster.update(api_path(collection, metadata["name"]), body)
@@ -257,17 +268,20 @@ class Whereabouts:
 
 
 def _reservations(pool: Pool, shared: Iterable[IpPool], addresses: Collection[int]) -> list[OverlappingReservation]:
-    """whereabouts looks for them in the namespace of its IPPools."""
+    """Return the reservations that addresses need. whereabouts looks for them in the namespace of its IPPools."""
     assert pool.whereabouts is not None
     return [
         OverlappingReservation(namespace=namespace, network=pool.whereabouts.network_name, address=address)
-        for namespace in sorted({each.body["metadata"]["namespace"] for each in shared})
+        for namespace in sorted({ip_pool.body["metadata"]["namespace"] for ip_pool in shared})
         for address in sorted(addresses)
     ]
 
 
 def _may_have(pod: JsonObject, address: int) -> bool:
-    """A StatefulSet's pod that has moved to Dragoman has the name in a stale entry, but claims and another address."""
+    """Return whether the pod that an entry of whereabouts names may really have that address.
+
+    A StatefulSet's pod that has moved to Dragoman has the name in a stale entry, but claims and another address.
+    """
     status = (pod["metadata"].get("annotations") or {}).get(_NETWORK_STATUS, "")
     return f'"{ipset.ip(address)}"' in status or not (pod.get("spec") or {}).get("resourceClaims")
 
@@ -291,5 +305,5 @@ def _unrecorded(pool: Pool) -> Problem:
 
 
 def _plain(addresses: Iterable[int]) -> set[int]:
-    """An IPPool knows nothing of our networks."""
-    return {ipset.on_network(each, "") for each in addresses}
+    """Return the addresses numbered on the default network, because an IPPool knows nothing of our networks."""
+    return {ipset.on_network(address, "") for address in addresses}

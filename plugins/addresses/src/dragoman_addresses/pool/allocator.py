@@ -1,4 +1,8 @@
-"""Assigns the addresses of one node's blocks, and decides when the node takes, splits and returns a block."""
+"""Assigns a pool's addresses on one node, and decides when the node takes, splits and returns a block.
+
+A *block* is a small part of a pool that the node has claimed with an AddressBlock object (see ``blocks``). Addresses
+from its blocks are assigned to *leases*, one for each device, without a write to the API server.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,7 @@ well before the watch shows that."""
 
 
 class NodeAllocator:
-    """Stores nothing: leases come from the ledger and blocks from the API server.
+    """The allocator of one node. It stores nothing: leases come from the ledger, and blocks from the API server.
 
     ``release`` may be called from any thread; the other methods need the caller's lock. ``clock`` returns seconds.
     ``unrecorded`` returns the addresses that pods of this node have without a lease.
@@ -37,9 +41,11 @@ class NodeAllocator:
     ) -> None:
         self.node = blocks
         self.leases = dict(leases)
+        """The addresses of each lease."""
         self._clock = clock
         self._unrecorded = unrecorded
         self._released: dict[int, float] = {}
+        """When each address was last released."""
         self.contested: dict[int, float] = {}
         """Since when each leased address has been found in another's block."""
 
@@ -57,7 +63,11 @@ class NodeAllocator:
         self.leases.pop(lease, None)
 
     def trim(self, block: Block, idle: float, scarce: IpSet) -> None:
-        """Return a block that was unused for ``idle`` seconds; if it is scarce or wanted, its free addresses now."""
+        """Return a block that was unused for ``idle`` seconds.
+
+        If the block is ``scarce``, or another node wants it, its free addresses are returned now. For that it is split:
+        each address in use gets a block of its own first.
+        """
         used = self.used(ipset.network_name(block.network.start)).intersection(block.network)
         if block.state is not State.RETURNING:
             if block.wanted or scarce.within(block.network):
@@ -65,6 +75,7 @@ class NodeAllocator:
                     return
             elif used or self._clock() - max(map(self._released_at, block.network), default=-math.inf) < idle:
                 return
+
         self.node.give_back(block)
         for address in block.network:
             self._released.pop(address, None)
@@ -77,6 +88,7 @@ class NodeAllocator:
         leased = self._leased()
         kept = (block for block in self.node.blocks.values() if block.state is not State.RETURNING)
         uncovered = leased.difference(*(block.network for block in kept))
+
         # Recorded first, because a request that fails can leave an unverified block which seems to cover the address.
         doubtful = sorted(uncovered | leased.intersection(self.contested))
         self.contested = {address: self.contested.get(address, self._clock()) for address in doubtful}
@@ -87,7 +99,7 @@ class NodeAllocator:
 
     def used(self, network: str) -> set[int]:
         """Return the addresses in use on this node. Nothing shows the network of an unrecorded one, so it is on any."""
-        return self._leased().union(ipset.number(each, network) for each in self._unrecorded())
+        return self._leased().union(ipset.number(text, network) for text in self._unrecorded())
 
     def _hold_alone(self, address: int) -> bool:
         """Make sure that this node holds a block of just this address."""
@@ -113,15 +125,18 @@ class NodeAllocator:
         return address
 
     def _address(self, pool: Pool, family: int) -> int:
+        """Return a free address of an IP family from the node's blocks, and take another block if they have none."""
         usable, used = pool.usable[family], self.used(pool.network)
         kept = (block for block in self.node.blocks.values() if not block.wanted)
-        free = {each: block for block in kept for each in block.network if each not in used}
+        free = {number: block for block in kept for number in block.network if number not in used}
+
         # The address that was free the longest is least likely to be in a neighbour's cache or a connection table.
         is_assignable = functools.cache(lambda uid: self._is_assignable(self.node.blocks[uid]))
         for address in sorted(free, key=self._released_at):
             if address in usable and is_assignable(free[address].uid):
                 return address
-        size = min(max(sum(each in usable for each in used), FIRST_BLOCK), LARGEST_BLOCK)
+
+        size = min(max(sum(number in usable for number in used), FIRST_BLOCK), LARGEST_BLOCK)
         # An address in use is in no block between the deletion of its block and the next ``protect``.
         candidates = usable - IpSet.of(used)
         if (block := self.node.take(candidates, size)) is None:
@@ -130,6 +145,7 @@ class NodeAllocator:
         return block.network.start
 
     def _is_assignable(self, block: Block) -> bool:
+        """Return whether a block is still this node's, and not wanted. It is read again unless that was just done."""
         if block.state is not State.HELD:
             is_ours = self._is_held(block)
         elif self._clock() - block.confirmed_at < _TRUST_SECONDS:

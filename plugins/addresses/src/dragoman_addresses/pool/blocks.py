@@ -1,4 +1,7 @@
-"""The AddressBlock objects of one node: how it takes and returns blocks without a lock or a leader.
+"""Takes and returns a node's *blocks*, without a lock or a leader.
+
+A block is a small subnet of a pool from which only one node assigns addresses. The node claims it by creating an
+AddressBlock object.
 
 A block is named after its network, so the API server picks the winner among nodes that want the same one. Blocks of
 different sizes can still overlap. A node therefore lists the neighbouring blocks after creating its own, and uses it
@@ -29,7 +32,7 @@ ADDRESS_BLOCKS = ObjectKind(API_VERSION, "AddressBlock", "addressblocks")
 HOLDER_LABEL = "dragoman.dev/holder"
 SEGMENT_LABEL = "dragoman.dev/segment"
 SHUT_DOWN_LABEL = "dragoman.dev/node-shut-down"
-"""By this the controller shows that it frees a block as soon as Kubernetes has deleted the pods of its node."""
+"""Label by which the controller shows that it frees a block as soon as Kubernetes has deleted the pods of its node."""
 WANTED = "dragoman.dev/wanted"
 """Annotation by which a node asks another to return the free addresses of a block at once."""
 SHARED_POOL = "dragoman.dev/shared-pool"
@@ -61,9 +64,12 @@ class Block:
     uid: str
     name: str
     network: range
+    """Its addresses."""
     state: State = State.UNVERIFIED
     wanted: bool = False
+    """Whether it has the annotation ``WANTED``."""
     shared_pool: str = ""
+    """The value of the annotation ``SHARED_POOL``."""
     confirmed_at: float = -math.inf
     """When the API server last showed it to the allocator."""
 
@@ -101,6 +107,7 @@ class NodeBlocks:
         for _ in range(_ATTEMPTS):
             if not candidates:
                 return None
+
             # A random place keeps nodes that start together from competing for the same block.
             segment = ipset.enclosing(candidates.nth(self._random.randrange(candidates.size)), SEGMENT)
             free = usable.within(segment) - IpSet(map(network_of, self._segment(segment.start)))
@@ -122,6 +129,7 @@ class NodeBlocks:
         }
         spec = {"cidr": ipset.cidr(network), "nodeName": self._node}
         body = {"apiVersion": API_VERSION, "kind": "AddressBlock", "metadata": metadata, "spec": spec}
+
         try:
             created = self._cluster.create(BLOCKS, body)
         except ApiRefused as error:
@@ -134,10 +142,10 @@ class NodeBlocks:
     def verify(self, block: Block) -> bool:
         """Mark an unverified block as held if it still exists and no other node's block overlaps it."""
         listed = self._segment(block.network.start)
-        overlapping = [each["metadata"] for each in listed if ipset.overlap(network_of(each), block.network)]
-        if all(each["uid"] != block.uid for each in overlapping):
+        overlapping = [body["metadata"] for body in listed if ipset.overlap(network_of(body), block.network)]
+        if all(metadata["uid"] != block.uid for metadata in overlapping):
             self.observe("DELETED", {"metadata": {"uid": block.uid}})
-        elif all(each["labels"].get(HOLDER_LABEL) in self._holders for each in overlapping):
+        elif all(metadata["labels"].get(HOLDER_LABEL) in self._holders for metadata in overlapping):
             block.state = State.HELD
         return block.state is State.HELD
 
@@ -158,14 +166,14 @@ class NodeBlocks:
     def covering(self, address: int) -> tuple[list[Block], list[JsonObject]]:
         """Read the blocks that contain an address now: this node's, and the objects of all others."""
         ours, others = [], []
-        for each in self._segment(address):
-            if address not in network_of(each):
+        for body in self._segment(address):
+            if address not in network_of(body):
                 continue
-            if each["metadata"]["labels"].get(HOLDER_LABEL) in self._holders:
-                self.observe("ADDED", each)
-                ours.append(self.blocks[each["metadata"]["uid"]])
+            if body["metadata"]["labels"].get(HOLDER_LABEL) in self._holders:
+                self.observe("ADDED", body)
+                ours.append(self.blocks[body["metadata"]["uid"]])
             else:
-                others.append(each)
+                others.append(body)
         return ours, others
 
     def ask_for(self, body: JsonObject) -> None:
@@ -183,10 +191,10 @@ class NodeBlocks:
     def ask_for_any(self, addresses: IpSet) -> None:
         """Ask for some of the nodes' blocks with these addresses, the largest first. Any thread may call this."""
         listed = (body for _, bodies in self._segments(addresses) for body in bodies)
-        found = [each for each in listed if addresses.within(network_of(each)) and each["spec"].get("nodeName")]
-        unasked = sorted((each for each in found if not _is_wanted(each)), key=lambda each: -len(network_of(each)))
-        for each in unasked[:_ASKED_AT_ONCE]:
-            self.ask_for(each)
+        of_nodes = [body for body in listed if addresses.within(network_of(body)) and body["spec"].get("nodeName")]
+        unasked = sorted((body for body in of_nodes if not _is_wanted(body)), key=lambda body: -len(network_of(body)))
+        for block in unasked[:_ASKED_AT_ONCE]:
+            self.ask_for(block)
 
     def are_about_to_be_freed(self, addresses: IpSet) -> bool:
         """Return whether a node that is shut down has some of these addresses. Any thread may call this."""
@@ -220,6 +228,7 @@ class NodeBlocks:
             yield addresses & IpSet(batch), self._cluster.list(_blocks_with(SEGMENT_LABEL, labels))
 
     def _segment(self, address: int) -> Sequence[JsonObject]:
+        """List the blocks of all holders in an address's segment."""
         return self._cluster.list(api_path(BLOCKS, labels={SEGMENT_LABEL: segment_label(address)}))
 
 
@@ -234,7 +243,10 @@ def _blocks_with(label: str, values: Sequence[str]) -> str:
 
 
 def holder_label(driver: str, node: str) -> str:
-    """A node name can be longer than a label value, and two drivers on one node must not share blocks."""
+    """Return the label value that marks a node's blocks and reservations.
+
+    It is a hash, because a node name can be longer than a label value. Two drivers on one node must not share blocks.
+    """
     return hashlib.sha256(f"{driver}/{node}".encode()).hexdigest()[:32]
 
 

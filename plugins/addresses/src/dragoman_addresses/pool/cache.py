@@ -35,7 +35,9 @@ _ADVICE: dict[int, str] = {
 
 
 class PoolCache:
-    """The informer only queues events and calls ``changed``; ``refresh`` applies them.
+    """The node's cache of its blocks and pools.
+
+    The informer only queues events and calls ``changed``; ``refresh`` applies them.
 
     ``refresh``, ``reread_unwatched`` and ``close`` need the caller's lock. Methods raise ``DragomanError``.
     """
@@ -72,6 +74,7 @@ class PoolCache:
                 raise DeviceError(f"the API server did not list the address blocks within {_SYNC_TIMEOUT:g} s")
         except ApiRefused as error:
             raise _unreadable(error) from error
+
         while not self._block_events.empty():
             self._blocks.observe(*self._block_events.get())
 
@@ -87,12 +90,14 @@ class PoolCache:
         stored = self._read(name)
         if stored is None:
             raise DeviceError(f"AddressPool {name} does not exist; create it, or correct addressFrom")
+
         pool = stored.pool
         if isinstance(pool, Pool) and pool.other_gateways is not None:
             pool = pool.without(IpSet.of(pool.other_gateways))
         elif isinstance(pool, Pool):
             others = [other for other in (all_pools or self.all_pools)() if other.name != name]
             pool = compare_pools([stored, *others])[name]
+
         if isinstance(pool, RefusedPool):
             raise DeviceError(f"AddressPool {name} cannot be used: {pool.message}")
         pool.check_namespace(namespace)
@@ -116,12 +121,15 @@ class PoolCache:
         """
         blocks = self._blocks.blocks.copy().values()
         names = {*in_use, *self._sources_of(unrecorded), *(block.shared_pool for block in blocks if block.shared_pool)}
+
         overdue = time.monotonic() - _REREAD_SECONDS
         self._outdated.update([name for name in names if self._read_at.get(name, overdue) <= overdue])
         for name in self._outdated.copy():
             self._outdated.discard(name)
             self._read_at.pop(name, None)  # so that a failed read is repeated
             self._read(name)
+
+        # A pool is kept for as long as the node has a block in it.
         held = IpSet(block.network for block in blocks)
         for name in self._read_at.copy().keys() - names:
             pool = self._pools.get(name)
@@ -135,12 +143,14 @@ class PoolCache:
             self._informer.stop()
 
     def _read(self, name: str) -> StoredPool | None:
+        """Read a pool from the API server, and update the cache. Returns None if it does not exist."""
         try:
             stored = StoredPool.of(self._cluster.get(api_path(POOLS, name)))
         except ApiRefused as error:
             if error.status != HTTPStatus.NOT_FOUND:
                 raise _unreadable(error) from error
             stored = None
+
         self._read_at[name] = time.monotonic()
         if stored and isinstance(stored.pool, Pool):
             self._pools[name] = stored.pool
@@ -149,6 +159,7 @@ class PoolCache:
         return stored
 
     def _sources_of(self, unrecorded: Collection[str]) -> list[str]:
+        """Return the names of the pools that could have assigned these addresses."""
         if not self._sources.keys() >= set(unrecorded):
             pools = [stored.pool for stored in self.all_pools() if isinstance(stored.pool, Pool)]
             self._sources = {

@@ -1,4 +1,9 @@
-"""The hooks of the AddressPool provider, and the background thread that returns blocks."""
+"""The hooks that assign and release addresses from AddressPools, for ``addressFrom: {pool: NAME}``.
+
+An ordinary device gets addresses from the node's blocks (``NodeAllocator``). One that must keep them beyond its pod
+gets those of a reservation (``StableAddresses``). A background thread returns idle blocks, recreates lost ones, and
+keeps the node's records in whereabouts up to date.
+"""
 
 from __future__ import annotations
 
@@ -57,7 +62,7 @@ _LOCK_TIMEOUT = 15.0
 
 
 class PoolProvider:
-    """Serves ``addressFrom: {pool: NAME}``."""
+    """The address provider ``pool``. Its state is in a ``_Session``, which each recovery replaces."""
 
     def __init__(self, context: Context, settings: PoolSettings) -> None:
         self._context = context
@@ -100,7 +105,7 @@ class PoolProvider:
 
     @hookimpl
     def check_standby(self, request: CheckStandby) -> bool:
-        """The target of a migration stands by until the source has released the addresses."""
+        """Return whether a lease stands by, as the target of a migration does until the source has released it."""
         session = self._session
         return session is None or session.is_standby(request.lease.id)
 
@@ -109,9 +114,10 @@ class _Session:
     """The provider's state between recovery and stop. A node that uses no pool opens no watch."""
 
     def __init__(self, context: Context, cluster: Cluster, known: RecoverAddresses, idle: float) -> None:
-        answers = {each.id: each.assigned for each in known.leases if each.assigned}
+        answers = {lease.id: lease.assigned for lease in known.leases if lease.assigned}
         # Stable addresses are in blocks of their own.
-        leases = {lease: addresses_of(each) for lease, each in answers.items() if STATE_KEY not in each.state}
+        leases = {lease: addresses_of(answer) for lease, answer in answers.items() if STATE_KEY not in answer.state}
+
         self.idle = idle
         self._context = context
         self._logger = context.logger
@@ -120,23 +126,28 @@ class _Session:
         self._sources = {lease.id: lease.source for lease in known.leases if lease.id in leases}
         """The pool of each lease."""
         self._unrecorded = known.unrecorded
+
         ip_pools = IpPoolReader(cluster, container_id(context.driver_name, context.node_name))
         self._stable = StableAddresses(context, cluster, known, ip_pools)
         self._pods = StartingPods(cluster)
         self._warning_checks = WarningChecks(context.logger)
         self._report_problems = context.report_problems
         self._problems: list[Problem] = []
+
         self._lock = threading.Lock()
         self._asking = threading.Lock()
+        """Held by the one claim that is asking other nodes to return blocks."""
         self._closed = threading.Event()
         self._waiters = Waiters(self._closed)
         self._wakeup = threading.Event()
+
         self._blocks = NodeBlocks(cluster, context.node_name, context.driver_name)
         self._allocator = NodeAllocator(self._blocks, leases, time.monotonic, known.unrecorded)
         self._cache = PoolCache(cluster, self._blocks, self._wakeup.set)
         self._whereabouts = Whereabouts(
             cluster, context.node_name, context.driver_name, time.monotonic, ip_pools, self._wakeup.set
         )
+
         if leases:
             self._wakeup.set()
         threading.Thread(target=self._run, name="dragoman address blocks", daemon=True).start()
@@ -152,9 +163,11 @@ class _Session:
     def _wait_for_addresses(
         self, request: AssignAddresses, guest: GuestLink | None, timeout: float
     ) -> AssignedAddresses:
+        """Try to assign for ``timeout`` seconds, or longer if a node that is shut down has suitable addresses."""
         identity = functools.cache(lambda: identify(self._cluster, self._pods, request, self._driver))
         all_pools = functools.cache(self._cache.all_pools)
         attempt = functools.partial(self._assign, request, identity, guest, all_pools)
+
         deadline = time.monotonic() + _SHUTDOWN_WAIT
         try:
             return self._waiters.retry(attempt, timeout)
@@ -172,6 +185,7 @@ class _Session:
         guest: GuestLink | None,
         all_pools: Callable[[], list[StoredPool]],
     ) -> AssignedAddresses:
+        """Make one attempt. If the pool is exhausted, ask other nodes to return their free addresses."""
         with self._open():
             self._cache.refresh()
         pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace, all_pools)
@@ -180,6 +194,7 @@ class _Session:
                 f"the network of {pool.title} was changed, and the addresses that it assigned before are "
                 "not reserved yet; check that dragoman controller runs"
             )
+
         try:
             return self._assign_from(pool, request, identity, guest)
         except Exhausted as error:
@@ -195,9 +210,11 @@ class _Session:
     def _assign_from(
         self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None], guest: GuestLink | None
     ) -> AssignedAddresses:
+        """Assign from the device's reservation if it has a lasting identity, and otherwise from the node's blocks."""
         held, routers = _known.held(request, pool), _known.routers(request, pool)
         wanted = requested(request, pool, held)
         routers -= IpSet.of(wanted.values())
+
         if lasting := self._lasting_identity(pool, request, identity, guest):
             used = IpSet.of(self._allocator.used(pool.network))
             choices = Choices(requested=wanted, held=held, avoided=IpSet((*routers.intervals, *used.intervals)))
@@ -206,6 +223,7 @@ class _Session:
             except CrdOutdated:
                 if lasting.blank.owner.kind != MACHINE_INSTANCE:
                     raise
+
         with self._open():
             self._sources[request.lease.id] = pool.name
             allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted)
@@ -215,6 +233,7 @@ class _Session:
     def _lasting_identity(
         self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None], guest: GuestLink | None
     ) -> Identity | None:
+        """Return the reservation in which the device keeps its addresses, or None if it gets ordinary ones."""
         # An IPAMClaim that a running guest has gained counts from its next start.
         if guest and guest.is_reserved():
             return guest.identity()
@@ -226,6 +245,7 @@ class _Session:
 
     @contextlib.contextmanager
     def _open(self) -> Iterator[None]:
+        """Hold the session's lock. Raises ``DeviceError`` after a timeout, or if the session is closed."""
         if not self._lock.acquire(timeout=_LOCK_TIMEOUT):
             raise DeviceError("earlier claims are still waiting for the API server; the kubelet will retry")
         try:
@@ -274,17 +294,22 @@ class _Session:
                 self._wakeup.wait(self._next_pass())
 
     def _next_pass(self) -> float:
-        """Nothing announces that another node has returned a block, or that a missing right was granted."""
+        """Return the seconds until the next maintenance pass, unless something wakes the thread."""
+        # Nothing announces that another node has returned a block, or that a missing right was granted.
         if len(self._allocator.contested) > len(self._not_returned()):
             return 0.0
         return min(self.idle / 2, _RECHECK) if self._problems or self._allocator.contested else self.idle / 2
 
     def _not_returned(self) -> list[int]:
+        """Return the addresses in use here that have been in another's block for too long."""
         overdue = time.monotonic() - _CONTEST_SECONDS
         return [address for address, since in self._allocator.contested.items() if since < overdue]
 
     def _wait_for_work(self) -> None:
-        """Blocks and entries of whereabouts can outlive the ledger, so even a node without leases looks once."""
+        """Block until the node has something to maintain.
+
+        Blocks and entries of whereabouts can outlive the ledger, so even a node without leases looks once.
+        """
         while not self._wakeup.wait(self.idle):
             try:
                 with self._open():
@@ -298,6 +323,7 @@ class _Session:
             self._wakeup.wait()
 
     def _maintain(self) -> None:
+        """Make one pass: cover the leased addresses with blocks, return unneeded blocks, and report problems."""
         with self._lock:
             if self._closed.is_set():
                 return
@@ -307,12 +333,14 @@ class _Session:
             for address in set(self._allocator.protect()) - known:
                 self._logger.warning("address %s is in use here, but in another's block", ipset.label(address))
             blocks = list(self._blocks.blocks.values())
+
         self._cache.keep(self._sources.copy().values(), tuple(self._unrecorded()))
         scarce = self._cache.scarce
         for block in blocks:
             with self._lock:  # per block, so that a claim waits for one at most
                 if not self._closed.is_set() and self._blocks.blocks.get(block.uid) is block:
                     self._allocator.trim(block, self.idle, scarce)
+
         with self._lock:
             if not self._closed.is_set():
                 self._update_problems()
@@ -322,9 +350,9 @@ class _Session:
         if addresses := self._not_returned():
             problems = [_contested(addresses), *problems]
         self._report_problems(problems)
-        for each in problems:
-            if each not in self._problems:
-                self._logger.error("%s; %s", each.message, each.advice)
+        for problem in problems:
+            if problem not in self._problems:
+                self._logger.error("%s; %s", problem.message, problem.advice)
         self._problems = problems
 
 

@@ -16,7 +16,7 @@ from dragoman_kit.pod import open_link
 from dragoman_policy import _bypass
 
 _CAPABILITIES = frozenset({"ALL", "SYS_ADMIN"})
-"""The capabilities besides NET_ADMIN that defeat the check. SYS_ADMIN can rewrite a checked frame with a BPF program."""
+"""The capabilities besides NET_ADMIN that defeat the check. With SYS_ADMIN, BPF can rewrite a frame after it."""
 
 
 class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True, rename="camel"):
