@@ -293,7 +293,8 @@ def read_pool(body: JsonObject) -> Pool:
         raise InvalidConfig.at("spec", "is nested too deeply") from None
 
     status = body.get("status") or {}
-    low = any((each.get("type"), each.get("status")) == ("Low", "True") for each in status.get("conditions") or ())
+    conditions = status.get("conditions") or ()
+    low = any((condition.get("type"), condition.get("status")) == ("Low", "True") for condition in conditions)
     reserved = _numbers(status.get("reserved") or (), pool.network)
     if "otherGateways" in status and status.get("observedGeneration") == body["metadata"].get("generation", 0):
         pool = replace(pool, other_gateways=_numbers(status["otherGateways"] or (), pool.network))
@@ -326,13 +327,17 @@ def _pool(name: str, spec_json: str) -> Pool:
     for index, route in enumerate(routes):
         if not any(_applies(route, subnet, subnets) for subnet in subnets):
             raise InvalidConfig.at(f"spec.routes[{index}]", _why_unused(route, subnets))
-    intervals = [each for subnet in subnets for each in subnet.usable.intervals]
-    families = sorted({subnet.family for subnet in subnets})
+
+    intervals = [interval for subnet in subnets for interval in subnet.usable.intervals]
+    usable = {}
+    for family in sorted({subnet.family for subnet in subnets}):
+        usable[family] = IpSet(interval for interval in intervals if ipset.family(interval.start) == family)
+
     return Pool(
         name=name,
         network=spec.network,
         subnets=subnets,
-        usable={key: IpSet(each for each in intervals if ipset.family(each.start) == key) for key in families},
+        usable=usable,
         routes=routes,
         namespaces=spec.namespaces,
         gateways=gateways,
@@ -400,4 +405,6 @@ def _without_nulls(value: object, depth: int = 3) -> object:
     """Drop null fields, as the API server does, from the spec and from the entries of its lists."""
     if depth and isinstance(value, dict):
         return {key: _without_nulls(item, depth - 1) for key, item in value.items() if item is not None}
-    return [_without_nulls(item, depth - 1) for item in value] if depth and isinstance(value, list) else value
+    if depth and isinstance(value, list):
+        return [_without_nulls(item, depth - 1) for item in value]
+    return value

@@ -41,13 +41,18 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
     namespace = allocation.claim_namespace
     claim = read_claim(cluster, allocation)
     metadata, device = claim["metadata"], _device(claim, allocation, driver)
-    if not (metadata.get("generateName") or any(each["kind"] == "Pod" for each in owners(claim))):
+
+    is_generated = metadata.get("generateName") or any(reference["kind"] == "Pod" for reference in owners(claim))
+    if not is_generated:
         owner = Owner(kind="ResourceClaim", name=allocation.claim_name)
-    elif (pod := pods.find(request)) and (member := stateful_set_member(pod)):
+    else:
+        pod = pods.find(request)
+        member = stateful_set_member(pod) if pod else None
+        if not (pod and member):
+            return None
         owner = member
         device = device_in_pod(pod, claim, allocation, driver)
-    else:
-        return None
+
     pool = request.lease.source
     digest = hashlib.sha256(repr((driver, pool, namespace, owner.kind, owner.instance, device)).encode()).hexdigest()
     name = f"{namespace}.{owner.instance[:150].rstrip('.-')}.{digest[:12]}"
@@ -119,6 +124,8 @@ def _device(claim: JsonObject, allocation: Allocation, driver: str) -> str:
         for result in results
         if result["request"].partition("/")[0] == request
     ]
-    if (ours := (driver, allocation.pool, allocation.device.name, allocation.share_id)) not in devices:
+
+    ours = (driver, allocation.pool, allocation.device.name, allocation.share_id)
+    if ours not in devices:
         raise DeviceError(f"claim {allocation.claim_name} no longer has device {allocation.device.name}")
     return f"{request}/{devices.index(ours)}"

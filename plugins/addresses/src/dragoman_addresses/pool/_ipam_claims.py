@@ -57,8 +57,10 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identit
     Raises ``AddressUnavailable`` or another ``DragomanError``.
     """
     reference, namespace = request.allocation.parameters.ipam_claim, request.allocation.claim_namespace
-    if not (reference and (name := reference.name)):
+    if not (reference and reference.name):
         return None
+
+    name = reference.name
     claim, pool = _read(cluster, namespace, name), request.lease.source
     pod = find_pod(cluster, namespace, request.pod_name)
     if pod is None or pod["metadata"]["uid"] != request.pod_uid:
@@ -192,7 +194,8 @@ def _workload(pod: JsonObject, claim: Owner) -> _Workload:
         return _Workload(adopter[:253], "" if adopter else claim.uid)
 
     kind, name = controller["kind"], controller["name"]
-    if kind == "ReplicaSet" and (revision := (pod["metadata"].get("labels") or {}).get("pod-template-hash")):
+    revision = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    if kind == "ReplicaSet" and revision:
         kind, name = "Deployment", name.removesuffix(f"-{revision}")
     replicates = controller["apiVersion"] in _REPLICATING or kind == "ReplicationController"
     # The API server does not limit the length of these fields, but the reservation's schema does.

@@ -194,7 +194,8 @@ class Reservation:
 
         If a node takes it just now, its finalizer keeps it until that pod ends.
         """
-        if (current := read_reservation(cluster, self.name)) and not current.holders:
+        current = read_reservation(cluster, self.name)
+        if current and not current.holders:
             cluster.delete(api_path(RESERVATIONS, self.name), uid=self.uid)
 
 
@@ -230,9 +231,13 @@ class Owner:
 def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
     """Return a reservation that is not stored yet, with a random, locally administered MAC."""
     mac = bytes([secrets.randbits(6) << 2 | 0b10]) + secrets.token_bytes(5)
-    of_owner = {"kind": owner.kind, "name": owner.name} | ({} if owner.ordinal is None else {"ordinal": owner.ordinal})
-    of_owner |= {"uid": owner.uid} if owner.uid else {}
-    spec = {"pool": pool, "namespace": namespace, "owner": of_owner, "device": device, "mac": mac.hex(":")}
+    owner_fields: JsonObject = {"kind": owner.kind, "name": owner.name}
+    if owner.ordinal is not None:
+        owner_fields["ordinal"] = owner.ordinal
+    if owner.uid:
+        owner_fields["uid"] = owner.uid
+
+    spec = {"pool": pool, "namespace": namespace, "owner": owner_fields, "device": device, "mac": mac.hex(":")}
     return Reservation({"metadata": {"name": name}, "spec": spec})
 
 

@@ -178,27 +178,39 @@ class StableAddresses:
         for informer in self._informers.values():
             informer.stop()
 
-    def _hold(self, found: Reservation, holder: Holder) -> Reservation:
-        what = f"the stable address {', '.join(str(ipset.ip(each)) for each in found.addresses)}".rstrip()
-        holders = [holder if (each.node, each.lease) == (holder.node, holder.lease) else each for each in found.holders]
+    def _hold(self, reservation: Reservation, holder: Holder) -> Reservation:
+        """Write the holder into a reservation. Raises ``AddressUnavailable`` while another pod may have its addresses."""
+        addresses = ", ".join(str(ipset.ip(address)) for address in reservation.addresses)
+        what = f"the stable address {addresses}".rstrip()
+        owner = reservation.owner
+
+        # The same lease replaces its earlier entry.
+        holders = [
+            holder if (other.node, other.lease) == (holder.node, holder.lease) else other
+            for other in reservation.holders
+        ]
         if holder not in holders:
-            if holders and found.is_fresh_copy:
+            if holders and reservation.is_fresh_copy:
                 raise AddressUnavailable(
-                    f"{what} of {found.owner} was restored and is not released yet; check that dragoman controller runs"
+                    f"{what} of {owner} was restored and is not released yet; check that dragoman controller runs"
                 )
-            check_one_interface(found, holder)
-            if holders and not is_migration(self._cluster, found, holders, holder):
-                raise AddressUnavailable(f"{what} of {found.owner} {self._why_held(holders)}")
+            check_one_interface(reservation, holder)
+            if holders and not is_migration(self._cluster, reservation, holders, holder):
+                raise AddressUnavailable(f"{what} of {owner} {self._why_held(holders)}")
             holders.append(holder)
-        if self._is_in_a_pod(found):
+
+        if self._is_in_a_pod(reservation):
             raise AddressUnavailable(
-                f"{what} of {found.owner} is still in a pod on this node; this pod starts once that has ended"
+                f"{what} of {owner} is still in a pod on this node; this pod starts once that has ended"
             )
         if holder in holders[1:]:
             self._watch(SECOND_LABEL)
-        if (found.deleted and not found.holders) or not (held := found.with_holders(holders).write(self._cluster)):
+
+        is_being_removed = reservation.deleted and not reservation.holders
+        held = None if is_being_removed else reservation.with_holders(holders).write(self._cluster)
+        if not held:
             raise AddressUnavailable(
-                f"AddressReservation {found.name} is being changed or deleted; the kubelet will retry"
+                f"AddressReservation {reservation.name} is being changed or deleted; the kubelet will retry"
             )
         return held
 
@@ -312,17 +324,18 @@ class StableAddresses:
             self._watch(HOLDER_LABEL)
             self._queue.add(Reservation(body).name)
 
-    def _give_up(self, found: Reservation, holder: Holder) -> None:
+    def _give_up(self, reservation: Reservation, holder: Holder) -> None:
+        """Remove a holder whose lease has ended, once no pod can have the addresses."""
         # The ledger may have lost a lease whose pod still runs.
         unknown = holder.lease not in self._ended
-        if self._is_in_a_pod(found) or (unknown and has_pod(self._cluster, found.namespace, holder)):
-            self._queue.add(found.name, after=_RECHECK_SECONDS)
+        if self._is_in_a_pod(reservation) or (unknown and has_pod(self._cluster, reservation.namespace, holder)):
+            self._queue.add(reservation.name, after=_RECHECK_SECONDS)
             return
 
-        ends_with_holder = found.owner.kind == MACHINE_INSTANCE and found.holders == (holder,)
-        current = self._return_addresses(found) if ends_with_holder else found
+        ends_with_holder = reservation.owner.kind == MACHINE_INSTANCE and reservation.holders == (holder,)
+        current = self._return_addresses(reservation) if ends_with_holder else reservation
         if not (current and current.without(holder).write(self._cluster)):
-            self._queue.add(found.name)
+            self._queue.add(reservation.name)
 
     def _return_addresses(self, held: Reservation) -> Reservation | None:
         """Clear a reservation's addresses and delete its blocks. Returns None if another writer came first.
@@ -340,15 +353,20 @@ class StableAddresses:
                 blocks.give_back(block)
         return cleared
 
-    def _hold_again(self, name: str, found: Reservation | None, lease: str, answer: AssignedAddresses) -> None:
-        """A pod here has the addresses, but etcd went back in time, or the node was declared out of service."""
+    def _hold_again(self, name: str, reservation: Reservation | None, lease: str, answer: AssignedAddresses) -> None:
+        """Take back a reservation whose addresses a pod here has, or log an error if that is not possible.
+
+        A node loses one when etcd goes back in time, or when it is declared out of service.
+        """
         self._queue.add(name, after=_WATCH_RETRY_SECONDS)  # The watch does not show another node's release.
-        if found is None and SPEC_KEY in answer.state:
-            found = Reservation({"metadata": {"name": name}, "spec": answer.state[SPEC_KEY]})
+        if reservation is None and SPEC_KEY in answer.state:
+            reservation = Reservation({"metadata": {"name": name}, "spec": answer.state[SPEC_KEY]})
+
         node = find(self._cluster, api_path("/api/v1/nodes", self._node))
-        if found and not (found.holders or found.deleted) and node and not NodeState.of(node).is_out_of_service:
+        is_free = reservation is not None and not (reservation.holders or reservation.deleted)
+        if reservation and is_free and node and not NodeState.of(node).is_out_of_service:
             holder = Holder(node=self._node, lease=lease, pod="", pod_uid="", label=self._label)
-            found.with_holders([holder]).write(self._cluster)
+            reservation.with_holders([holder]).write(self._cluster)
         elif lease not in self._displaced:
             self._displaced.add(lease)
             self._logger.error("AddressReservation %s was taken from this node, but its pod has not ended here", name)

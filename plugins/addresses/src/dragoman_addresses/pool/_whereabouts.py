@@ -72,17 +72,21 @@ class Whereabouts:
         """Have ``allocate`` choose among the addresses that whereabouts has not given out, and record the choice."""
         reserved = set[int]()
         for attempt in range(_ATTEMPTS):
-            if pool.whereabouts is None or (found := self._list([pool])) is None:
+            ip_pools = None if pool.whereabouts is None else self._list([pool])
+            if ip_pools is None:
                 return allocate(pool)
+
             self._settled = None
-            shared = self._with_missing(found, pool)
-            taken = reserved.union(*(each.of_whereabouts() for each in shared))
-            addresses = allocate(pool.without(IpSet.of(ipset.on_network(each, pool.network) for each in taken)))
+            shared = self._with_missing(ip_pools, pool)
+            taken = reserved.union(*(ip_pool.of_whereabouts() for ip_pool in shared))
+            addresses = allocate(pool.without(IpSet.of(ipset.on_network(address, pool.network) for address in taken)))
+
             try:
-                if all(self._write(each, _plain(addresses), ()) for each in shared):
-                    if not (others := self._reserve(_reservations(pool, shared, _plain(addresses)))):
+                if all(self._write(ip_pool, _plain(addresses), ()) for ip_pool in shared):
+                    to_avoid = self._reserve(_reservations(pool, shared, _plain(addresses)))
+                    if not to_avoid:
                         return addresses
-                    reserved |= others
+                    reserved |= to_avoid
             except _Denied:
                 self._refuse_beside_whereabouts(pool, shared)
                 return addresses
@@ -111,7 +115,10 @@ class Whereabouts:
         ``used`` returns the addresses that this node uses on a network. If that can lag, ``confirmed`` returns all
         that are in use; it is called after the entries were read.
         """
-        using = [(pool, own) for pool in pools if (own := _plain(filter(pool.assigns, used(pool.network))))]
+        using = []
+        for pool in pools:
+            if own := _plain(filter(pool.assigns, used(pool.network))):
+                using.append((pool, own))
         interest = Interest(self._id, tuple(pool for pool, _ in using), frozenset(_plain(used(""))))
 
         settled = self._settled
@@ -135,34 +142,49 @@ class Whereabouts:
     def _repair(
         self, interest: Interest, using: Sequence[tuple[Pool, set[int]]], confirmed: Callable[[], set[int]] | None
     ) -> list[Problem]:
+        """Compare whereabouts' objects with the addresses in use, and write what differs.
+
+        ``using`` has each shared pool that the node uses, with the node's addresses from it.
+        """
         # A restore of etcd can bring back a reservation and its entry in a range that the node has left.
-        for address in self._watch.reserved() - interest.addresses if self._watch else ():
-            self._reader.pin_around(address)
-        if not (using or self.find_entries()) or (found := self._list(interest.pools)) is None:
+        if self._watch:
+            for address in self._watch.reserved() - interest.addresses:
+                self._reader.pin_around(address)
+
+        if not (using or self.find_entries()):
             return []
-        holders = interest.holders(found)
-        self._reader.pinned -= {ip_pool.name for ip_pool in found if not ip_pool.of_node(self._id)}
+        ip_pools = self._list(interest.pools)
+        if ip_pools is None:
+            return []
+        holders = interest.holders(ip_pools)
+        self._reader.pinned -= {ip_pool.name for ip_pool in ip_pools if not ip_pool.of_node(self._id)}
         for pool, _ in using:
-            found = [*found, *(each for each in self._with_missing(found, pool) if each not in found)]
+            to_create = [ip_pool for ip_pool in self._with_missing(ip_pools, pool) if ip_pool not in ip_pools]
+            ip_pools = [*ip_pools, *to_create]
+
         # A reservation never outlives its entry, which is what the next run looks for after a crash.
         kept = _plain(confirmed() if confirmed else interest.addresses)
         reserved = self.reservations.prune(kept)
-        duplicates, unrecorded, remaining, is_settled = set[int](), set[int](), False, kept == interest.addresses
-        for ip_pool in found:
+
+        duplicates, unrecorded = set[int](), set[int]()
+        has_entries = False
+        is_settled = kept == interest.addresses
+        for ip_pool in ip_pools:
             wanted = set[int]().union(*(addresses for pool, addresses in using if ip_pool.is_for(pool)))
             own = ip_pool.of_node(self._id)
             duplicates |= wanted & ip_pool.of_whereabouts()
-            remaining |= bool(wanted | own & kept)
+            has_entries |= bool(wanted | own & kept)
             # Only an assignment replaces the entry of another node, so two nodes never take turns at it.
             missing = set(filter(ip_pool.lacks, wanted))
             is_settled &= not missing and own <= kept
             try:
-                remaining |= not self._write(ip_pool, missing, own - kept)  # after a conflict, the next pass retries
+                has_entries |= not self._write(ip_pool, missing, own - kept)  # after a conflict, the next pass retries
             except _Denied:
                 unrecorded |= missing
-        self.has_entries, self._is_new = remaining, False
+        self.has_entries, self._is_new = has_entries, False
+
         for pool, own in using:
-            shared = [ip_pool for ip_pool in found if ip_pool.is_for(pool)]
+            shared = [ip_pool for ip_pool in ip_pools if ip_pool.is_for(pool)]
             needed = _reservations(pool, shared, own - duplicates - unrecorded)
             unrecorded |= self._restore(needed, reserved)
             reserved |= {reservation.key for reservation in needed}
@@ -223,13 +245,15 @@ class Whereabouts:
             advice = "allow the agent to list ippools.whereabouts.cni.cncf.io"
             raise DeviceError(f"cannot read the addresses of whereabouts ({error}); {advice}") from error
 
-    def _with_missing(self, found: Sequence[IpPool], pool: Pool) -> list[IpPool]:
+    def _with_missing(self, existing: Sequence[IpPool], pool: Pool) -> list[IpPool]:
         """Return the pool's IPPools, with those that whereabouts would create for its first pod."""
         assert pool.whereabouts is not None
-        network, shared = pool.whereabouts.network_name, [each for each in found if each.is_for(pool)]
-        namespace = next((each.namespace for each in (*shared, *found)), self._reader.namespace)
+        network = pool.whereabouts.network_name
+        shared = [ip_pool for ip_pool in existing if ip_pool.is_for(pool)]
+        namespace = next((ip_pool.namespace for ip_pool in (*shared, *existing)), self._reader.namespace)
+
         for subnet in plain_subnets(pool):
-            if all((each.prefix, each.subnet) != (network, subnet) for each in shared):
+            if all((ip_pool.prefix, ip_pool.subnet) != (network, subnet) for ip_pool in shared):
                 name = "-".join(filter(None, (network, range_name(ipset.cidr(subnet)))))
                 metadata = {"name": name, "namespace": pool.whereabouts.namespace or namespace}
                 spec = {"range": ipset.cidr(subnet), "allocations": {}}
