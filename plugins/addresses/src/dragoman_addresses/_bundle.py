@@ -1,4 +1,4 @@
-"""The part of the support bundle that is about addresses."""
+"""Adds the AddressPools, AddressBlocks and AddressReservations to the support bundle of ``dragoman gather``."""
 
 from __future__ import annotations
 

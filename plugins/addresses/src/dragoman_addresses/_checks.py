@@ -29,16 +29,16 @@ _NOT_CREATED = "9999-12-31T23:59:59Z"
 
 
 def register(request: RegisterChecks) -> None:
-    """Add the check of pools, and have their names followed."""
-    given = _GivenPools()
-    request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, given.check)
-    request.add_addresses("pool", given.preview)
+    """Register the check of pools, the preview of their addresses, and the references to and from them."""
+    input_pools = _GivenPools()
+    request.add(kinds.ADDRESS_POOLS.api_version, kinds.ADDRESS_POOLS.kind, input_pools.check)
+    request.add_addresses("pool", input_pools.preview)
     request.add_references(_pool_references)
     request.add_references(_served_namespaces)
 
 
 class _GivenPools:
-    """Keeps the valid pools of the input. Overlays may have several versions of one."""
+    """The valid pools among the files that are being checked. Overlays may have several versions of one."""
 
     def __init__(self) -> None:
         self._versions: dict[str, list[Pool]] = defaultdict(list)
@@ -46,6 +46,7 @@ class _GivenPools:
         """The names of the pools that also have a patch, or an invalid version."""
 
     def check(self, objects: Sequence[JsonObject]) -> list[list[Fault]]:
+        """Remember the valid pools for ``preview``, and return each pool's errors and warnings."""
         for body in objects:
             stored = _as_stored(body)
             if _errors(body, stored):
@@ -55,6 +56,7 @@ class _GivenPools:
         return check_pools(objects)
 
     def preview(self, name: str, namespace: str) -> list[AssignedAddresses]:
+        """Return what a claim could get from each version of a pool: the first address of each of its ranges."""
         versions = [] if name in self._partly_known else self._versions[name]
         if namespace and len(versions) == 1:
             versions[0].check_namespace(namespace)
@@ -115,11 +117,13 @@ def _as_stored(body: JsonObject) -> JsonObject:
 
 
 def _errors(body: JsonObject, pool: JsonObject) -> list[Fault]:
+    """Return the errors of one manifest. ``pool`` is its form from ``_as_stored``."""
     faults = [Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in body if key not in _OBJECT_KEYS]
     if not (name := pool["metadata"]["name"]):
         faults.append(Fault("metadata.name", "is required, and must be a string"))
     elif message := pool_name_error(name if body["metadata"].get("name") else f"{name}x"):
         faults.append(Fault("metadata.name", message))
+
     if too_long := list(_too_long(pool["spec"], "spec")):
         return faults + too_long
     try:
@@ -130,13 +134,14 @@ def _errors(body: JsonObject, pool: JsonObject) -> list[Fault]:
 
 
 def _too_long(part: object, path: str) -> Iterator[Fault]:
+    """Yield the lists in a spec, or in one of its ranges, that are longer than the CRD allows."""
     for key, items in part.items() if isinstance(part, dict) else ():
         if key in LIMITS and isinstance(items, list):
             if len(items) > LIMITS[key]:
                 yield Fault(f"{path}.{key}", f"has {len(items)} entries; the API server accepts at most {LIMITS[key]}")
             elif f"{path}.{key}" == "spec.ranges":
-                for index, each in enumerate(items):
-                    yield from _too_long(each, f"spec.ranges[{index}]")
+                for index, entry in enumerate(items):
+                    yield from _too_long(entry, f"spec.ranges[{index}]")
 
 
 def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
@@ -144,6 +149,7 @@ def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
         if is_on_link_default(route, pool.subnets):
             message = "has no gateway, so every destination is sought on the link itself; set one here or in a range"
             yield ConfigWarning(f"spec.routes[{index}]", message)
+
     for index, subnet in enumerate(pool.subnets):
         path, network = f"spec.ranges[{index}]", subnet.network
         if not subnet.usable.intervals:

@@ -1,4 +1,7 @@
-"""The options of ``dragoman addresses``. Every command imports this module, so the work is imported on use."""
+"""Defines the command ``dragoman addresses``, and registers the plugin's additions to other commands.
+
+Every ``dragoman`` command imports this module, so the implementations are imported only when they are used.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +24,7 @@ from dragoman_kit.commands import options
 
 
 class AddressCommands:
-    """Adds the command, the checks, the explainers and the files of the support bundle."""
+    """The plugin that adds the command, the checks of manifests, the explainers and the support bundle's files."""
 
     def __init__(self, context: Context, settings: object) -> None:
         pass
@@ -96,6 +99,7 @@ def command(connect: Connect) -> click.Command:
 
 
 def _addresses(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> range | None:
+    """Parse the argument ADDRESS."""
     if value is None:
         return None
     try:

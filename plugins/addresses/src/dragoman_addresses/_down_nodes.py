@@ -1,4 +1,7 @@
-"""Finds, for ``explain`` and ``status``, the node that is down and has the address that a pod waits for."""
+"""Finds the node that is down and still has the address that a pod waits for, for ``dragoman explain`` and ``status``.
+
+That can be the pod's stable address, an address that it requests, or any address of a pool that is full.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +24,7 @@ from dragoman_kit.nodes import NODE_DOWN, NodeState
 
 
 def down_nodes(objects: ObjectReader) -> DownNode:
-    """Return a function that lists the Nodes when it is first called."""
+    """Return a function that looks up a node if it is down. The Nodes are listed when it is first called."""
 
     @functools.cache
     def by_name() -> dict[str, NodeState]:
@@ -36,7 +39,7 @@ def held_by(node: NodeState, what: str) -> Cause:
 
 
 def awaited_node(request: ExplainSubject, parameters: JsonObject, down: DownNode) -> Cause | None:
-    """Return the cause for a device that has no address from its pool yet. Raises like ``ipset.number``."""
+    """Return the cause if a device waits for a pool's address that a down node has. Raises like ``ipset.number``."""
     name = text_at(parameters, "addressFrom", "pool")
     for body in request.objects.list(ADDRESS_POOLS) or ():
         if body["metadata"]["name"] != name:
@@ -52,6 +55,7 @@ def _holders(request: ExplainSubject, parameters: JsonObject, body: JsonObject) 
     pool = StoredPool.of(body).pool
     if not isinstance(pool, Pool):
         return
+
     if reservations := list(_reservations(request, parameters, pool)):
         for reservation in reservations:
             yield from ((holder.node, "this pod's stable address") for holder in reservation.holders)
@@ -66,11 +70,12 @@ def _holders(request: ExplainSubject, parameters: JsonObject, body: JsonObject) 
 
 
 def _is_exhausted(status: JsonObject) -> bool:
-    """Nodes that run return their free addresses when none is unclaimed."""
+    """Return whether a pool has nothing left to give. Running nodes return free addresses when none is unclaimed."""
     return status.get("free") == 0 or status.get("unclaimed") == 0
 
 
 def _reservations(request: ExplainSubject, parameters: JsonObject, pool: Pool) -> Iterator[Reservation]:
+    """Yield the reservations in this pool that belong to the explained pod."""
     ipam_claim = text_at(parameters, "ipamClaim", "name")
     if not (ipam_claim or pool.stable or machine_instance(request.subject)):
         return
@@ -90,7 +95,10 @@ def _belongs_to_subject(owner: Owner, request: ExplainSubject, ipam_claim: str) 
 
 
 def _nodes_with(objects: ObjectReader, addresses: IpSet) -> Iterator[str]:
-    """Blocks also show the unused addresses of a node, but a dump may have only claims."""
+    """Yield the nodes that have some of the addresses.
+
+    Blocks also show the unused addresses of a node, but a dump may have only claims.
+    """
     if blocks := objects.list(ADDRESS_BLOCKS):
         yield from (block.node for block in map(block_record, blocks) if addresses.within(block.network))
         return

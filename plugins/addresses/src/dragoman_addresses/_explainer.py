@@ -37,14 +37,16 @@ def explain_duplicates(request: ExplainSubject) -> Iterator[Cause]:
     # Only a suspicion justifies reading all claims, and only all of them show which links lead to one network.
     if not (warnings or _duplicates(request, own, request.nearby)):
         return
-    found = _duplicates(request, own, request.objects)
+
+    duplicates = _duplicates(request, own, request.objects)
     down = down_nodes(request.objects)
-    yield from (_duplicate_cause(duplicate, down) for duplicate in found)
-    if not found and request.objects.list(RESOURCE_CLAIMS) is None:
+    yield from (_duplicate_cause(duplicate, down) for duplicate in duplicates)
+    if not duplicates and request.objects.list(RESOURCE_CLAIMS) is None:
         yield from warnings
 
 
 def _duplicates(request: ExplainSubject, own: set[Usage], objects: ObjectReader) -> list[Duplicate]:
+    """Return one duplicate for each of the pod's ``own`` addresses that has any among these objects."""
     nodes = {node["metadata"]["name"]: node_addresses(node) for node in objects.list(NODES) or ()}
     duplicates = Conflicts(_readable(request, objects), nodes).duplicates()
     return list({duplicate.usage: duplicate for duplicate in duplicates if duplicate.usage in own}.values())
@@ -54,6 +56,7 @@ def explain_holders(request: ExplainSubject) -> Iterator[Cause]:
     """Yield who has an address that a stuck pod waits for, if the user may list that holder's claim."""
     if not request.stuck or request.subject["kind"] != "Pod":
         return
+
     down = down_nodes(request.objects)
     for parameters in _parameters(request):
         # Parameters that the node refuses are a cause of their own.
@@ -68,6 +71,7 @@ def explain_holders(request: ExplainSubject) -> Iterator[Cause]:
 
 
 def _awaits_pool(request: ExplainSubject, parameters: JsonObject) -> bool:
+    """Return whether a scheduled pod has no address yet from the pool that these parameters name."""
     pool = text_at(parameters, "addressFrom", "pool")
     assigned = {usage.pool for claim in request.claims for usage in usages(claim)}
     return bool(pool and text_at(request.subject, "spec", "nodeName")) and pool not in assigned
@@ -77,12 +81,14 @@ def explain_pool_names(request: ExplainSubject) -> Iterator[Cause]:
     """Yield the pools that a stuck subject waits for, and that nearly have the name of an existing one."""
     if not request.stuck:
         return
+
     wanted = set()
     for parameters in _parameters(request):
         match parameters:
             # The pool of a definition has a generated name.
             case {"addressFrom": {"pool": str(name)}} if "reportAs" not in parameters:
                 wanted.add(name)
+
     for name in sorted(wanted):
         known = sorted(each["metadata"]["name"] for each in request.objects.list(ADDRESS_POOLS) or ())
         if name not in known and (similar := similar_names(name, known)):
@@ -95,8 +101,8 @@ def explain_pool_names(request: ExplainSubject) -> Iterator[Cause]:
 def explain_status(request: ExplainStatus) -> Sequence[Problem]:
     """Return the duplicates among pods, also if the controller is down or of a release that finds fewer."""
     claims = () if request.is_local else request.objects.list(RESOURCE_CLAIMS) or ()
-    conflicts = Conflicts((each for claim in claims for each in usages(claim)), nodes={})
-    duplicates = (each for each in conflicts.duplicates() if request.node in ("", each.usage.node))
+    conflicts = Conflicts((usage for claim in claims for usage in usages(claim)), nodes={})
+    duplicates = (duplicate for duplicate in conflicts.duplicates() if request.node in ("", duplicate.usage.node))
     return problems(duplicates, down_nodes(request.objects))
 
 
@@ -124,18 +130,20 @@ def _waiting_pods(request: ExplainStatus, claim: JsonObject, down: DownNode) -> 
 
 
 def _own(request: ExplainSubject) -> set[Usage]:
+    """Return the addresses of the explained pod."""
     uid = request.subject["metadata"].get("uid")
-    return {each for claim in request.claims for each in usages(claim) if each.pod_uid == uid}
+    return {usage for claim in request.claims for usage in usages(claim) if usage.pod_uid == uid}
 
 
 def _readable(request: ExplainSubject, objects: ObjectReader) -> list[Usage]:
+    """Return the addresses of all claims, or only of the subject's namespace if the user may list no more."""
     namespace = request.subject["metadata"]["namespace"]
     claims = objects.list(RESOURCE_CLAIMS) or objects.list(RESOURCE_CLAIMS, namespace) or ()
-    return [each for claim in claims for each in usages(claim)]
+    return [usage for claim in claims for usage in usages(claim)]
 
 
 def _warned(request: ExplainSubject) -> Iterator[Cause]:
-    """The controller sees all namespaces, but its event outlives the duplicate."""
+    """Yield the controller's warnings about the pod. It sees all namespaces, but its event outlives the duplicate."""
     metadata = request.subject["metadata"]
     for event in request.nearby.list(EVENTS, metadata["namespace"]) or ():
         if event.get("reason") == REASON and event["involvedObject"].get("uid") == metadata.get("uid"):
@@ -146,15 +154,17 @@ def _warned(request: ExplainSubject) -> Iterator[Cause]:
 
 
 def _parameters(request: ExplainSubject) -> Iterator[JsonObject]:
+    """Yield the parameters of each of this driver's devices in the subject's claims."""
     for claim in request.claims:
         match claim:
             case {"status": {"allocation": {"devices": {"results": list(results)}}}}:
-                yield from (allocated_config(claim, each) for each in results if each["driver"] == request.driver)
+                yield from (allocated_config(claim, result) for result in results if result["driver"] == request.driver)
 
 
 def _holders_of_requested(request: ExplainSubject, parameters: JsonObject) -> Iterator[Usage]:
+    """Yield the uses of the addresses that the pod requests and has not got, on its pool's network."""
     pool = parameters["addressFrom"]["pool"]
-    assigned = {ipset.on_network(each.address, "") for each in _own(request) if each.pool == pool}
+    assigned = {ipset.on_network(own.address, "") for own in _own(request) if own.pool == pool}
     wanted = set(map(ipset.number, parameters["requestedAddresses"])) - assigned
     network = _network_of(request.objects, pool)
     for usage in _readable(request, request.objects):
@@ -173,7 +183,7 @@ def _network_of(objects: ObjectReader, pool: str) -> str | None:
 def _holders_of_static(request: ExplainSubject, addresses: Sequence[str]) -> Iterator[Usage]:
     """Yield the pods with which these addresses would be duplicates, once they are on their link."""
     wanted = set(map(ipset.number, addresses))
-    attached = [replace(each, live=True) for each in _own(request) if each.address in wanted and not each.live]
+    attached = [replace(usage, live=True) for usage in _own(request) if usage.address in wanted and not usage.live]
     for duplicate in Conflicts([*_readable(request, request.objects), *attached], nodes={}).duplicates():
         if duplicate.usage in attached and isinstance(duplicate.other, Usage):
             yield duplicate.other

@@ -1,4 +1,4 @@
-"""What ``dragoman addresses`` shows, from a cluster or from manifests."""
+"""Builds the output of ``dragoman addresses``: a row for each holder of each address, from a cluster or from files."""
 
 from __future__ import annotations
 
@@ -22,13 +22,14 @@ from dragoman_kit.documents import to_yaml
 
 
 def _kept(body: JsonObject) -> list[Usage]:
+    """Return the stable addresses of an AddressReservation object."""
     reservation = Reservation(body)
-    owner, node = reservation.owner, next((each.node for each in reservation.holders), "")
+    owner, node = reservation.owner, next((holder.node for holder in reservation.holders), "")
     pod, claim = ("", owner.name) if owner.ordinal is None else (owner.instance, "")
     pool, namespace = reservation.pool, reservation.namespace
     return [
-        Usage(address=each, source="pool", pool=pool, namespace=namespace, node=node, pod=pod, claim=claim)
-        for each in reservation.addresses
+        Usage(address=address, source="pool", pool=pool, namespace=namespace, node=node, pod=pod, claim=claim)
+        for address in reservation.addresses
     ]
 
 
@@ -85,18 +86,19 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """``note`` explains an empty or incomplete result."""
+    """The result of the command."""
 
     rows: Sequence[Row]
     note: str = ""
+    """Explains an empty or incomplete result."""
 
     def text(self, output: str) -> str:
         """Return the rows as ``table``, ``wide``, ``json`` or ``yaml``."""
         if output in ("json", "yaml"):
             rows = [row._asdict() for row in self.rows]
             return json.dumps(rows, indent=2) if output == "json" else to_yaml(rows).rstrip()
-        columns = [each for each in Row._fields if output == "wide" or each not in _WIDE_ONLY]
-        cells = ([getattr(row, each) for each in columns] for row in self.rows)
+        columns = [name for name in Row._fields if output == "wide" or name not in _WIDE_ONLY]
+        cells = ([getattr(row, column) for column in columns] for row in self.rows)
         return "\n".join(table(columns, cells, omit_empty=True))
 
 
@@ -111,12 +113,14 @@ def report(query: Query, connect: Connect) -> Report:
     states = dict.fromkeys(kept, "Kept")
     for duplicate in Conflicts(held, nodes).duplicates():
         states[duplicate.usage] = "Duplicate"
-    found = held + kept
+
+    candidates = held + kept
     if query.address:
         for name, addresses in nodes.items():
-            found += (Usage(address=address, source="node", node=name) for address in addresses)
+            candidates += (Usage(address=address, source="node", node=name) for address in addresses)
+
     rows = []
-    for usage in sorted(filter(query.selects, found), key=_order):
+    for usage in sorted(filter(query.selects, candidates), key=_order):
         rows.append(_row(usage, states.get(usage, "InUse" if usage.live else "Assigned")))
     why_empty = "" if rows else printable(_note(query, pools.values()))
     return Report(rows, "; ".join(filter(None, (why_empty, incomplete))))
@@ -158,6 +162,7 @@ def _row(usage: Usage, state: str) -> Row:
 
 
 def _note(query: Query, pools: Iterable[Pool]) -> str:
+    """Return why nothing was found."""
     by_name = {pool.name: pool for pool in pools}
     if query.pool is not None and by_name and query.pool not in by_name:
         return f"there is no valid AddressPool {query.pool}"
@@ -166,6 +171,7 @@ def _note(query: Query, pools: Iterable[Pool]) -> str:
         return f"no valid AddressPool is on the network {query.network}; there are {', '.join(networks)}"
     if query.address is None or query.address.stop - query.address.start > 1:
         return "no claim has such an address"
+
     address = query.address.start
     what = f"no claim{f' in namespace {query.namespace}' if query.namespace else ''} has {ipset.label(address)}"
     roles = {name: _role(pool, ipset.on_network(address, pool.network)) for name, pool in sorted(by_name.items())}
@@ -173,11 +179,12 @@ def _note(query: Query, pools: Iterable[Pool]) -> str:
 
 
 def _role(pool: Pool, address: int) -> str:
+    """Return what an address is to a pool, as the verb for a message, or "" if it is outside the pool."""
     if pool.assigns(address):
         return "belongs to"
     if address in pool.gateways:
         return "is a gateway of"
-    return "is excluded from" if any(address in each.network for each in pool.subnets) else ""
+    return "is excluded from" if any(address in subnet.network for subnet in pool.subnets) else ""
 
 
 def _read_cluster(query: Query, connect: Connect) -> tuple[dict[str, Sequence[JsonObject]], str]:

@@ -1,4 +1,7 @@
-"""Finds the pools that overlap an older one, without comparing every pool with every other."""
+"""Finds the AddressPools that overlap an older one and are therefore refused, without comparing all pairs.
+
+The pools are first grouped by the spans of their ranges. Only within a group are their usable addresses compared.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +16,18 @@ from dragoman_addresses.ipset import IpSet
 
 
 class Footprint(NamedTuple):
-    """A pool's name, the usable addresses of each range that has some, and whether it allows an overlap."""
+    """What the comparison needs to know of a pool."""
 
     name: str
     ranges: tuple[IpSet, ...]
+    """The usable addresses of each range that has some."""
     shared: bool
+    """Whether it sets ``allowOverlap``."""
 
 
 class _Piece(NamedTuple):
+    """An interval of addresses, and the oldest pool that has them."""
+
     start: int
     stop: int
     owner: Footprint
@@ -33,6 +40,7 @@ def overlaps(pools: Sequence[Footprint]) -> dict[str, str]:
 
 def _groups(pools: Sequence[Footprint]) -> Iterable[list[Footprint]]:
     """Group the pools whose ranges reach into each other, directly or through others. The order is kept."""
+    # A union-find forest over the pools' indexes.
     parents = list(range(len(pools)))
 
     def root(index: int) -> int:
@@ -41,12 +49,14 @@ def _groups(pools: Sequence[Footprint]) -> Iterable[list[Footprint]]:
             index = parents[index]
         return index
 
-    spans = ((each.span.start, each.span.stop, index) for index, pool in enumerate(pools) for each in pool.ranges)
+    # Sweep the spans in ascending order. ``reach`` is the highest end so far, and ``farthest`` the pool that has it.
+    spans = ((usable.span.start, usable.span.stop, index) for index, pool in enumerate(pools) for usable in pool.ranges)
     reach, farthest = 0, 0
     for start, stop, index in sorted(spans):
         if start < reach:
             parents[root(index)] = root(farthest)
         reach, farthest = max((reach, farthest), (stop, index))
+
     groups = defaultdict(list)
     for index, pool in enumerate(pools):
         groups[root(index)].append(pool)
@@ -55,7 +65,7 @@ def _groups(pools: Sequence[Footprint]) -> Iterable[list[Footprint]]:
 
 @functools.lru_cache(maxsize=1024)
 def _refusals(group: tuple[Footprint, ...]) -> Mapping[str, str]:
-    """Cached, so that a change of one pool has only its own group's exclusions compared again."""
+    """Return why pools of one group are refused. It is cached, so that a change compares only its own group again."""
     refusals: dict[str, str] = {}
     pieces: list[_Piece] = []  # the oldest pool of every address, in ascending order
     for pool in group:
@@ -71,6 +81,7 @@ def _refusals(group: tuple[Footprint, ...]) -> Mapping[str, str]:
 
 
 def _conflict(pool: Footprint, pieces: list[_Piece]) -> str:
+    """Return the message for a pool's first forbidden overlap with an older one, or ""."""
     for usable in pool.ranges:
         for start, stop, owner in pieces[_around(usable, pieces)]:
             if not (pool.shared and owner.shared) and (common := usable.within(range(start, stop))):
@@ -80,5 +91,6 @@ def _conflict(pool: Footprint, pieces: list[_Piece]) -> str:
 
 
 def _around(usable: IpSet, pieces: list[_Piece]) -> slice:
+    """Return the slice of the sorted pieces that reach into the span of these addresses."""
     first = bisect.bisect_right(pieces, usable.span.start, key=ipset.STOP)
     return slice(first, bisect.bisect_left(pieces, usable.span.stop, first, key=ipset.START))

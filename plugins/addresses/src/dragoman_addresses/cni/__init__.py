@@ -1,1 +1,1 @@
-"""The CNI provider: addresses from any IPAM plugin that the settings name."""
+"""The provider for ``addressFrom: {cni: NAME}``: addresses from any CNI IPAM plugin that the node's settings name."""

@@ -1,4 +1,8 @@
-"""The value of ``addressFrom.cni``: ``NETWORK``, or ``NETWORK/TYPE/POOL[,POOL]`` for nv-ipam."""
+"""Parses and checks the parameter ``addressFrom.cni``.
+
+Its value is ``NETWORK``, the name of an entry in ``pluginConfigs.cniIpam.networks``. For NVIDIA's IPAM plugin nv-ipam,
+it can also choose that plugin's pools: ``NETWORK/TYPE/POOL[,POOL]``.
+"""
 
 from __future__ import annotations
 
@@ -11,11 +15,13 @@ _POOL_TYPES = ("ippool", "cidrpool")
 
 @dataclass(frozen=True, slots=True)
 class Source:
-    """An entry of the settings, and the pools of nv-ipam that a claim chooses there."""
+    """A parsed value of ``addressFrom.cni``."""
 
     network: str
+    """The name of the entry in the settings."""
     pool_type: str = ""
     pools: tuple[str, ...] = ()
+    """The pools of nv-ipam that the claim chooses."""
 
     @classmethod
     def of(cls, text: str) -> Source:

@@ -1,4 +1,7 @@
-"""ADD on a link in a pod. It waits for the network, so it runs in the background while the link stays up."""
+"""Runs a CNI IPAM plugin's ADD in the background, for a plugin such as ``dhcp`` that needs the link in the pod.
+
+Such a plugin waits for the network, which can take longer than a hook may. The link stays up meanwhile.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ _FIRST_RETRY, _LAST_RETRY = 1.0, 30.0
 
 
 class BackgroundAdd(threading.Thread):
-    """Repeats ADD until it succeeds or is cancelled. ``problem`` says why there is no ``result`` yet."""
+    """A thread that repeats ADD until it succeeds or is cancelled. ``problem`` says why there is no ``result`` yet."""
 
     def __init__(self, journal: Journal, invocation: Invocation, netns: str) -> None:
         super().__init__(name="cni add", daemon=True)

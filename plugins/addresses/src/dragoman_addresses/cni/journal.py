@@ -1,4 +1,7 @@
-"""One file per lease, written before ADD and removed after DEL, so that every ADD is undone wherever the agent dies."""
+"""Runs a CNI IPAM plugin's ADD and DEL, and keeps a journal so that every ADD is undone wherever the agent dies.
+
+The journal has one file for each lease. It is written before ADD, and removed after DEL.
+"""
 
 from __future__ import annotations
 
@@ -31,12 +34,14 @@ class Journal:
         files.write_atomic(self._path(invocation.container_id), json.dumps(asdict(invocation)).encode(), mode=0o600)
 
     def add(self, invocation: Invocation, netns: str, cancelled: threading.Event | None = None) -> AssignedAddresses:
-        """Run ADD and return its result."""
+        """Run ADD and return its result. An earlier ADD of the same lease is undone first."""
         with contextlib.suppress(DeviceError):  # if the plugin is still broken, ADD reports it
             self.delete(invocation.container_id)
+
         self.record(invocation)
         with self._locked(invocation) as lock:
             output = invocation.run("ADD", netns, lock, cancelled)
+
         try:
             assigned = parse_result(output)
         except ValueError as error:
@@ -52,6 +57,7 @@ class Journal:
             return
         except (ValueError, TypeError) as error:
             raise DeviceError(f"{self._path(lease)} is damaged ({error}); delete it and restart the agent") from None
+
         with self._locked(invocation) as lock:
             invocation.run("DEL", netns, lock)
         files.remove(self._path(lease), durable=False)

@@ -25,7 +25,10 @@ _LONGEST_MESSAGE = 500
 _POLL_SECONDS = 0.1
 _SCOPES = {0: "global", 253: "link", 254: "host"}
 _ON_LINK_SECONDS = 300.0
-"""The daemon of the plugin ``dhcp`` goes on when the plugin is killed, so an earlier retry would get a second lease."""
+"""The least timeout for an ADD on a link in a pod.
+
+The daemon of the plugin ``dhcp`` goes on when the plugin is killed, so an earlier retry would get a second lease.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +74,7 @@ class Invocation:
                 )
         except OSError as error:
             raise DeviceError(f"cannot run {self}: {error.strerror}; install it where the agent sees it") from error
+
         with process:
             try:
                 output, errors = self._communicate(process, command, cancelled)
@@ -114,6 +118,7 @@ def parse_result(output: bytes) -> AssignedAddresses:
         raise ValueError(f"the field {error} is missing") from None
     except (TypeError, AttributeError, OverflowError, RecursionError) as error:
         raise ValueError(f"a field has the wrong type ({error})") from None
+
     if not addresses:
         raise ValueError("it has no address")
     if faults := check_values(Parameters(routes=routes)):
@@ -127,12 +132,14 @@ def _gateway(value: object) -> str | None:
 
 
 def _route(entry: JsonObject, gateways: Sequence[str]) -> Route:
+    """Convert a route of a CNI result. ``gateways`` are those of the result's addresses."""
     destination = ipaddress.ip_network(str(entry["dst"]), strict=False)
     if entry.get("scope") not in (None, *_SCOPES):
         raise ValueError(f"the route to {destination} has scope {entry['scope']!r}, which is not 0, 253 or 254")
     scope = _SCOPES.get(entry.get("scope", -1))
+
     # The kernel refuses a gateway for a destination that is on the link.
-    implied = [each for each in gateways if (":" in each) == (destination.version == 6) and scope in (None, "global")]
+    implied = [text for text in gateways if (":" in text) == (destination.version == 6) and scope in (None, "global")]
     metric, table, mtu, advmss = (int(entry.get(key) or 0) or None for key in ("priority", "table", "mtu", "advmss"))
     gateway = _gateway(entry.get("gw") or next(iter(implied), None))
     return Route(
@@ -141,6 +148,7 @@ def _route(entry: JsonObject, gateways: Sequence[str]) -> Route:
 
 
 def _reason(output: bytes, errors: bytes, code: int) -> str:
+    """Return why a plugin has failed: from its JSON error, else from what it has printed."""
     try:
         error = json.loads(output)
         return "; ".join(filter(None, (error["msg"], error.get("details"))))

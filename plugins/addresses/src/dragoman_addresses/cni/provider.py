@@ -1,4 +1,4 @@
-"""The hooks of the CNI provider.
+"""The hooks that get a device's addresses from a CNI IPAM plugin, for ``addressFrom: {cni: NAME}``.
 
 ADD runs when a claim is prepared, or once the link is in the pod if the plugin needs it, as ``dhcp`` does. DEL gets the
 same configuration from the ``journal``, even if the settings have changed. From CNI 0.4.0 on, it also gets ADD's result
@@ -41,7 +41,7 @@ _WAIT_SECONDS = 1.0
 
 
 class CniProvider:
-    """Serves ``addressFrom: {cni: NAME}``. The lease's ID is the CNI container ID."""
+    """The address provider ``cni``. It passes the lease's ID to the plugin as the CNI container ID."""
 
     def __init__(self, context: Context, settings: CniSettings) -> None:
         self._context = context
@@ -65,9 +65,11 @@ class CniProvider:
         """Release what no lease names, and restore the journal if the state folder was lost."""
         if request.cluster is not None and self._guest_warnings is None:
             self._guest_warnings = _GuestWarnings(self._context, request.cluster)
+
         recorded = self._journal.ids()
         for orphan in recorded - {lease.id for lease in request.leases}:
             self._try_delete(orphan)
+
         for lease in request.leases:
             if lease.id not in recorded and lease.assigned and Source.of(lease.source).network in self._networks:
                 invocation = self._invocation(lease, **lease.assigned.state)
@@ -85,6 +87,7 @@ class CniProvider:
             raise DeviceError(f"CNI network {network.name} cannot keep addresses for an IPAMClaim; use an AddressPool")
         if self._guest_warnings:
             self._guest_warnings.check_later(request)
+
         # Some plugins key an address by pod and interface, so two devices of a pod must never pass the same name.
         interface = request.allocation.parameters.pod_if_name or f"dra{lease.id[:12]}"
         state = {"interface": interface, "args": _args(request)}
@@ -103,6 +106,7 @@ class CniProvider:
         assert request.lease.assigned is not None
         invocation = self._invocation(request.lease, request.interface, request.lease.assigned.state["args"])
         assigned = self._add_on_link(invocation, request.netns.path)
+
         with (
             step(f"apply the result of {invocation} to {request.interface}"),
             netns.opened(request.netns) as handle,
@@ -111,6 +115,7 @@ class CniProvider:
             link = netlink.link(request.interface)
             if link is None:
                 raise DeviceError(f"interface {request.interface} left the pod while {invocation} ran")
+
             for address in assigned.addresses:
                 add_address(netlink, link.index, address_entry(address), detect_duplicates=False)
             for entry in in_order(map(route_entry, assigned.routes)):
@@ -138,13 +143,17 @@ class CniProvider:
             self._try_delete(lease.id)
 
     def _add_on_link(self, invocation: Invocation, path: str) -> AssignedAddresses:
-        """Return the result of ADD. Any error but ``AttachPending`` would flap the link and restart spanning tree."""
+        """Start ADD in the background, and return its result once there is one.
+
+        Raises ``AttachPending`` until then. Any other error would flap the link and restart spanning tree.
+        """
         lease = invocation.container_id
         if (add := self._adding.get(lease)) is None:
             add = BackgroundAdd(self._journal, invocation, path)
             add.start()
             self._adding[lease] = add
             add.join(_WAIT_SECONDS)
+
         if add.result is None:
             raise AttachPending(add.problem)
         self._adding.pop(lease, None)
@@ -207,7 +216,7 @@ def _check_pools(request: AssignAddresses, network: CniNetwork) -> None:
     if message := source_error(request.lease.source):
         raise DeviceError(f"addressFrom.cni: {message}")
     for pool in Source.of(request.lease.source).pools:
-        if not any(fnmatchcase(pool, each) for each in network.nv_ipam_pools):
+        if not any(fnmatchcase(pool, pattern) for pattern in network.nv_ipam_pools):
             raise DeviceError(f"CNI network {network.name} does not allow the pool {pool}; add it to nvIpamPools")
     if not request.pod_name:
         raise DeviceError("the claim is reserved for no pod, so nv-ipam would free its address; give each pod a claim")

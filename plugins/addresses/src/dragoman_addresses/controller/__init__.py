@@ -1,1 +1,4 @@
-"""The cluster controller: the status and metrics of AddressPools, and duplicate addresses."""
+"""The address controller: keeps the status of AddressPools, frees abandoned addresses, and reports duplicates.
+
+Nodes assign addresses without it. ``loop`` lists its parts, which share the informers of ``_watches``.
+"""

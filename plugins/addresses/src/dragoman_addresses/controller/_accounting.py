@@ -1,4 +1,8 @@
-"""Counts the addresses of the pools that changed, at most once a second, and writes their status and metrics."""
+"""Keeps the status and the metrics of each AddressPool up to date: its size, and how many addresses are used or free.
+
+Changes of claims, blocks and pools are collected, and counted at most once a second. ``_tallies`` does the counting,
+and ``status`` builds the status, which a second queue writes. Refused pools are reported as problems.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +35,7 @@ _POOLS_PER_BATCH = 100
 
 
 class Accounting:
-    """A part of the controller."""
+    """The part of the controller that counts the pools' addresses, and publishes the counts."""
 
     def __init__(self, cluster: Cluster, context: Context, watches: Watches, segments: Segments) -> None:
         self._cluster = RepairLimiter(cluster)
@@ -41,11 +45,14 @@ class Accounting:
         self._status_queue: WorkQueue[str] = WorkQueue(self._write_status, context.logger, workers=2)
         self._requests = BlockRequests(cluster, context.logger, watches)
         self.queues = (self._count_queue, self._status_queue, self._requests.queue)
+
         self._counts: dict[str, dict[int, Counts]] = {}
+        """By pool and IP family."""
         self._statuses: dict[str, tuple[JsonObject, JsonObject]] = {}
         """Each pool as it was counted, and the status that it should have."""
         self._problems: dict[str, Problem] = {}
         self._pause = BATCH_SECONDS
+
         self._changes = segments.follow(self._count_soon)
         self._of_whereabouts = TheirPools(cluster, self._changes.add)
         self._tallies = Tallies(segments, self._of_whereabouts.of)
@@ -74,12 +81,14 @@ class Accounting:
             self._count_soon()
 
     def _count(self, _key: str) -> None:
+        """Recount what has changed, and enqueue the pools whose status must be written."""
         records = self._watches.pools.snapshot()
         pools = compare_pools(record.stored for record in records.values())
         valid = {name: pool for name, pool in pools.items() if isinstance(pool, Pool)}
         recounted = self._tallies.update(valid, self._changes.take())
         for name in self._statuses.keys() - valid.keys():
             self._forget(name)
+
         writes, now = 0, format_time(time.time())
         for name, pool in pools.items():
             body = records[name].body
@@ -94,6 +103,7 @@ class Accounting:
             if status != body.get("status"):
                 self._status_queue.add(name)
                 writes += 1
+
         # A steady stream of changes in many pools must not write them all every second.
         self._pause = BATCH_SECONDS * max(1, writes / _POOLS_PER_BATCH)
         self._report_problems([self._problems[name] for name in pools if name in self._problems])
@@ -117,6 +127,7 @@ class Accounting:
         body, status = self._statuses.get(name, (None, None))
         if body is None or body.get("status") == status:
             return
+
         changed = body | {"apiVersion": API_VERSION, "kind": "AddressPool", "status": status}
         try:
             self._cluster.update(api_path(POOLS, name, "status"), changed)

@@ -1,7 +1,8 @@
-"""Reaches a node through an annotation on one of its blocks, because nodes do not watch pools.
+"""Sends the controller's requests to nodes as annotations on their AddressBlocks, because nodes do not watch pools.
 
-A pool that is low wants the free addresses of its blocks back. A pool that has come to be shared with whereabouts needs
-entries for the addresses in use. Both can also seem so while a claim's status lags, so a request waits a moment.
+There are two requests. ``WANTED``: the pool is low, so return this block's free addresses. ``SHARED_POOL``: the pool
+has come to be shared with whereabouts, so record the addresses in use there. Either can wrongly seem due while a
+claim's status lags, so a request waits a moment.
 """
 
 from __future__ import annotations
@@ -22,6 +23,8 @@ _CONFIRM_SECONDS = 2.0
 
 
 class _Request(NamedTuple):
+    """An annotation that a pool needs on a block."""
+
     pool: str
     block: str
     annotation: str
@@ -29,12 +32,13 @@ class _Request(NamedTuple):
 
 
 class BlockRequests:
-    """Writes each annotation once in a block's life, so pools that overlap do not take turns at it."""
+    """The writer of the annotations. Each is written once in a block's life, so overlapping pools do not take turns."""
 
     def __init__(self, cluster: Cluster, logger: logging.Logger, watches: Watches) -> None:
         self._cluster = cluster
         self._blocks = watches.blocks
         self._due: dict[str, set[_Request]] = {}
+        """The requests that still hold, by pool."""
         self.queue: WorkQueue[_Request] = WorkQueue(self._annotate, logger, workers=2)
 
     def update(self, tally: Tally, *, is_low: bool) -> None:
@@ -44,6 +48,7 @@ class BlockRequests:
             requests.update(_Request(name, block, SHARED_POOL, name) for block in part.unshared)
             if is_low:
                 requests.update(_Request(name, block, WANTED, "true") for block in part.spare)
+
         self._due[name] = set(filter(self._unmarked_block, requests))
         for request in self._due[name]:
             self.queue.add(request, after=_CONFIRM_SECONDS)
@@ -53,6 +58,7 @@ class BlockRequests:
         self._due.pop(pool, None)
 
     def _unmarked_block(self, request: _Request) -> BlockRecord | None:
+        """Return a request's block, unless it is gone or already has the annotation."""
         block = self._blocks.get(request.block)
         return None if block is None or request.annotation in (block.metadata.get("annotations") or ()) else block
 
@@ -60,6 +66,7 @@ class BlockRequests:
         block = self._unmarked_block(request)
         if block is None or request not in self._due.get(request.pool, ()):
             return
+
         annotations = (block.metadata.get("annotations") or {}) | {request.annotation: request.value}
         body = {
             "apiVersion": API_VERSION,

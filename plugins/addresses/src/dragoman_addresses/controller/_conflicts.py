@@ -25,6 +25,7 @@ from dragoman_kit.wording import some
 
 REASON = "DuplicateAddress"
 _PROBLEMS = 5
+"""The most problems that are reported for duplicates."""
 ONE_RANGE = "have the addresses assigned from one range for all nodes"
 SEPARATE_RANGES = "give the two networks separate ranges, then recreate the pods of the one that you changed"
 DownNode = Callable[[str], NodeState | None]
@@ -33,10 +34,11 @@ DownNode = Callable[[str], NodeState | None]
 
 @dataclass(frozen=True, slots=True)
 class Duplicate:
-    """A pod's address that ``other`` has too: another pod, or the node of that name."""
+    """An address of a pod that somebody else has too."""
 
     usage: Usage
     other: Usage | str
+    """Another pod's use of the address, or the name of a node that has it."""
 
     @property
     def spans_networks(self) -> bool:
@@ -54,6 +56,7 @@ class Duplicate:
         else:
             who = f"pod {other.pod}" if other.namespace == usage.namespace else "a pod in another namespace"
         what = f"address {ipset.ip(usage.address)} of claim {usage.claim} on {usage.link or f'pool {usage.pool}'}"
+
         advice = "delete this pod to get another" if usage.pool else "use addressFrom to give each pod its own address"
         if self.spans_networks:
             advice = SEPARATE_RANGES
@@ -71,7 +74,9 @@ class Duplicate:
 
 
 class Conflicts:
-    """Compares the addresses of claims, and of nodes (by name). ``networks`` are the present ones of pools, by name.
+    """A comparison of the addresses that claims and nodes have.
+
+    ``nodes`` has the addresses of each node, by name. ``networks`` has the present network of each pool, by name.
 
     If ``usages`` are only those of some addresses, pass the ``wiring`` that all show.
     """
@@ -86,6 +91,7 @@ class Conflicts:
         usages = list(usages)
         self._wiring = wiring or Wiring(usages)
         self._nodes = {address: name for name, addresses in nodes.items() for address in addresses}
+
         self._pooled: defaultdict[int, list[Usage]] = defaultdict(list)
         self._unpooled: defaultdict[int, list[Usage]] = defaultdict(list)
         renamed = []
@@ -99,8 +105,11 @@ class Conflicts:
                     self._pooled[renamed[-1]].append(usage)
             elif usage.link:
                 self._unpooled[usage.address].append(usage)
+
         self._foreign = IpSet.of((*self._nodes, *self._unpooled))
+        """The addresses that come from no pool, numbered on the default network."""
         self._renamed = IpSet.of(renamed)
+        """The addresses that were assigned before their pool's network was edited, numbered on the new one."""
 
     def reserved(self, pool: Pool) -> list[int]:
         """Return the pool's addresses that a node has, or a claim from another source or an earlier network."""
@@ -116,19 +125,23 @@ class Conflicts:
 
     def duplicates(self) -> Iterator[Duplicate]:
         """Yield each use of an address that someone else has on the same network; one use can come several times."""
+        # An address from a pool may collide with another from a pool, with a node's, or with one from no pool.
         for address, pooled in self._pooled.items():
             yield from _among(pooled)
             if address in self._nodes:
-                yield from (Duplicate(each, self._nodes[address]) for each in pooled if each.live and each.link)
+                yield from (Duplicate(use, self._nodes[address]) for use in pooled if use.live and use.link)
             for other in self._unpooled.get(ipset.on_network(address, ""), ()):
                 for usage in pooled:
                     yield from _among([usage, other] if self._may_meet(usage, other) else [])
+
+        # Two addresses from no pool collide only on the same link. A local link counts for its node alone.
         for unpooled in self._unpooled.values():
             by_link: defaultdict[Hashable, list[Usage]] = defaultdict(list)
             for usage in unpooled:
                 by_link[usage.link, usage.link and usage.link.local and usage.node].append(usage)
             for group in by_link.values():
                 yield from _among(group)
+
         yield from self._across_networks()
 
     def _across_networks(self) -> Iterator[Duplicate]:
@@ -137,12 +150,14 @@ class Conflicts:
         for usage in itertools.chain.from_iterable(self._pooled.values()):
             if usage.link:
                 alike[ipset.on_network(usage.address, ""), usage.link, usage.link.local and usage.node].append(usage)
+
         for group in alike.values():
-            for one, other in itertools.combinations(group, 2):
-                if one.address != other.address and _on_one_wire(one, other, self._wiring):
-                    yield from _among([one, other])
+            for first, second in itertools.combinations(group, 2):
+                if first.address != second.address and _on_one_wire(first, second, self._wiring):
+                    yield from _among([first, second])
 
     def _may_meet(self, pooled: Usage, other: Usage) -> bool:
+        """Return whether an address from no pool may be on the network of a pooled one."""
         if not (pooled.link and other.link):
             return False
         if pooled.link.vlan and other.link.vlan and pooled.link.vlan != other.link.vlan:
@@ -201,13 +216,14 @@ def unless_off(node: NodeState) -> str:
 def problems(duplicates: Iterable[Duplicate], down: DownNode = lambda _: None) -> list[Problem]:
     """Return one problem for each IP address, but few enough to leave room in ``status`` for other kinds."""
     by_address: defaultdict[int, list[Duplicate]] = defaultdict(list)
-    for each in sorted(duplicates, key=str):
-        by_address[ipset.on_network(each.usage.address, "")].append(each)
-    found = [_problem(by_address[address], down) for address in sorted(by_address)]
-    if len(found) > _PROBLEMS:
-        rest = found[_PROBLEMS - 1 :]
-        found[_PROBLEMS - 1 :] = [replace(rest[0], message=f"{len(rest)} more addresses are used twice")]
-    return found
+    for duplicate in sorted(duplicates, key=str):
+        by_address[ipset.on_network(duplicate.usage.address, "")].append(duplicate)
+
+    reported = [_problem(by_address[address], down) for address in sorted(by_address)]
+    if len(reported) > _PROBLEMS:
+        rest = reported[_PROBLEMS - 1 :]
+        reported[_PROBLEMS - 1 :] = [replace(rest[0], message=f"{len(rest)} more addresses are used twice")]
+    return reported
 
 
 def _problem(duplicates: Sequence[Duplicate], down: DownNode) -> Problem:
@@ -215,13 +231,15 @@ def _problem(duplicates: Sequence[Duplicate], down: DownNode) -> Problem:
     last = duplicates[-1]
     pair = {last.usage, last.other}
     holders = set(pair)
-    for each in duplicates:
-        if pair & {each.usage, each.other}:
-            holders |= {each.usage, each.other}
+    for duplicate in duplicates:
+        if pair & {duplicate.usage, duplicate.other}:
+            holders |= {duplicate.usage, duplicate.other}
+
     message = str(last)
     if holders != pair:
         message = f"address {last.label} is used by {some(sorted(map(_holder, holders)))}"
-    sources = {each.source for each in holders if isinstance(each, Usage)}
+
+    sources = {holder.source for holder in holders if isinstance(holder, Usage)}
     if last.spans_networks:
         advice = SEPARATE_RANGES
     elif node := failed_over_from(holders, down):

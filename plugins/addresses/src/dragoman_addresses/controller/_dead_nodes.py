@@ -1,4 +1,4 @@
-"""Frees the blocks of nodes that count as shut down, once no claim or pod holds their addresses.
+"""Frees the AddressBlocks of nodes that count as shut down, once no claim or pod holds their addresses.
 
 A node whose Node object is gone may still run its pods, and Kubernetes deletes their objects and claims within a
 minute. So its grace period begins only then. The period is measured in memory: a controller that is down frees nothing,
@@ -37,7 +37,11 @@ _ALL = "the blocks of dead nodes"
 
 
 class DeadNodes:
-    """``grace`` and ``clock`` are in seconds."""
+    """The part of the controller that deletes the unused blocks of deleted and shut-down nodes.
+
+    It also keeps the blocks' labels and owner references up to date. ``grace`` is how long a deleted node keeps an
+    unused block. It and ``clock`` are in seconds.
+    """
 
     def __init__(
         self,
@@ -57,6 +61,7 @@ class DeadNodes:
         self._expiry = WorkQueue[str](lambda _: self.free_expired(), context.logger)
         self._outdated = WorkQueue(self._update_metadata, context.logger, workers=2)
         self.queues = (self._expiry, self._outdated)
+
         self._sources = (watches.nodes, watches.claims, watches.pools)
         self._blocks = Index[str, BlockRecord](lambda _, block: [block.node] if block.node else ())
         self._claims = Index[str, ClaimRecord](
@@ -69,19 +74,24 @@ class DeadNodes:
         watches.subscribe(watches.nodes, self._node_changed)
 
     def free_expired(self) -> None:
-        """Delete the blocks that their nodes no longer keep. Raises ``DragomanError``."""
+        """Delete the unused address blocks of dead nodes whose grace period is over. Raises ``DragomanError``."""
         now = self._clock()
-        unused = self._unused()
-        since = {}
-        for blocks in unused.values():
+        unused_by_node = self._unused()
+
+        # Rebuilt in each pass, so that a block that is used again starts a new grace period.
+        unused_since = {}
+        for blocks in unused_by_node.values():
             for block in blocks:
-                since[block.uid] = self._unused_since.get(block.uid, now)
-        self._unused_since = since
-        for node, blocks in unused.items():
-            delay = self._cached_delay(node)
-            if expired := [block for block in blocks if now - since[block.uid] >= delay]:
+                unused_since[block.uid] = self._unused_since.get(block.uid, now)
+        self._unused_since = unused_since
+
+        for node, blocks in unused_by_node.items():
+            grace_period = self._cached_delay(node)
+            if expired := [block for block in blocks if now - unused_since[block.uid] >= grace_period]:
                 self._free_confirmed(node, expired, now)
-        if unused:
+
+        # No event marks the end of a grace period, so poll.
+        if unused_by_node:
             self._expiry.add(_ALL, POD_SECONDS)
 
     def _block_changed(self, name: str, _old: BlockRecord | None, new: BlockRecord | None) -> None:
@@ -104,9 +114,10 @@ class DeadNodes:
         return [StoredPool.of(body) for body in self._cluster.list(POOLS)]
 
     def _unused(self) -> dict[str, list[BlockRecord]]:
-        """Return the blocks that no claim holds, of the nodes that do not keep them for ever."""
+        """Return the blocks that no claim holds, by node, for the nodes that are deleted or shut down."""
         if not all(source.synced and not source.refusal for source in self._sources):
             return {}
+
         unused = {}
         for node in self._blocks.snapshot():
             if self._cached_delay(node) == NEVER:
@@ -116,6 +127,7 @@ class DeadNodes:
         return unused
 
     def _free_confirmed(self, node: str, expired: Sequence[BlockRecord], now: float) -> None:
+        """Delete those of a node's expired blocks that the API server confirms as unused."""
         if (claims := self._claims_of_pods(node)) is None:
             return
         for block in _not_held(expired, claims, node, self._read_pools):
@@ -127,7 +139,7 @@ class DeadNodes:
                 self._unused_since[block.uid] = now
 
     def _claims_of_pods(self, node: str) -> list[ClaimRecord] | None:
-        """Return None if a pod has lost its claim, so that nothing shows its addresses."""
+        """Read the claims of a node's pods. Returns None if a pod has lost one, so that nothing shows its addresses."""
         records = []
         for pod in self._cluster.list(api_path("/api/v1/pods", fields={"spec.nodeName": node})):
             if has_ended(pod):
@@ -150,11 +162,13 @@ class DeadNodes:
             self._logger.info("freed AddressBlock %s of node %s, which counts as shut down", block.name, block.node)
 
     def _metadata_changes(self, block: BlockRecord) -> JsonObject:
+        """Return the fields of a block's metadata that must change, with their new values."""
         changes: JsonObject = {}
         # Earlier agents make the Node a block's owner, and the garbage collector would delete both together.
         owners = block.metadata.get("ownerReferences") or ()
         if any(owner["kind"] == "Node" for owner in owners):
             changes["ownerReferences"] = [owner for owner in owners if owner["kind"] != "Node"]
+
         labels = block.metadata.get("labels") or {}
         node = self._watches.nodes.get(block.node)
         is_shut_down = node is not None and self._shutdowns.is_shut_down(node)
@@ -180,6 +194,7 @@ def _not_held(
     node: str,
     read_pools: Callable[[], Iterable[StoredPool]],
 ) -> list[BlockRecord]:
+    """Return those of a node's blocks in which none of the claims can have an address."""
     # Without networks, because that of a truncated status is only a guess.
     held = {ipset.on_network(usage.address, "") for claim in claims for usage in claim.usages if usage.pool}
     unheld = [block for block in blocks if held.isdisjoint(ipset.on_network(address, "") for address in block.network)]

@@ -1,4 +1,7 @@
-"""Reports duplicate addresses: an event for each pod, and a problem for each address."""
+"""Reports addresses that are used twice on one network: as an event for each pod, a problem, and a metric.
+
+``_conflicts`` finds them. Only the segments of the address space that have changed are searched again.
+"""
 
 from __future__ import annotations
 
@@ -19,13 +22,13 @@ from dragoman_kit.nodes import NodeState
 
 _KEY = "duplicate addresses"
 _REPEAT_SECONDS = 300.0
-"""An event expires after an hour, and is then created again: ``explain`` relies on it in a large cluster."""
+"""How often an event is repeated. It would expire after an hour, and ``explain`` relies on it in a large cluster."""
 _CONFIRM_SECONDS = 2.0
 """How long a duplicate must last. When an address changes hands, the two claims' statuses arrive in any order."""
 
 
 class Duplicates:
-    """A part of the controller."""
+    """The part of the controller that searches for duplicate addresses, and reports those that last."""
 
     def __init__(self, cluster: Cluster, context: Context, watches: Watches, segments: Segments) -> None:
         self._cluster = cluster
@@ -34,8 +37,11 @@ class Duplicates:
         self._search_queue: WorkQueue[str] = WorkQueue(self._search, context.logger)
         self._event_queue: WorkQueue[Usage] = WorkQueue(self._write_event, context.logger)
         self.queues = (self._search_queue, self._event_queue)
+
         self._since: dict[Usage, float] = {}
+        """When each duplicate was first seen."""
         self._confirmed: dict[Usage, Duplicate] = {}
+        """The duplicates that have lasted long enough to be reported."""
         self._found: dict[Usage, Duplicate] = {}
         self._changes = segments.follow(self._search_soon)
         self._nodes = watches.nodes
@@ -43,7 +49,7 @@ class Duplicates:
 
     def collect(self) -> Iterator[Metric]:
         """Yield the gauge that the alert watches."""
-        count = len({ipset.on_network(each.address, "") for each in self._confirmed})
+        count = len({ipset.on_network(usage.address, "") for usage in self._confirmed})
         yield GaugeMetricFamily("dragoman_duplicate_addresses", "IP addresses that are used twice on a network.", count)
 
     def _search_soon(self) -> None:

@@ -1,6 +1,7 @@
 """Shows the addresses of an IPAMClaim in its status, and frees them once it is deleted and no pod has them.
 
-An IPAMClaim without a reservation is left alone: it may belong to another provider, such as OVN-Kubernetes.
+An IPAMClaim is the Multus object with which a virtual machine keeps its addresses. Dragoman stores those in an
+AddressReservation. An IPAMClaim without one is left alone: it may belong to another provider, such as OVN-Kubernetes.
 """
 
 from __future__ import annotations
@@ -21,7 +22,10 @@ _RECHECK_SECONDS = 30.0
 
 
 class IpamClaims:
-    """A part of the controller. It watches IPAMClaims from the first reservation on, because few clusters have any."""
+    """The part of the controller that keeps IPAMClaims and their reservations in step.
+
+    It watches IPAMClaims only from the first such reservation on, because few clusters have any.
+    """
 
     def __init__(self, cluster: Cluster, context: Context, watches: Watches) -> None:
         self._cluster = cluster
@@ -50,11 +54,13 @@ class IpamClaims:
         reservation = new or old
         if reservation is None or reservation.owner.kind != IPAM_CLAIM:
             return
+
         key = f"{reservation.namespace}/{reservation.owner.name}"
         known = self._names.pop(key, frozenset())
         if names := known | {name} if new else known - {name}:
             self._names[key] = names
         self._claim_changed(key)
+
         if not self._is_watching:
             self._is_watching = True
             self._claims.start()
@@ -64,13 +70,16 @@ class IpamClaims:
             self._queue.add(name)
 
     def _reconcile(self, name: str) -> None:
+        """Update the status of a reservation's IPAMClaim, or delete the reservation if that claim is gone."""
         if (reservation := self._watches.reservations.get(name)) is None:
             return
+
         owner, namespace = reservation.owner, reservation.namespace
         claim = self._claims.get(f"{namespace}/{owner.name}")
         if claim is None or claim["metadata"]["uid"] != owner.uid:  # the cache may lag
             claim = find(self._cluster, ipam_claim_path(namespace, owner.name))
             self._queue.add(name, after=_RECHECK_SECONDS)  # A first list does not show what was deleted before it.
+
         if claim and claim["metadata"]["uid"] == owner.uid:
             self._write_status(claim, reservation)
         elif reservation.is_restored and claim is None:
@@ -81,18 +90,21 @@ class IpamClaims:
             reservation.delete_if_unused(self._cluster)
 
     def _has_successor(self, restored: Reservation, claim: JsonObject) -> bool:
+        """Return whether a node has copied a restored reservation to the name that the claim's new UID demands."""
         owner = replace(restored.owner, uid=claim["metadata"]["uid"])
         return self._watches.reservations.get(reservation_name(self._driver, restored.namespace, owner)) is not None
 
     def _write_status(self, claim: JsonObject, reservation: Reservation) -> None:
         if not reservation.addresses:
             return
+
         stored = claim.get("status") or {}
         status = {key: value for key, value in stored.items() if key != "ownerPod"} | {"ips": self._ips(reservation)}
-        if pod := next((each.pod for each in reservation.holders), ""):
+        if pod := next((holder.pod for holder in reservation.holders), ""):
             status["ownerPod"] = {"name": pod}
         if status == stored:
             return
+
         body = claim | {"apiVersion": API_VERSION, "kind": IPAM_CLAIM, "status": status}
         try:
             self._cluster.update(ipam_claim_path(reservation.namespace, reservation.owner.name, "status"), body)
@@ -106,6 +118,8 @@ class IpamClaims:
         subnets = record.stored.pool.subnets if record and isinstance(record.stored.pool, Pool) else ()
         ips = []
         for address in reservation.addresses:
-            network = next((each.network for each in subnets if address in each.network), ipset.enclosing(address, 1))
+            network = next(
+                (subnet.network for subnet in subnets if address in subnet.network), ipset.enclosing(address, 1)
+            )
             ips.append(f"{ipset.ip(address)}/{ipset.prefix_length(network)}")
         return ips

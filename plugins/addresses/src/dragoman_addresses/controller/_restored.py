@@ -1,4 +1,4 @@
-"""Tidies the reservations and blocks that a tool such as Velero has recreated from their manifests.
+"""Repairs the AddressReservations and AddressBlocks that a backup tool such as Velero has recreated from manifests.
 
 Such a tool drops UIDs and owner references. So a reservation comes back with a holder that is long gone, and its block
 comes back without the reservation. Either would keep the restored pod from its address for ever.
@@ -18,7 +18,7 @@ _RECHECK_SECONDS = 30.0
 
 
 class RestoredObjects:
-    """A part of the controller."""
+    """The part of the controller that frees restored reservations of their old holders, and deletes orphaned blocks."""
 
     def __init__(self, cluster: Cluster, context: Context, watches: Watches) -> None:
         self._cluster = cluster
@@ -39,7 +39,7 @@ class RestoredObjects:
             self._unlabel_once_in_use(reservation)
 
     def _unlabel_once_in_use(self, reservation: Reservation) -> None:
-        """An agent before 0.1.4 takes the addresses, but leaves the label."""
+        """Remove the label of a restored reservation once its pod runs. An agent before 0.1.4 leaves it on."""
         pod = find_pod(self._cluster, reservation.namespace, reservation.holders[0].pod) or {}
         if (pod.get("status") or {}).get("phase") == "Running":
             reservation.taken_over().write(self._cluster)
@@ -47,7 +47,10 @@ class RestoredObjects:
             self._reservations.add(reservation.name, after=_RECHECK_SECONDS)
 
     def _drop_old_holders(self, reservation: Reservation) -> None:
-        """No node need confirm this: the original could be deleted only once its holders had released it."""
+        """Remove the holders whose pods are gone from a reservation that has just been restored.
+
+        No node need confirm this: the original could be deleted only once its holders had released it.
+        """
         running = [holder for holder in reservation.holders if has_pod(self._cluster, reservation.namespace, holder)]
         tidied = reservation.with_holders(running)
         if running:
@@ -57,9 +60,11 @@ class RestoredObjects:
             tidied.write(self._cluster)
 
     def _delete_if_ownerless(self, name: str) -> None:
+        """Delete a block that belongs to neither a node nor a reservation."""
         block, reservations = self._watches.blocks.get(name), self._watches.reservations
         if block is None or block.node or block.metadata.get("ownerReferences"):
             return
+
         # `kubectl delete --cascade=orphan` also removes the reference, while a pod may still have the address.
         if not reservations.synced or any(_was_created_for(block, kept) for kept in reservations.snapshot().values()):
             self._blocks.add(name, after=_RECHECK_SECONDS)

@@ -1,4 +1,4 @@
-"""The addresses of claims, Nodes and blocks by segment, so that a change costs the same in a cluster of any size.
+"""Indexes the addresses of claims, Nodes and blocks by segment, so that a change costs the same in any size of cluster.
 
 A segment is 256 IP addresses, on all networks together, and its key is its first address on the default network. Counts
 and duplicates depend only on what is in one segment, and on the ``Wiring``. So each part of the controller keeps its
@@ -30,7 +30,7 @@ def segment_of(address: int) -> int:
 
 
 class Changes:
-    """The segments that one part has yet to look at. Thread-safe."""
+    """The changed segments that one part of the controller has yet to look at. Thread-safe."""
 
     def __init__(self, notify: Callable[[], None]) -> None:
         self._notify = notify
@@ -51,7 +51,7 @@ class Changes:
 
 @dataclass(frozen=True, slots=True)
 class Segment:
-    """What is in one segment."""
+    """The claims' addresses and the blocks in one segment, and the comparison of those addresses."""
 
     usages: list[Usage]
     blocks: list[BlockRecord]
@@ -59,19 +59,22 @@ class Segment:
 
 
 class Segments:
-    """Thread-safe. Create it before the informers start."""
+    """The index of all segments. Thread-safe. Create it before the informers start."""
 
     def __init__(self, watches: Watches) -> None:
         self._lock = threading.Lock()
         self._followers: list[Changes] = []
         self._wiring = Wiring()
         self._networks: dict[str, str] = {}
+        """The present network of each pool."""
         self._mixed: dict[int, set[str]] = {}
-        """As of their last reading, each with the nodes that have addresses from no pool in it."""
+        """The segments that were mixed when last read, each with the nodes that have addresses from no pool in it."""
+
         self._claims = Index[int, ClaimRecord](lambda _, claim: (segment_of(usage.address) for usage in claim.usages))
         self._by_pool = Index[str, ClaimRecord](lambda _, claim: (usage.pool for usage in claim.usages))
         self._blocks = Index[int, BlockRecord](lambda _, block: [segment_of(block.network.start)])
         self._nodes = Index[int, NodeRecord](lambda _, node: map(segment_of, node.addresses))
+
         for index in (self._claims, self._blocks, self._nodes):
             index.listeners.append(lambda key: self._changed([key]))
         watches.subscribe(watches.claims, self._claim_changed)
@@ -99,17 +102,21 @@ class Segments:
                 node.name: [address for address in node.addresses if segment_of(address) == key]
                 for node in self._nodes.get(key)
             }
+
             unpooled_on = {usage.node for usage in usages if not usage.pool}
             if unpooled_on or len({ipset.network_name(usage.address) for usage in usages}) > 1:
                 self._mixed[key] = unpooled_on
             else:
                 self._mixed.pop(key, None)
+
             yield Segment(usages, self._blocks.get(key), Conflicts(usages, nodes, self._networks, self._wiring))
 
     def _claim_changed(self, name: str, old: ClaimRecord | None, new: ClaimRecord | None) -> None:
         with self._lock:
             self._claims.update(name, old, new)
             self._by_pool.update(name, old, new)
+
+            # Update the wiring, and then name the mixed segments whose results it may change.
             everywhere, nodes = False, set()
             # Adding comes first, so that a fact which both versions show never disappears.
             for claim, step in ((new, 1), (old, -1)):
@@ -120,6 +127,7 @@ class Segments:
             self._changed([key for key, unpooled_on in self._mixed.items() if everywhere or unpooled_on & nodes])
 
     def _pool_changed(self, name: str, _old: PoolRecord | None, new: PoolRecord | None) -> None:
+        """Name the segments of a pool's addresses if its network has changed."""
         with self._lock:
             before = self._networks.pop(name, None)
             if new and isinstance(new.stored.pool, Pool):

@@ -1,4 +1,4 @@
-"""When a node counts as shut down, so that its blocks and stable addresses may go to other nodes.
+"""Decides when a node counts as shut down, so that its blocks and stable addresses may go to other nodes.
 
 That is at once if it is out of service and not ready, and after a grace period if its Node object is gone. A node that
 is only unreachable may still run its pods, and one that is ready has an agent to release its addresses.
@@ -21,7 +21,7 @@ from dragoman_hookspecs import Cluster, api_path
 
 NEVER = math.inf
 POD_SECONDS = 3.0
-"""Between two looks at a pod that keeps an address. Those are few, so pods are not worth a watch."""
+"""The time between two reads of a pod that keeps an address. Those are few, so pods are not worth a watch."""
 
 
 class _LastReport(NamedTuple):
@@ -32,7 +32,7 @@ class _LastReport(NamedTuple):
 
 
 class Shutdowns:
-    """Decides which nodes count as shut down. Create it before subscribing to the Nodes, so that it learns first.
+    """A tracker of the nodes that count as shut down. Create it before subscribing to Nodes, so that it learns first.
 
     ``grace`` is in seconds. Only the informer's thread writes, since a read from the API server may be out of order.
     """
@@ -57,6 +57,7 @@ class Shutdowns:
         return 0.0 if self.is_shut_down(node) else NEVER
 
     def _node_changed(self, name: str, _old: NodeRecord | None, node: NodeRecord | None) -> None:
+        """Remember a node's last report when it is shut down, and forget it when its kubelet reports again."""
         if node is None:
             self._last_reports.pop(name, None)
         elif name not in self._last_reports:

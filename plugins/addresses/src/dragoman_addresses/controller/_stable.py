@@ -1,4 +1,7 @@
-"""Frees stable addresses whose owner is gone, takes them from nodes that are shut down, and keeps their blocks.
+"""The controller's care of AddressReservations, in which pods and virtual machines keep stable addresses.
+
+It deletes a reservation whose owner is gone, and removes a holder whose node is shut down. It also keeps one
+AddressBlock for each reserved address.
 
 The caches only say where to look. Whatever would free an address is first confirmed with the API server.
 """
@@ -29,11 +32,14 @@ from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
 from dragoman_kit.controllers import WorkQueue
 
 _OWNER_SECONDS = 30.0
-"""Between two looks at the owner of an unused reservation. Those are few, so their kinds are not worth a watch."""
+"""The time between two reads of an unused reservation's owner. Those are few, so their kinds are not worth a watch."""
 
 
 class Reservations:
-    """Times count from when this process saw something missing, so a restart makes them longer, never shorter."""
+    """The part of the controller that reconciles each reservation.
+
+    Times count from when this process saw something missing, so a restart makes them longer, never shorter.
+    """
 
     def __init__(self, cluster: Cluster, context: Context, watches: Watches, settings: ControllerSettings) -> None:
         self._cluster = cluster
@@ -43,6 +49,7 @@ class Reservations:
         self._shutdowns = Shutdowns(watches, settings.grace_seconds)
         self._reservations = watches.reservations
         self._blocks: defaultdict[str, dict[str, BlockRecord]] = defaultdict(dict)
+        """The reservations' blocks, by the name of the reservation and then of the block."""
         self._missing: dict[str, tuple[str, float]] = {}
         """By reservation: its version, and since when the node or owner of that version has been missing."""
         self._queue = WorkQueue(self._reconcile, context.logger, workers=2)
@@ -64,8 +71,8 @@ class Reservations:
     def _node_changed(self, node: str, old: NodeRecord | None, new: NodeRecord | None) -> None:
         # A Node that comes back needs no look now: each reservation has its next one queued.
         if new is None or self._shutdowns.is_shut_down(new):
-            for name, each in self._reservations.snapshot().items():
-                if any(holder.node == node for holder in each.holders):
+            for name, reservation in self._reservations.snapshot().items():
+                if any(holder.node == node for holder in reservation.holders):
                     self._queue.add(name)
 
     def _reconcile(self, name: str) -> None:
@@ -74,13 +81,16 @@ class Reservations:
         former = self._missing.pop(name, None)
         if reservation is None:
             return
+
         version, spec = reservation.body["metadata"]["resourceVersion"], reservation.body["spec"]
         if "lease" in spec and not spec.get("nodeName"):  # an administrator removed it
             reservation.with_holders(reservation.holders).write(self._cluster)
             return
+
         since = former[1] if former and former[0] == version else time.monotonic()
         waited = time.monotonic() - since
-        missing = [self._check_holder(reservation, each, waited) for each in reservation.holders]
+        missing = [self._check_holder(reservation, holder, waited) for holder in reservation.holders]
+        # ``IpamClaims`` watches the owners of these.
         is_watched = reservation.owner.kind == IPAM_CLAIM and not reservation.is_restored
         if not missing and not is_watched:
             missing.append(self._check_owner(reservation, waited))
@@ -91,6 +101,7 @@ class Reservations:
         """Delete the blocks of a deleted reservation, and recreate those that a reservation has lost."""
         if not any(_differences(cached, blocks)):
             return
+
         # Each block is older than this read, and its reservation older still.
         reservation = read_reservation(self._cluster, name)
         orphans, uncovered = _differences(reservation, blocks)
@@ -101,7 +112,10 @@ class Reservations:
                 self._recreate_block(reservation, address)
 
     def _recreate_block(self, reservation: Reservation, address: int) -> None:
-        """A restored address may have been assigned again since the backup. Whoever has it now keeps it."""
+        """Create the block that an address of a reservation lacks.
+
+        A restored address may have been assigned again since the backup. Whoever has it now keeps it.
+        """
         blocks = reservation.blocks(self._cluster)
         _, others = blocks.covering(address) if reservation.is_restored else ([], [])
         for other in others:
@@ -113,9 +127,10 @@ class Reservations:
             self._logger.warning("recreated the AddressBlock of the stable address %s", ipset.label(address))
 
     def _check_holder(self, reservation: Reservation, holder: Holder, waited: float) -> bool:
-        """Release it from a node that is shut down. Returns whether the Node object is missing."""
+        """Remove a holder whose node is shut down, once its pod is gone. Returns whether the Node object is missing."""
         if self._shutdowns.release_delay(self._nodes.get(holder.node)) == NEVER:
             return False
+
         node = read_node(self._cluster, holder.node)
         delay = self._shutdowns.release_delay(node)
         if waited < delay:
@@ -145,6 +160,7 @@ class Reservations:
             unwanted = (pod.get("status") or {}).get("phase") == "Running"
         else:
             unwanted, retention = True, 0
+
         if not unwanted or waited < retention:
             self._queue.add(reservation.name, after=min(max(retention, 1), _OWNER_SECONDS))
         else:
@@ -171,5 +187,5 @@ def _differences(reservation: Reservation | None, blocks: list[BlockRecord]) -> 
     """Return the blocks of an earlier reservation of that name, and the addresses without a block."""
     if reservation is None:
         return blocks, set()
-    orphans = [each for each in blocks if _owner(each) != (reservation.name, reservation.uid)]
-    return orphans, set(reservation.addresses) - {each.network.start for each in blocks if each not in orphans}
+    orphans = [block for block in blocks if _owner(block) != (reservation.name, reservation.uid)]
+    return orphans, set(reservation.addresses) - {block.network.start for block in blocks if block not in orphans}

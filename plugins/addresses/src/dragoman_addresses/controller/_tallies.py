@@ -1,4 +1,8 @@
-"""Counts each pool segment by segment, so that a change of one address recounts one segment."""
+"""Counts the used, free and reserved addresses of each AddressPool, for its status.
+
+The address space is divided into *segments* of 256 addresses (see ``_segments``). A pool's ``Tally`` keeps a count for
+each of them, so that a change of one address recounts one segment.
+"""
 
 from __future__ import annotations
 
@@ -18,15 +22,15 @@ from dragoman_addresses.spec import Pool
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """A pool in one segment.
-
-    Of the nodes' blocks, ``spare`` have a free address, and ``unshared`` a used one that whereabouts does not know of.
-    """
+    """The counts of a pool in one segment."""
 
     counts: Counts
     reserved: list[int]
+    """The addresses that nodes, or claims with another source, have."""
     spare: frozenset[str]
+    """The names of the nodes' blocks that have a free address."""
     unshared: frozenset[str]
+    """The names of the nodes' blocks that have a used address of which whereabouts does not know."""
 
 
 @dataclass(slots=True)
@@ -56,7 +60,10 @@ class Tally:
 
 
 class Tallies:
-    """``ip_pools`` returns the IPPools of a pool that is shared with whereabouts. Not thread-safe."""
+    """The tallies of all valid pools. Not thread-safe.
+
+    ``ip_pools`` returns the IPPools of a pool that is shared with whereabouts.
+    """
 
     def __init__(self, segments: Segments, ip_pools: Callable[[Pool], list[IpPool] | None]) -> None:
         self._segments = segments
@@ -67,6 +74,8 @@ class Tallies:
         """Count new and edited pools, and the changed segments of the others. Returns the names of both."""
         known = {name: tally for name, tally in self.by_pool.items() if _counts_alike(tally.pool, pools.get(name))}
         self.by_pool = {name: known.get(name) or Tally(pool) for name, pool in pools.items()}
+
+        # A new or edited pool is counted in all occupied segments, and any other only in the changed ones.
         changed_keys = IpSet.of(changed)
         all_keys = IpSet.of(self._segments.occupied() if len(known) < len(pools) else ())
         due: defaultdict[int, list[str]] = defaultdict(list)
@@ -79,6 +88,7 @@ class Tallies:
                 keys |= {segment_of(address) for ip_pool in shared[name] or () for address in ip_pool.entries}
             for key in keys:
                 due[key].append(name)
+
         for key, names in due.items():
             with self._segments.read(key) as segment:
                 occupancy = _occupancy(segment)
@@ -88,13 +98,17 @@ class Tallies:
 
 
 def _counts_alike(old: Pool, new: Pool | None) -> bool:
-    """Writing the status also changes a ``Pool``, and must not cause another count."""
+    """Return whether two versions of a pool have the same counts.
+
+    Writing the status also changes a ``Pool``, and must not cause another count.
+    """
     if new is None or old.whereabouts != new.whereabouts or old.subnets != new.subnets:
         return False
     return old.usable == new.usable
 
 
 def _keys_within(pool: Pool, keys: IpSet) -> set[int]:
+    """Return those of the segments' keys whose segments overlap the pool's subnets."""
     inside = IpSet(map(whole_segments, plain_subnets(pool))) & keys
     return {interval.start for interval in inside.intervals}
 
@@ -108,21 +122,26 @@ def _occupancy(segment: Segment) -> Occupancy:
 
 
 def _recount(tally: Tally, key: int, segment: Segment, occupancy: Occupancy, ip_pools: Sequence[IpPool] | None) -> None:
+    """Replace a pool's part for one segment."""
     pool, family = tally.pool, ipset.family(key)
     span = ipset.enclosing(ipset.on_network(key, pool.network), SEGMENT)
     usable = pool.usable.get(family, IpSet()).within(span)
-    theirs, recorded = [], []
+
+    # Of the addresses in whereabouts' IPPools, some are its own, and the rest are recorded by our nodes.
+    of_whereabouts, recorded = [], []
     for ip_pool in ip_pools or ():
         for address in filter(ip_pool.entries.__contains__, range(key, key + SEGMENT)):
             recorded.append(ipset.on_network(address, pool.network))
             if ip_pool.is_theirs(address):
-                theirs.append(recorded[-1])
+                of_whereabouts.append(recorded[-1])
+
     reserved = segment.conflicts.reserved(pool)
-    here = replace(pool, usable={family: usable})
-    counts = occupancy.counts(here, IpSet.of(reserved), IpSet.of(theirs).intervals)[family]
+    pool_in_segment = replace(pool, usable={family: usable})
+    counts = occupancy.counts(pool_in_segment, IpSet.of(reserved), IpSet.of(of_whereabouts).intervals)[family]
     if counts.free == counts.unclaimed == counts.size:
         tally.parts.pop(key, None)
         return
+
     blocks = [block for block in segment.blocks if block.node and block.network.start in span]
     unrecorded = IpSet() if ip_pools is None else (usable & occupancy.used) - IpSet.of(recorded)
     tally.parts[key] = Part(

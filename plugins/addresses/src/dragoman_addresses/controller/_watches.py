@@ -1,4 +1,7 @@
-"""The informers that all parts of the controller share, so that each kind is watched once."""
+"""The informers that all parts of the address controller share, so that each kind is watched once.
+
+They cache pools, blocks, claims, Nodes and reservations as the small records defined here.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,7 @@ BATCH_SECONDS = 1.0
 
 @dataclass(frozen=True, slots=True)
 class PoolRecord:
-    """An AddressPool object, and what it means."""
+    """An AddressPool object, and its parsed form."""
 
     body: JsonObject
     stored: StoredPool
@@ -35,22 +38,25 @@ class PoolRecord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockRecord:
-    """An AddressBlock. ``node`` is empty if it holds a stable address instead of belonging to a node."""
+    """An AddressBlock."""
 
     name: str
     uid: str
     network: range
+    """Its addresses."""
     node: str
+    """Empty if it holds a stable address instead of belonging to a node."""
     metadata: JsonObject
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeRecord:
-    """A Node. ``addresses`` are numbered on the default network."""
+    """A Node."""
 
     name: str
     uid: str
     addresses: tuple[int, ...]
+    """Numbered on the default network."""
     state: NodeState
     heartbeat: str
     """When the kubelet last reported. Empty while the node is ready, so that a routine report changes no record."""
@@ -58,16 +64,20 @@ class NodeRecord:
 
 @dataclass(frozen=True, slots=True)
 class ClaimRecord:
-    """A claim's addresses, and the nodes on which it may have pooled ones that its status does not show."""
+    """A ResourceClaim's addresses."""
 
     usages: tuple[claims.Usage, ...]
     unreported: frozenset[str]
+    """The nodes on which it may have addresses from a pool that its status does not show."""
     pools: tuple[str, ...]
     """The AddressPools that those addresses may be from."""
 
 
 class Watches:
-    """``nodes`` is optional: it is empty, and not ``synced``, while the controller may not list them."""
+    """The informers, and the subscribers to their changes.
+
+    ``nodes`` is optional: it is empty, and not ``synced``, while the controller may not list them.
+    """
 
     def __init__(self, cluster: Cluster, logger: logging.Logger) -> None:
         self._cluster = cluster
@@ -84,8 +94,8 @@ class Watches:
         """Watch one more kind. Unless it is ``optional``, the whole controller waits for its CRD and the right."""
 
         def changed(key: str, old: _T | None, new: _T | None) -> None:
-            for each in self._subscribers[informer]:
-                each(key, old, new)
+            for subscriber in self._subscribers[informer]:
+                subscriber(key, old, new)
 
         informer = Informer(
             self._cluster,
@@ -151,5 +161,5 @@ def _heartbeat_unless_ready(node: JsonObject) -> str:
 
 def node_addresses(body: JsonObject) -> tuple[int, ...]:
     """Return the IP addresses in a Node's status."""
-    texts = (each.get("address") for each in (body.get("status") or {}).get("addresses") or ())
-    return tuple(sorted({ipset.number(each) for each in texts if not values.IP_ADDRESS.error(each)}))
+    texts = (entry.get("address") for entry in (body.get("status") or {}).get("addresses") or ())
+    return tuple(sorted({ipset.number(text) for text in texts if not values.IP_ADDRESS.error(text)}))

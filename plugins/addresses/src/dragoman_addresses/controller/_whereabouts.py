@@ -1,4 +1,8 @@
-"""The controller beside whereabouts: what that has assigned, and the entries that keep it from stable addresses."""
+"""The controller's work for pools that share their ranges with the IPAM plugin whereabouts.
+
+It watches whereabouts' IPPools, so that a pool's counts include what whereabouts has assigned. It also keeps an entry
+there for each stable address, so that whereabouts does not assign one while no node holds it.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,10 @@ _ABSENT_SECONDS = 60.0
 
 
 class TheirPools:
-    """The IPPools, watched from the first question about a shared pool. ``changed`` gets the addresses to recount."""
+    """A cache of whereabouts' IPPools, which are watched from the first question about a shared pool.
+
+    ``changed`` is called with the addresses to recount.
+    """
 
     def __init__(self, cluster: Cluster, changed: Callable[[Iterable[int]], None]) -> None:
         self._is_started = False
@@ -40,7 +47,7 @@ class TheirPools:
         )
 
     def of(self, pool: Pool) -> list[IpPool] | None:
-        """Return those that share the pool's ranges. None if it is not shared, or whereabouts is not installed."""
+        """Return the IPPools of a pool's ranges. None if it is not shared, or whereabouts is not installed."""
         if pool.whereabouts is None:
             return None
         if not self._is_started:
@@ -68,7 +75,7 @@ class TheirPools:
 
 
 class KeptEntries:
-    """A part of the controller. It does for stable addresses what an agent does for those of its node."""
+    """The part of the controller that records stable addresses in whereabouts, as an agent does those of its node."""
 
     def __init__(self, cluster: Cluster, context: Context, watches: Watches) -> None:
         self._cluster = cluster
@@ -97,14 +104,21 @@ class KeptEntries:
         watches = self._watches
         if not watches.reservations.synced:
             return
-        cached = {address for each in watches.reservations.snapshot().values() for address in each.addresses}
-        pools = (each.stored.pool for each in watches.pools.snapshot().values())
-        shared = [each for each in pools if isinstance(each, Pool) and each.whereabouts]
+
+        cached = {
+            address for reservation in watches.reservations.snapshot().values() for address in reservation.addresses
+        }
+        pools = (record.stored.pool for record in watches.pools.snapshot().values())
+        shared = [pool for pool in pools if isinstance(pool, Pool) and pool.whereabouts]
         using = [pool for pool in shared if any(map(pool.assigns, cached))]
+
         self._context.report_problems(self._entries.update(using, lambda _: cached, self._stored))
         if using or self._entries.has_entries:
             self._queue.add(_KEY, after=_RECHECK_SECONDS)
 
     def _stored(self) -> set[int]:
-        """A node stores an address in the reservation before it adds the entry, but the cache may lag."""
-        return {address for each in self._cluster.list(RESERVATIONS) for address in Reservation(each).addresses}
+        """Read all stable addresses from the API server.
+
+        A node stores an address in the reservation before it adds the entry, but the cache may lag.
+        """
+        return {address for body in self._cluster.list(RESERVATIONS) for address in Reservation(body).addresses}

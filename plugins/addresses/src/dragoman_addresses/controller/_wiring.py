@@ -1,4 +1,8 @@
-"""Which links lead to which networks, as the addresses from pools show it."""
+"""Infers which of the nodes' links lead to which networks, for the search for duplicate addresses.
+
+An address from a pool names its network, and so shows where its link leads. That evidence then tells whether a static
+or DHCP address on some link can be on a pool's network.
+"""
 
 from __future__ import annotations
 
@@ -14,12 +18,18 @@ _V = TypeVar("_V", bound=Hashable)
 
 
 class Wiring:
-    """Counts the addresses that show each fact, so that one can be removed again. Not thread-safe."""
+    """What is known of links and networks. Not thread-safe.
+
+    It counts the addresses that show each fact, so that an address can be removed again.
+    """
 
     def __init__(self, usages: Iterable[Usage] = ()) -> None:
         self._on_link: dict[tuple[str, Link], Counter[str]] = {}
+        """The networks that a node reaches over a link."""
         self._on_node: dict[str, Counter[str]] = {}
+        """The networks that a node reaches."""
         self._vlans: dict[str, Counter[int]] = {}
+        """The VLANs on which a network has been seen."""
         self._partners: dict[str, Counter[str]] = {}
         """For each network, on how many links it meets each other one."""
         for usage in usages:
@@ -29,6 +39,7 @@ class Wiring:
         """Add (1) or remove (-1) an address. Returns whether that can change an answer about another node."""
         if not (usage.pool and usage.link):
             return False
+
         network, link = ipset.network_name(usage.address), (usage.node, usage.link)
         _count(self._on_node, usage.node, network, step)
         changed = _count(self._vlans, network, usage.link.vlan, step)
@@ -47,6 +58,7 @@ class Wiring:
             return False
         if known := self._on_link.get((usage.node, usage.link)):
             return network in known
+
         vlans = set(self._vlans.get(network) or {0})
         if usage.link.vlan and vlans.isdisjoint((0, usage.link.vlan)):
             return False
@@ -55,7 +67,7 @@ class Wiring:
 
 
 def _count(counters: dict[_K, Counter[_V]], key: _K, value: _V, step: int) -> bool:
-    """Return whether the value has appeared or disappeared."""
+    """Add ``step`` to the count of a value under a key. Return whether the value has appeared or disappeared."""
     counter = counters.setdefault(key, Counter())
     was_present = value in counter
     counter[value] += step

@@ -1,4 +1,6 @@
-"""The addresses that ResourceClaims report in their device status. Reading them costs the nodes no extra write.
+"""Reads the addresses that ResourceClaims report in their device status, as ``Usage`` records.
+
+The controller and the commands learn from these who has which address, which costs the nodes no extra write.
 
 An agent cuts parts of an entry's ``data`` that is too large, so each fact has a second source that is never cut.
 """
@@ -21,11 +23,13 @@ CLAIMS = tuple(collection_paths(RESOURCE_CLAIMS).values())
 
 
 class Link(NamedTuple):
-    """Where a device is connected on its node. ``vlan`` is 0 if untagged. ``local``: it may end at the node."""
+    """Where a device is connected on its node."""
 
     parent: str
     vlan: int = 0
+    """0 if untagged."""
     local: bool = False
+    """Whether it may end at the node, as a bridge does."""
 
     def __str__(self) -> str:
         return f"{self.parent}, VLAN {self.vlan}" if self.vlan else self.parent
@@ -33,20 +37,18 @@ class Link(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Usage:
-    """One address of one device.
-
-    ``source`` is ``static``, ``dhcp``, ``link`` (inherited or autoconfigured) or a provider's type. Only an address
-    from a pool has ``pool``, its lease's ``state``, and a number on its network. ``link`` is None for a device that
-    leads nowhere. ``live``: a pod has the device now. ``ipam_claim`` names the IPAMClaim that keeps the address.
-    ``definition`` is the name that its class reports, as for a Multus network. ``has_node_tag``: a definition of the
-    claim is only for some nodes.
-    """
+    """One address of one device."""
 
     address: int
+    """Numbered on its pool's network. An address from no pool is numbered on the default network."""
     source: str
+    """``static``, ``dhcp``, ``link`` (inherited or autoconfigured), or a provider's type."""
     pool: str = ""
+    """The AddressPool that it is from, if any."""
     state: JsonObject = field(default_factory=dict, hash=False)
+    """The state of its lease, if it is from a pool."""
     link: Link | None = None
+    """None for a device that leads nowhere."""
     node: str = ""
     namespace: str = ""
     claim: str = ""
@@ -55,35 +57,42 @@ class Usage:
     pod_uid: str = ""
     interface: str = ""
     live: bool = True
+    """Whether a pod has the device now."""
     ipam_claim: str = ""
+    """The name of the IPAMClaim that keeps the address."""
     definition: str = ""
+    """The network name that its class reports, as for a Multus network."""
     has_node_tag: bool = False
+    """Whether a definition of the claim is only for some nodes."""
 
 
 def usages(claim: JsonObject, network_of_pool: Callable[[str], str] = lambda _: "") -> tuple[Usage, ...]:
     """Return a claim's addresses. ``network_of_pool`` serves entries that have lost their provider's answer."""
-    found: list[Usage] = []
+    of_claim: list[Usage] = []
     for entry in (claim.get("status") or {}).get("devices") or ():
         # The API server does not validate this data, and one malformed entry must not stop the controller.
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
             if data := StatusData.decode(entry["data"]):
-                found += _of_device(claim, entry, data, network_of_pool)
-    return tuple(found)
+                of_claim += _of_device(claim, entry, data, network_of_pool)
+    return tuple(of_claim)
 
 
 def _of_device(
     claim: JsonObject, entry: JsonObject, data: StatusData, network_of_pool: Callable[[str], str]
 ) -> Iterator[Usage]:
-    seen, metadata = entry.get("networkData") or {}, claim["metadata"]
+    """Yield the addresses of one entry of a claim's ``status.devices``."""
+    network_data, metadata = entry.get("networkData") or {}, claim["metadata"]
     config = allocated_config(claim, entry) if data.config is None else data.config
     attachment, answer = data.attachment, data.addresses
     assigned, state = (answer.addresses, answer.state) if answer else ((), {})
+
     pool = str((config.get("addressFrom") or {}).get("pool", ""))
     network = state.get("network", "") if answer else network_of_pool(pool)
     pod, pod_uid = (attachment.pod_name, attachment.pod_uid) if attachment else _first_pod(claim)
-    ips = (attachment.attached.ips if attachment and attachment.attached else ()) or seen.get("ips") or ()
+    ips = (attachment.attached.ips if attachment and attachment.attached else ()) or network_data.get("ips") or ()
     link = Link(*data.wire(config), data.manager == "bridge") if data.uplink else None
     definition = str((config.get("reportAs") or {}).get("name") or "")
+
     for address, source in _sources(config, assigned, ips).items():
         yield Usage(
             address=ipset.on_network(address, network) if source == "pool" else address,
@@ -97,7 +106,7 @@ def _of_device(
             claim_uid=metadata.get("uid", ""),
             pod=pod,
             pod_uid=pod_uid,
-            interface=str(seen.get("interfaceName", "")),
+            interface=str(network_data.get("interfaceName", "")),
             live=bool(attachment or ips),
             ipam_claim=str((config.get("ipamClaim") or {}).get("name") or "") if source == "pool" else "",
             definition=definition,
@@ -112,6 +121,7 @@ def _has_node_tag(claim: JsonObject) -> bool:
 
 
 def _sources(config: JsonObject, assigned: Sequence[str], ips: Sequence[str]) -> dict[int, str]:
+    """Return the source of each address of a device. ``assigned`` are the provider's, and ``ips`` the link's."""
     provider = str(next(iter(config.get("addressFrom") or ()), ""))
     # What else the pod has came from the provider only if its answer was cut, or needed the link.
     other = "dhcp" if config.get("dhcp") else provider if provider and not assigned else "link"
@@ -123,7 +133,9 @@ def _sources(config: JsonObject, assigned: Sequence[str], ips: Sequence[str]) ->
 def allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
     """Return the parameters of a status entry or an allocation result, as written."""
     devices = claim["status"]["allocation"]["devices"]
-    results = (each for each in devices["results"] if _device(each) == _device(entry) and not each.get("adminAccess"))
+    results = (
+        entry_ for entry_ in devices["results"] if _device(entry_) == _device(entry) and not entry_.get("adminAccess")
+    )
     if (result := next(results, None)) is None:
         return {}
     of_class, of_claim = select_parameters(devices.get("config") or (), entry["driver"], result["request"])
@@ -133,15 +145,15 @@ def allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
 
 def _first_pod(claim: JsonObject) -> tuple[str, str]:
     """Return the name and UID of a pod that the claim is reserved for."""
-    for each in claim["status"].get("reservedFor") or ():
-        if each["resource"] == "pods":
-            return str(each.get("name", "")), str(each.get("uid", ""))
+    for consumer in claim["status"].get("reservedFor") or ():
+        if consumer["resource"] == "pods":
+            return str(consumer.get("name", "")), str(consumer.get("uid", ""))
     return "", ""
 
 
 def _node(claim: JsonObject, entry: JsonObject) -> str:
     terms = (claim["status"].get("allocation") or {}).get("nodeSelector", {}).get("nodeSelectorTerms", ())
-    names = (name for term in terms for each in term.get("matchFields", ()) for name in each["values"])
+    names = (name for term in terms for requirement in term.get("matchFields", ()) for name in requirement["values"])
     return str(next(names, entry.get("pool", "")))
 
 
@@ -149,12 +161,12 @@ def unreported_nodes(claim: JsonObject) -> frozenset[str]:
     """Return the node of a claim that uses a pool, unless its status shows the addresses of every device."""
     status = claim.get("status") or {}
     devices = (status.get("allocation") or {}).get("devices") or {}
-    configs = (each.get("opaque") or {} for each in devices.get("config") or ())
-    drivers = {each["driver"] for each in configs if _names_pool(each.get("parameters"))}
-    reported = {_device(each) for each in status.get("devices") or () if _shows_addresses(each)}
-    results = (each for each in devices.get("results") or () if each["driver"] in drivers)
+    configs = (config.get("opaque") or {} for config in devices.get("config") or ())
+    drivers = {opaque["driver"] for opaque in configs if _names_pool(opaque.get("parameters"))}
+    reported = {_device(entry) for entry in status.get("devices") or () if _shows_addresses(entry)}
+    results = (result for result in devices.get("results") or () if result["driver"] in drivers)
     # An agent names the pool of its ResourceSlices after the node.
-    return frozenset(each["pool"] for each in results if _device(each) not in reported)
+    return frozenset(result["pool"] for result in results if _device(result) not in reported)
 
 
 def named_pools(claim: JsonObject) -> tuple[str, ...]:

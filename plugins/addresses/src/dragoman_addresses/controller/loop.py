@@ -1,4 +1,4 @@
-"""The controller: runs its parts on one set of informers."""
+"""Starts the address controller: creates its parts, and runs their work queues on one set of informers."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from dragoman_kit import controllers
 
 
 class AddressController:
-    """Nodes assign addresses correctly while it is down."""
+    """The plugin that Dragoman's controller runs. Nodes assign addresses correctly while it is down."""
 
     def __init__(self, context: Context, settings: ControllerSettings | None) -> None:
         self._context = context
@@ -39,6 +39,7 @@ class AddressController:
         cluster = request.cluster
         watches = Watches(cluster, self._context.logger)
         segments = Segments(watches)
+
         accounting = Accounting(cluster, self._context_of(Accounting), watches, segments)
         duplicates = Duplicates(cluster, self._context_of(Duplicates), watches, segments)
         reservations = Reservations(cluster, self._context, watches, self._settings)
@@ -46,7 +47,8 @@ class AddressController:
         dead_nodes = DeadNodes(cluster, self._context, watches, self._settings.grace_seconds)
         ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
         entries = KeptEntries(cluster, self._context_of(KeptEntries), watches)
-        request.metrics(lambda: "".join(generate_latest(each).decode() for each in (accounting, duplicates)))
+
+        request.metrics(lambda: "".join(generate_latest(part).decode() for part in (accounting, duplicates)))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues, *restored.queues]
         queues += (*reservations.queues, *dead_nodes.queues, *ipam_claims.queues, *entries.queues)
         with closing(accounting), closing(ipam_claims), closing(entries):
@@ -58,7 +60,7 @@ class AddressController:
         def report(problems: Iterable[Problem]) -> None:
             with self._lock:
                 self._problems[part] = list(problems)
-                self._context.report_problems([each for found in self._problems.values() for each in found])
+                self._context.report_problems([problem for of_part in self._problems.values() for problem in of_part])
 
         self._problems[part] = []
         return replace(self._context, report_problems=report)

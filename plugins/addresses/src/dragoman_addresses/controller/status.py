@@ -1,4 +1,4 @@
-"""Computes an AddressPool's status."""
+"""Builds an AddressPool's ``status``: its counts of addresses, and conditions such as Ready and Low. Does no I/O."""
 
 from __future__ import annotations
 
@@ -21,12 +21,16 @@ MAX_RESERVED = 4096
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Counts:
-    """The addresses of one IP family of a pool."""
+    """The counts of one IP family of a pool."""
 
     size: int = 0
+    """The addresses that the pool can assign."""
     used: int = 0
+    """Those that claims hold."""
     free: int = 0
+    """Those that are not used, reserved, kept as stable addresses, or assigned by another program."""
     unclaimed: int = 0
+    """Those that are in no block, and not reserved."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,13 +78,17 @@ def pool_status(
     now: str,
     other_gateways: Iterable[int] = (),
 ) -> JsonObject:
-    """Return the status. A dual-stack pool shows the counts of the family that runs out first."""
+    """Return the status for the AddressPool ``body``.
+
+    ``pool`` is why it is refused, or else its counts for each IP family. A dual-stack pool shows the counts of the
+    family that runs out first.
+    """
     if isinstance(pool, RefusedPool):
         counts = Counts()
         # With Ready=False alone, Helm and Flux would wait until their timeout. Stalled tells them that it has failed.
         conditions = [("Ready", False, pool.reason, pool.message), ("Stalled", True, pool.reason, pool.message)]
     else:
-        counts = min(pool, key=lambda each: each.free)
+        counts = min(pool, key=lambda family: family.free)
         low = ("Low", False, "Available", "")
         if not counts.free:
             low = ("Low", True, "Exhausted", f"every address is in use; {_MORE_ADDRESSES}")
@@ -89,15 +97,16 @@ def pool_status(
         conditions = [("Ready", True, "Valid", ""), low]
         if problem := unlisted(body["metadata"]["name"], reserved):
             conditions.append((problem.reason, True, problem.reason, f"{problem.message}; {problem.advice}"))
+
     network = "" if isinstance(pool, RefusedPool) else body["spec"].get("network")
     gateways = [str(ipset.ip(address)) for address in other_gateways]
     before = (body.get("status") or {}).get("conditions") or ()
-    since = {(each["type"], each["status"]): each["lastTransitionTime"] for each in before}
+    since = {(condition["type"], condition["status"]): condition["lastTransitionTime"] for condition in before}
     return {
         "observedGeneration": body["metadata"].get("generation", 0),
         **{name: min(count, LARGEST_COUNT) for name, count in asdict(counts).items()},
         **({"network": network} if network else {}),
-        **({"reserved": [str(ipset.ip(each)) for each in reserved[:MAX_RESERVED]]} if reserved else {}),
+        **({"reserved": [str(ipset.ip(address)) for address in reserved[:MAX_RESERVED]]} if reserved else {}),
         # Also if it is empty: nodes take it for the sign that the pool was compared with the others.
         **({} if isinstance(pool, RefusedPool) else {"otherGateways": gateways}),
         "conditions": [

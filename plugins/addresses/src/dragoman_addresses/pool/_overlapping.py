@@ -1,4 +1,4 @@
-"""Writes an OverlappingRangeIPReservation of the IPAM plugin whereabouts for each address that a node assigns beside it.
+"""Writes an OverlappingRangeIPReservation of the IPAM plugin whereabouts for each address of a range shared with it.
 
 whereabouts has one such object for each address, whichever IPPool it comes from.
 
@@ -105,7 +105,7 @@ class OverlappingReservations:
         return True
 
     def prune(self, used: Collection[int]) -> set[str]:
-        """Delete the node's reservations of unused addresses, if the agent may. Returns ``namespace/name`` of the rest."""
+        """Delete the node's reservations of unused addresses, if it may. Returns ``namespace/name`` of the others."""
         kept, texts = set(), {str(ipset.ip(address)) for address in used}
         with _unless_refused():
             for body in self._cluster.list(self.path):

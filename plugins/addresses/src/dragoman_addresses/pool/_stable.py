@@ -179,7 +179,7 @@ class StableAddresses:
             informer.stop()
 
     def _hold(self, reservation: Reservation, holder: Holder) -> Reservation:
-        """Write the holder into a reservation. Raises ``AddressUnavailable`` while another pod may have its addresses."""
+        """Write the holder into a reservation. Raises ``AddressUnavailable`` while another pod may use it."""
         addresses = ", ".join(str(ipset.ip(address)) for address in reservation.addresses)
         what = f"the stable address {addresses}".rstrip()
         owner = reservation.owner

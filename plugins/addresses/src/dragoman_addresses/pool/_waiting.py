@@ -1,4 +1,4 @@
-"""Lets a claim wait for an address that is about to be released, because after an error the kubelet waits over a minute.
+"""Lets a claim wait for an address that is about to be released. After an error, the kubelet would wait over a minute.
 
 An attempt that may soon succeed raises ``AddressUnavailable``, and ``Waiters.retry`` repeats it until a timeout.
 """
