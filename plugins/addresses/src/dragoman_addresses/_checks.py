@@ -92,9 +92,11 @@ def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:
     faults: list[list[Fault]] = []
     valid: dict[str, tuple[int, StoredPool]] = {}
     for body in objects:
-        faults.append(_errors(body, pool := _as_stored(body)))
+        pool = _as_stored(body)
+        faults.append(_errors(body, pool))
         if not faults[-1]:
             valid[pool["metadata"]["name"]] = len(faults) - 1, StoredPool.of(pool)
+
     for name, result in compare_pools(stored for _, stored in valid.values()).items():
         index = valid[name][0]
         if isinstance(result, RefusedPool):
@@ -135,7 +137,9 @@ def _errors(body: JsonObject, pool: JsonObject) -> list[Fault]:
 
 def _too_long(part: object, path: str) -> Iterator[Fault]:
     """Yield the lists in a spec, or in one of its ranges, that are longer than the CRD allows."""
-    for key, items in part.items() if isinstance(part, dict) else ():
+    if not isinstance(part, dict):
+        return
+    for key, items in part.items():
         if key in LIMITS and isinstance(items, list):
             if len(items) > LIMITS[key]:
                 yield Fault(f"{path}.{key}", f"has {len(items)} entries; the API server accepts at most {LIMITS[key]}")

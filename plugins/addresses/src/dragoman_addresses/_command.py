@@ -84,13 +84,13 @@ def command(connect: Connect) -> click.Command:
         show_default=True,
         help="Output format.",
     )
-    def addresses(output: str, all_namespaces: bool, **given: Any) -> None:
+    def addresses(output: str, all_namespaces: bool, **arguments: Any) -> None:
         """Show who has which IP address, or who has ADDRESS: one address, a subnet, or a range FIRST-LAST."""
         from dragoman_addresses import _listing  # noqa: PLC0415 - too slow for --help
 
         if all_namespaces:
-            given["namespace"] = None
-        report = _listing.report(_listing.Query(**given), connect)
+            arguments["namespace"] = None
+        report = _listing.report(_listing.Query(**arguments), connect)
         click.echo(report.text(output))
         if report.note:
             click.echo(f"Note: {report.note}", err=True)
@@ -103,8 +103,10 @@ def _addresses(_ctx: click.Context, _parameter: click.Parameter, value: str | No
     if value is None:
         return None
     try:
-        if "/" in value and (given := ipaddress.ip_interface(value)).ip != given.network.network_address:
-            value = str(given.ip)  # copied from `ip address`, with its prefix length
+        if "/" in value:
+            interface = ipaddress.ip_interface(value)
+            if interface.ip != interface.network.network_address:
+                value = str(interface.ip)  # copied from `ip address`, with its prefix length
         return ipset.parse(value)
     except ValueError:
         message = f"{value!r} is not an IP address, a subnet or a range; select a pool with --pool"

@@ -31,8 +31,12 @@ from dragoman_kit.wording import similar_names
 
 def explain_duplicates(request: ExplainSubject) -> Iterator[Cause]:
     """Yield the duplicates that the controller would report, among the claims that the user may list."""
-    if request.stuck or not (own := _own(request)):
+    if request.stuck:
         return
+    own = _own(request)
+    if not own:
+        return
+
     warnings = list(_warned(request))
     # Only a suspicion justifies reading all claims, and only all of them show which links lead to one network.
     if not (warnings or _duplicates(request, own, request.nearby)):
@@ -61,7 +65,8 @@ def explain_holders(request: ExplainSubject) -> Iterator[Cause]:
     for parameters in _parameters(request):
         # Parameters that the node refuses are a cause of their own.
         with contextlib.suppress(KeyError, TypeError, ValueError):
-            if _awaits_pool(request, parameters) and (cause := awaited_node(request, parameters, down)):
+            cause = awaited_node(request, parameters, down) if _awaits_pool(request, parameters) else None
+            if cause:
                 yield cause
             elif parameters.get("requestedAddresses"):
                 yield from (_holder_cause(holder, down) for holder in _holders_of_requested(request, parameters))
@@ -90,8 +95,10 @@ def explain_pool_names(request: ExplainSubject) -> Iterator[Cause]:
                 wanted.add(name)
 
     for name in sorted(wanted):
-        known = sorted(each["metadata"]["name"] for each in request.objects.list(ADDRESS_POOLS) or ())
-        if name not in known and (similar := similar_names(name, known)):
+        known = sorted(body["metadata"]["name"] for body in request.objects.list(ADDRESS_POOLS) or ())
+        if name in known:
+            continue
+        if similar := similar_names(name, known):
             yield Cause(
                 text=f"AddressPool {name} does not exist (did you mean {similar[0]}?)",
                 advice="create it, or correct addressFrom in the class, claim or template and recreate the pod",

@@ -63,9 +63,11 @@ class Query:
         if self.network is not None and not (usage.pool and network_named(self.network) == network):
             return False
         pairs = ((self.pool, usage.pool), (self.namespace, usage.namespace), (self.node, usage.node))
-        return all(wanted in (None, value) for wanted, value in pairs) and (
-            self.address is None or usage.address in self.address or ipset.on_network(usage.address, "") in self.address
-        )
+        if not all(wanted in (None, value) for wanted, value in pairs):
+            return False
+        if self.address is None:
+            return True
+        return usage.address in self.address or ipset.on_network(usage.address, "") in self.address
 
 
 class Row(NamedTuple):
@@ -201,14 +203,16 @@ def _read_cluster(query: Query, connect: Connect) -> tuple[dict[str, Sequence[Js
 def _read_files(files: Sequence[Path]) -> dict[str, Sequence[JsonObject]]:
     objects: dict[str, list[JsonObject]] = {kind: [] for kind in _KINDS}
     seen = set()
-    found = manifests.unique(manifests.read(files, _KINDS))
-    for each in found:
-        seen.add(kind := str(each.body.get("kind", "documents without a kind")))
+    documents = manifests.unique(manifests.read(files, _KINDS))
+    for document in documents:
+        kind = str(document.body.get("kind", "documents without a kind"))
+        seen.add(kind)
         if kind in objects:
-            objects[kind].append(_checked(each))
+            objects[kind].append(_checked(document))
+
     if not any(objects.values()):
         raise manifests.none_of(files, _KINDS, seen)
-    manifests.note_unused(each for each in found if str(each.body.get("kind")) not in objects)
+    manifests.note_unused(document for document in documents if str(document.body.get("kind")) not in objects)
     return dict(objects)
 
 

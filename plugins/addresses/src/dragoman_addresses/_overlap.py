@@ -35,7 +35,11 @@ class _Piece(NamedTuple):
 
 def overlaps(pools: Sequence[Footprint]) -> dict[str, str]:
     """Return why pools are refused, by name. ``pools`` come oldest first, and a refused one displaces no other."""
-    return {name: why for group in _groups(pools) if len(group) > 1 for name, why in _refusals(tuple(group)).items()}
+    refusals: dict[str, str] = {}
+    for group in _groups(pools):
+        if len(group) > 1:
+            refusals.update(_refusals(tuple(group)))
+    return refusals
 
 
 def _groups(pools: Sequence[Footprint]) -> Iterable[list[Footprint]]:
@@ -72,10 +76,12 @@ def _refusals(group: tuple[Footprint, ...]) -> Mapping[str, str]:
         if why := _conflict(pool, pieces):
             refusals[pool.name] = why
             continue
+
         for usable in pool.ranges:
-            older = pieces[around := _around(usable, pieces)]
-            new = usable - IpSet(range(each.start, each.stop) for each in older)
-            added = (_Piece(each.start, each.stop, pool) for each in new.intervals)
+            around = _around(usable, pieces)
+            older = pieces[around]
+            new = usable - IpSet(range(piece.start, piece.stop) for piece in older)
+            added = (_Piece(interval.start, interval.stop, pool) for interval in new.intervals)
             pieces[around] = sorted((*older, *added), key=ipset.START)
     return refusals
 
@@ -84,7 +90,9 @@ def _conflict(pool: Footprint, pieces: list[_Piece]) -> str:
     """Return the message for a pool's first forbidden overlap with an older one, or ""."""
     for usable in pool.ranges:
         for start, stop, owner in pieces[_around(usable, pieces)]:
-            if not (pool.shared and owner.shared) and (common := usable.within(range(start, stop))):
+            if pool.shared and owner.shared:
+                continue
+            if common := usable.within(range(start, stop)):
                 where = f"it overlaps the older pool {owner.name} at {ipset.ip(common.nth(0))}"
                 return f"{where}; change a range, name another network, or set allowOverlap in both"
     return ""

@@ -83,7 +83,8 @@ class CniProvider:
         network = self._network(lease)
         if network.namespaces and namespace not in network.namespaces:
             raise DeviceError(f"CNI network {network.name} does not allow namespace {namespace}; add it to namespaces")
-        if (reference := request.allocation.parameters.ipam_claim) and reference.name:
+        reference = request.allocation.parameters.ipam_claim
+        if reference and reference.name:
             raise DeviceError(f"CNI network {network.name} cannot keep addresses for an IPAMClaim; use an AddressPool")
         if self._guest_warnings:
             self._guest_warnings.check_later(request)
@@ -96,7 +97,11 @@ class CniProvider:
             _check_pools(request, network)
             requested = {"runtimeConfig": {"ips": list(request.allocation.parameters.requested_addresses)}}
             invocation = replace(invocation, config=invocation.config | requested)
-        if invocation.config["ipam"]["type"] == "dhcp" if network.needs_link is None else network.needs_link:
+
+        needs_link = network.needs_link
+        if needs_link is None:
+            needs_link = invocation.config["ipam"]["type"] == "dhcp"
+        if needs_link:
             return AssignedAddresses(needs_link=True, state=state)
         return replace(self._journal.add(invocation, NO_NETNS), state=state)
 
@@ -170,7 +175,8 @@ class CniProvider:
             self._logger.warning("%s; it is retried when the agent next starts", error)
 
     def _network(self, lease: AddressLease) -> CniNetwork:
-        if (name := Source.of(lease.source).network) not in self._networks:
+        name = Source.of(lease.source).network
+        if name not in self._networks:
             raise DeviceError(
                 f"CNI network {name} is not in pluginConfigs.cniIpam.networks of this node "
                 f"(it has: {', '.join(sorted(self._networks)) or 'none'}); add it, or correct addressFrom"

@@ -17,7 +17,7 @@ from dragoman_addresses.controller._block_requests import BlockRequests
 from dragoman_addresses.controller._segments import Segments
 from dragoman_addresses.controller._tallies import Tallies, Tally
 from dragoman_addresses.controller._watches import BATCH_SECONDS, PoolRecord, Watches
-from dragoman_addresses.controller._whereabouts import TheirPools
+from dragoman_addresses.controller._whereabouts import IpPoolCache
 from dragoman_addresses.controller.status import Counts, is_low, pool_status, unlisted
 from dragoman_addresses.spec import API_VERSION, POOLS, Pool, RefusedPool, compare_pools
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, api_path
@@ -54,7 +54,7 @@ class Accounting:
         self._pause = BATCH_SECONDS
 
         self._changes = segments.follow(self._count_soon)
-        self._of_whereabouts = TheirPools(cluster, self._changes.add)
+        self._of_whereabouts = IpPoolCache(cluster, self._changes.add)
         self._tallies = Tallies(segments, self._of_whereabouts.of)
         watches.subscribe(watches.pools, self._pool_changed)
 

@@ -100,9 +100,11 @@ class Conflicts:
                 self._pooled[usage.address].append(usage)
                 # Editing a pool's network moves no pod to another wire, so the address counts under both names.
                 network = ipset.network_name(usage.address)
-                if (present := (networks or {}).get(usage.pool, network)) != network:
-                    renamed.append(ipset.on_network(usage.address, present))
-                    self._pooled[renamed[-1]].append(usage)
+                present_network = (networks or {}).get(usage.pool, network)
+                if present_network != network:
+                    alias = ipset.on_network(usage.address, present_network)
+                    renamed.append(alias)
+                    self._pooled[alias].append(usage)
             elif usage.link:
                 self._unpooled[usage.address].append(usage)
 
@@ -113,15 +115,17 @@ class Conflicts:
 
     def reserved(self, pool: Pool) -> list[int]:
         """Return the pool's addresses that a node has, or a claim from another source or an earlier network."""
-        found = set[int]()
-        for bounds in (each.bounds for each in pool.subnets):
-            found.update(*self._renamed.within(bounds).intervals)
-            plain = range(ipset.on_network(bounds.start, ""), ipset.on_network(bounds.stop, ""))
-            for address in (each for interval in self._foreign.within(plain).intervals for each in interval):
-                users = self._unpooled.get(address, ())
-                if address in self._nodes or any(self._wiring.may_be_on(each, pool.network) for each in users):
-                    found.add(ipset.on_network(address, pool.network))
-        return sorted(filter(pool.assigns, found))
+        reserved = set[int]()
+        for subnet in pool.subnets:
+            bounds = subnet.bounds
+            reserved.update(*self._renamed.within(bounds).intervals)
+
+            on_default_network = range(ipset.on_network(bounds.start, ""), ipset.on_network(bounds.stop, ""))
+            for address in itertools.chain.from_iterable(self._foreign.within(on_default_network).intervals):
+                usages = self._unpooled.get(address, ())
+                if address in self._nodes or any(self._wiring.may_be_on(usage, pool.network) for usage in usages):
+                    reserved.add(ipset.on_network(address, pool.network))
+        return sorted(filter(pool.assigns, reserved))
 
     def duplicates(self) -> Iterator[Duplicate]:
         """Yield each use of an address that someone else has on the same network; one use can come several times."""
@@ -165,26 +169,38 @@ class Conflicts:
         return self._wiring.may_be_on(other, ipset.network_name(pooled.address))
 
 
-def _on_one_wire(one: Usage, other: Usage, wiring: Wiring) -> bool:
-    """Links of one name may lead to other wires on other nodes, unless both definitions are for all nodes."""
-    if all(each.definition and not each.has_node_tag for each in (one, other)):
+def _on_one_wire(first: Usage, second: Usage, wiring: Wiring) -> bool:
+    """Return whether two pooled addresses on links of the same name are on the same wire.
+
+    Links of one name may lead to other wires on other nodes, unless both definitions are for all nodes.
+    """
+    if all(usage.definition and not usage.has_node_tag for usage in (first, second)):
         return True
-    return wiring.share_a_link(ipset.network_name(one.address), ipset.network_name(other.address))
+    return wiring.share_a_link(ipset.network_name(first.address), ipset.network_name(second.address))
 
 
 def _among(usages: list[Usage]) -> Iterator[Duplicate]:
-    by_pod = {each.pod_uid: each for each in usages if each.live and each.pod_uid} if len(usages) > 1 else {}
+    """Yield a duplicate for each pod that has the address beside another, among uses of one address on one network."""
+    if len(usages) < 2:
+        return
+
+    by_pod = {usage.pod_uid: usage for usage in usages if usage.live and usage.pod_uid}
     for usage in by_pod.values():
-        if other := next((each for each in by_pod.values() if each is not usage and not _migrates(usage, each)), None):
-            yield Duplicate(usage, other)
+        for other in by_pod.values():
+            if other is not usage and not _migrates(usage, other):
+                yield Duplicate(usage, other)
+                break
 
 
-def _migrates(one: Usage, other: Usage) -> bool:
-    """Nodes give the address of a virtual machine to a second pod only as the target of a migration."""
-    if text_at(one.state, SPEC_KEY, "owner", "kind") == MACHINE_INSTANCE:
-        return one.state.get(STATE_KEY) == other.state.get(STATE_KEY)
-    first, second = ((each.namespace, each.pool, each.ipam_claim) for each in (one, other))
-    return bool(one.ipam_claim) and first == second
+def _migrates(usage: Usage, other: Usage) -> bool:
+    """Return whether two uses are the source and the target of a virtual machine's migration.
+
+    Nodes give the address of a virtual machine to a second pod only as such a target.
+    """
+    if text_at(usage.state, SPEC_KEY, "owner", "kind") == MACHINE_INSTANCE:
+        return usage.state.get(STATE_KEY) == other.state.get(STATE_KEY)
+    same_pool = (usage.namespace, usage.pool) == (other.namespace, other.pool)
+    return bool(usage.ipam_claim) and same_pool and usage.ipam_claim == other.ipam_claim
 
 
 def _holder(holder: Usage | str) -> str:

@@ -42,7 +42,9 @@ class Duplicates:
         """When each duplicate was first seen."""
         self._confirmed: dict[Usage, Duplicate] = {}
         """The duplicates that have lasted long enough to be reported."""
-        self._found: dict[Usage, Duplicate] = {}
+        self._seen: dict[Usage, Duplicate] = {}
+        """All duplicates of the last search, confirmed or not."""
+
         self._changes = segments.follow(self._search_soon)
         self._nodes = watches.nodes
         watches.on_any_change(self._search_soon, watches.nodes)
@@ -60,20 +62,23 @@ class Duplicates:
         return node.state if node and node.state.is_down else None
 
     def _search(self, _key: str) -> None:
+        """Search the changed segments again, and report the duplicates that have lasted."""
         changed, now = self._changes.take(), time.monotonic()
-        found = {
-            usage: duplicate for usage, duplicate in self._found.items() if segment_of(usage.address) not in changed
-        }
+        seen = {usage: duplicate for usage, duplicate in self._seen.items() if segment_of(usage.address) not in changed}
         for key in changed:
             with self._segments.read(key) as segment:
-                found |= {duplicate.usage: duplicate for duplicate in segment.conflicts.duplicates()}
-        self._found = found
-        self._since = {usage: self._since.get(usage, now) for usage in found}
-        known = self._confirmed
-        self._confirmed = {key: each for key, each in found.items() if now - self._since[key] >= _CONFIRM_SECONDS}
-        if len(self._confirmed) < len(found):
+                seen |= {duplicate.usage: duplicate for duplicate in segment.conflicts.duplicates()}
+        self._seen = seen
+        self._since = {usage: self._since.get(usage, now) for usage in seen}
+
+        already_reported = self._confirmed
+        self._confirmed = {
+            usage: duplicate for usage, duplicate in seen.items() if now - self._since[usage] >= _CONFIRM_SECONDS
+        }
+        if len(self._confirmed) < len(seen):
             self._search_queue.add(_KEY, after=_CONFIRM_SECONDS)
-        for usage in self._confirmed.keys() - known.keys():
+
+        for usage in self._confirmed.keys() - already_reported.keys():
             self._event_queue.add(usage)
         self._context.report_problems(problems(self._confirmed.values(), self._down_node))
 

@@ -57,7 +57,8 @@ class IpamClaims:
 
         key = f"{reservation.namespace}/{reservation.owner.name}"
         known = self._names.pop(key, frozenset())
-        if names := known | {name} if new else known - {name}:
+        names = (known | {name}) if new else (known - {name})
+        if names:
             self._names[key] = names
         self._claim_changed(key)
 

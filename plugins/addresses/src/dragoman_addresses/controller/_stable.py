@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import time
 from collections import defaultdict
+from typing import NamedTuple
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller._shutdown import NEVER, POD_SECONDS, Shutdowns, read_node
@@ -33,6 +34,11 @@ from dragoman_kit.controllers import WorkQueue
 
 _OWNER_SECONDS = 30.0
 """The time between two reads of an unused reservation's owner. Those are few, so their kinds are not worth a watch."""
+
+
+class _ReservationRef(NamedTuple):
+    name: str
+    uid: str
 
 
 class Reservations:
@@ -59,14 +65,16 @@ class Reservations:
         watches.subscribe(watches.nodes, self._node_changed)
 
     def _block_changed(self, key: str, old: BlockRecord | None, new: BlockRecord | None) -> None:
-        if old and (owner := _owner(old)):
-            self._blocks[name := owner[0]].pop(key, None)
-            if not self._blocks[name]:
-                del self._blocks[name]
-            self._queue.add(name)
-        if new and (owner := _owner(new)):
-            self._blocks[owner[0]][key] = new
-            self._queue.add(owner[0], after=BATCH_SECONDS)
+        if old_owner := _owner(old) if old else None:
+            self._blocks[old_owner.name].pop(key, None)
+            if not self._blocks[old_owner.name]:
+                del self._blocks[old_owner.name]
+            self._queue.add(old_owner.name)
+
+        new_owner = _owner(new) if new else None
+        if new and new_owner:
+            self._blocks[new_owner.name][key] = new
+            self._queue.add(new_owner.name, after=BATCH_SECONDS)
 
     def _node_changed(self, node: str, old: NodeRecord | None, new: NodeRecord | None) -> None:
         # A Node that comes back needs no look now: each reservation has its next one queued.
@@ -177,10 +185,12 @@ def _ordinals(stateful_set: JsonObject) -> range:
     return range(start, start + stateful_set["spec"].get("replicas", 1))
 
 
-def _owner(block: BlockRecord) -> tuple[str, str] | None:
-    """Return the name and UID of the reservation that a block belongs to."""
-    owners = block.metadata.get("ownerReferences") or ()
-    return next(((each["name"], each["uid"]) for each in owners if each["kind"] == KIND), None)
+def _owner(block: BlockRecord) -> _ReservationRef | None:
+    """Return the reservation that a block belongs to."""
+    for reference in block.metadata.get("ownerReferences") or ():
+        if reference["kind"] == KIND:
+            return _ReservationRef(reference["name"], reference["uid"])
+    return None
 
 
 def _differences(reservation: Reservation | None, blocks: list[BlockRecord]) -> tuple[list[BlockRecord], set[int]]:

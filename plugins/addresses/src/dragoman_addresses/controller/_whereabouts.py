@@ -24,7 +24,7 @@ _FIRST_LIST_SECONDS = 2.0
 _ABSENT_SECONDS = 60.0
 
 
-class TheirPools:
+class IpPoolCache:
     """A cache of whereabouts' IPPools, which are watched from the first question about a shared pool.
 
     ``changed`` is called with the addresses to recount.

@@ -48,9 +48,9 @@ class Wiring:
                 changed |= _count(self._partners, min(network, other), max(network, other), step)
         return changed
 
-    def share_a_link(self, one: str, other: str) -> bool:
+    def share_a_link(self, network: str, other: str) -> bool:
         """Return whether some node reaches both networks over one link."""
-        return max(one, other) in self._partners.get(min(one, other), ())
+        return max(network, other) in self._partners.get(min(network, other), ())
 
     def may_be_on(self, usage: Usage, network: str) -> bool:
         """Return False if something shows that an address from no pool is on another network."""
