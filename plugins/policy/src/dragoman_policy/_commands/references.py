@@ -1,4 +1,7 @@
-"""The names in a policy, for ``dragoman config check`` to follow."""
+"""Lists the networks, pod labels and port names that a policy refers to.
+
+``dragoman config check`` looks each of them up among the other objects that it checks, to find misspelt names.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +26,7 @@ def references(body: JsonObject) -> Iterator[Reference]:
     """Yield a policy's networks, pod labels and named ports."""
     if body.get("kind") != KIND:
         return
+
     namespace = text_at(body, "metadata", "namespace")
     yield from _networks(body, namespace)
     yield from _labels(object_at(body, "spec"), "spec", namespace, _NO_MATCH)
@@ -51,6 +55,7 @@ def _networks(body: JsonObject, own_namespace: str) -> Iterator[Reference]:
 
 
 def _labels(owner: JsonObject, path: str, namespace: str, effect: str = "") -> Iterator[Reference]:
+    """Yield the labels in the ``podSelector`` of ``owner``, which is a policy's spec or a peer."""
     for key, value in object_at(owner, "podSelector", "matchLabels").items():
         yield Reference(
             path=f"{path}.podSelector", name=str(value), kinds=(f"{key} label",), namespace=namespace, effect=effect

@@ -16,7 +16,7 @@ _ANNOTATIONS = (FOR_DEFINITIONS, FOR_CLASSES)
 
 def check_policies(objects: Sequence[JsonObject]) -> list[list[Fault]]:
     """Return each policy's errors and warnings."""
-    return [list(_check(each)) for each in objects]
+    return [list(_check(body)) for body in objects]
 
 
 def _check(body: JsonObject) -> Iterator[Fault]:
@@ -41,15 +41,17 @@ def _check(body: JsonObject) -> Iterator[Fault]:
 
 
 def _annotation_warnings(metadata: JsonObject, policy: Policy) -> Iterator[ConfigWarning]:
-    found = []
+    """Yield a warning for each key that looks like a misspelt or misplaced network annotation, or if there is none."""
+    misspelt = []
     for section in ("annotations", "labels"):
         for key in metadata[section] if isinstance(metadata.get(section), dict) else ():
             close = similar_names(key, _ANNOTATIONS, cutoff=0.8)
             if (close or "policy-for" in key) and not (section == "annotations" and key in _ANNOTATIONS):
                 meant = close[0] if close else " or ".join(_ANNOTATIONS)
                 message = f"has no effect; did you mean the annotation {meant}?"
-                found.append(ConfigWarning(dotted(("metadata", section, key)), message))
-    yield from found
-    if not (found or policy.networks):
+                misspelt.append(ConfigWarning(dotted(("metadata", section, key)), message))
+    yield from misspelt
+
+    if not (misspelt or policy.networks):
         message = f"lacks {FOR_DEFINITIONS} and {FOR_CLASSES}, so the policy has no effect"
         yield ConfigWarning("metadata.annotations", message)
