@@ -22,22 +22,28 @@ def check_policies(objects: Sequence[JsonObject]) -> list[list[Fault]]:
 def _check(body: JsonObject) -> Iterator[Fault]:
     metadata = body["metadata"] if isinstance(body.get("metadata"), dict) else {}
     yield from (Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in body if key not in (*_OBJECT_KEYS, "status"))
-    name = metadata.get("name") or (f"{prefix}x" if (prefix := metadata.get("generateName")) else None)
-    if message := rules.dns_subdomain(name) if isinstance(name, str) else "is required, and must be a string":
+
+    name = metadata.get("name")
+    if not name:
+        prefix = metadata.get("generateName")
+        name = f"{prefix}x" if prefix else None
+    message = rules.dns_subdomain(name) if isinstance(name, str) else "is required, and must be a string"
+    if message:
         yield Fault("metadata.name", message)
+
     policy, spec = read_policy(body), trimmed(body)["spec"] or {}
     yield from policy.faults
-    if not policy.faults:
-        if spec.get("podSelector") is None:
-            yield Fault("spec.podSelector", "is required; {} selects every pod of the namespace")
-        yield from _annotation_warnings(metadata, policy)
-        for direction in Direction:
-            if spec.get(direction) and direction not in policy.rules:
-                yield ConfigWarning(
-                    f"spec.{direction}", f"has no effect, because policyTypes lacks {direction.title()}"
-                )
-        if spec.get("egress") == [] and Direction.EGRESS not in policy.rules:
-            yield ConfigWarning("spec.egress", "is empty, which isolates pods only if policyTypes has Egress")
+    if policy.faults:
+        return
+
+    if spec.get("podSelector") is None:
+        yield Fault("spec.podSelector", "is required; {} selects every pod of the namespace")
+    yield from _annotation_warnings(metadata, policy)
+    for direction in Direction:
+        if spec.get(direction) and direction not in policy.rules:
+            yield ConfigWarning(f"spec.{direction}", f"has no effect, because policyTypes lacks {direction.title()}")
+    if spec.get("egress") == [] and Direction.EGRESS not in policy.rules:
+        yield ConfigWarning("spec.egress", "is empty, which isolates pods only if policyTypes has Egress")
 
 
 def _annotation_warnings(metadata: JsonObject, policy: Policy) -> Iterator[ConfigWarning]:
