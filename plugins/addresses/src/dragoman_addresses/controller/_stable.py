@@ -65,7 +65,8 @@ class Reservations:
         watches.subscribe(watches.nodes, self._node_changed)
 
     def _block_changed(self, key: str, old: BlockRecord | None, new: BlockRecord | None) -> None:
-        if old_owner := _owner(old) if old else None:
+        old_owner = _owner(old) if old else None
+        if old_owner:
             self._blocks[old_owner.name].pop(key, None)
             if not self._blocks[old_owner.name]:
                 del self._blocks[old_owner.name]

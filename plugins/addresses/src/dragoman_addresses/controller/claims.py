@@ -134,10 +134,13 @@ def allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
     """Return the parameters of a status entry or an allocation result, as written."""
     devices = claim["status"]["allocation"]["devices"]
     results = (
-        entry_ for entry_ in devices["results"] if _device(entry_) == _device(entry) and not entry_.get("adminAccess")
+        candidate
+        for candidate in devices["results"]
+        if _device(candidate) == _device(entry) and not candidate.get("adminAccess")
     )
     if (result := next(results, None)) is None:
         return {}
+
     of_class, of_claim = select_parameters(devices.get("config") or (), entry["driver"], result["request"])
     merged = merge_parameters([*of_class, *of_claim])
     return merged | {"dhcp": values.BOOLEAN.normalise(merged.get("dhcp"))}
