@@ -18,7 +18,8 @@ def of_pod(body: JsonObject, capabilities: Set[str] = _CAPABILITIES) -> str:
     spec = body.get("spec") or {}
     if (body["metadata"].get("labels") or {}).get("kubevirt.io") == "virt-launcher":
         return "it runs a virtual machine, whose bridged traffic is not filtered"
-    if "kata" in (runtime := spec.get("runtimeClassName") or ""):
+    runtime = spec.get("runtimeClassName") or ""
+    if "kata" in runtime:
         return f"its runtime {runtime} is a virtual machine, whose traffic is not filtered"
 
     for name, security in _containers(body):

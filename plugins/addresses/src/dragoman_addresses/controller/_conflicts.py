@@ -218,7 +218,8 @@ def source_of(usage: Usage) -> str:
 
 def failed_over_from(holders: Collection[Usage | str], down: DownNode) -> NodeState | None:
     """Return a node that is down, if at most one of an address's holders is left without the pods of such nodes."""
-    nodes = [node for holder in holders if isinstance(holder, Usage) and (node := down(holder.node))]
+    states = (down(holder.node) for holder in holders if isinstance(holder, Usage))
+    nodes = [node for node in states if node]
     if len(holders) - len(nodes) > 1:
         return None
     return min(nodes, key=lambda node: node.name, default=None)

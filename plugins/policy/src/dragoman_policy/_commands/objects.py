@@ -72,7 +72,8 @@ class Objects:
                 self.networks.add(key)
                 self.networks_listed.add(metadata["namespace"])
             case "PeerSet":
-                if (shard := read_shard(body)) and metadata["labels"][DRIVER_LABEL] == self.driver:
+                shard = read_shard(body)
+                if shard and metadata["labels"][DRIVER_LABEL] == self.driver:
                     self.shards = self.shards or []
                     self.shards.append(shard)
             case _:

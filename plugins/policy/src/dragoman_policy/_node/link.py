@@ -187,8 +187,10 @@ class Link:
         write = partial(self.filter.write, link.netns, link.interface, tables, members, in_use=in_use)
         connections = Connections(link, self._node.logger)
 
-        if addresses and in_use and not old.links and len(interfaces := self._node.interfaces(link)) > 1:
-            announce_addresses(link.netns, interfaces)
+        if addresses and in_use and not old.links:
+            interfaces = self._node.interfaces(link)
+            if len(interfaces) > 1:
+                announce_addresses(link.netns, interfaces)
 
         if addresses and not old.rules:
             with connections.loading_first_rules() as ports:
