@@ -95,7 +95,10 @@ class Builtins:
 
     def merged(self, spec: Callable[P, Mapping[str, T]], *args: P.args, **kwargs: P.kwargs) -> dict[str, T]:
         """Call a hook that returns mappings, and merge them."""
-        return {key: value for mapping in self.call(spec, *args, **kwargs) for key, value in mapping.items()}
+        merged: dict[str, T] = {}
+        for mapping in self.call(spec, *args, **kwargs):
+            merged.update(mapping.items())
+        return merged
 
     async def call_async(self, spec: Callable[P, Awaitable[T | None]], *args: P.args, **kwargs: P.kwargs) -> list[T]:
         """Like ``call``, and await one implementation after the other."""

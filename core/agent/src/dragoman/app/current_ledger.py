@@ -69,7 +69,8 @@ class CurrentLedger:
             ledger.begin_rebuild([row.key for key in finished for row in ledger.of_claim(key.claim_uid)])
 
         ledger.set_meta(DRIVER_KEY, settings.driver_name)
-        if (origin := loaded.origin("driverName")) not in {KEPT_LAYER, ledger.meta(DRIVER_ORIGIN_KEY)}:
+        origin = loaded.origin("driverName")
+        if origin not in {KEPT_LAYER, ledger.meta(DRIVER_ORIGIN_KEY)}:
             ledger.set_meta(DRIVER_ORIGIN_KEY, origin)
         return ledger
 

@@ -79,7 +79,10 @@ class PodReports:
     async def container_blockers(self, sandbox: Sandbox, seconds: float) -> Sequence[str]:
         """Wait up to ``seconds`` for the pod's report. Return what its first container must still wait for."""
         running = self._current.engine.context.sandboxes.running.get(sandbox.id)
-        if (running and running.has_containers) or (pod := self._update(sandbox)) is None:
+        if running and running.has_containers:
+            return ()
+        pod = self._update(sandbox)
+        if pod is None:
             return ()
 
         # Guards outlive the agent, so after a restart they show that the pod has been reported.

@@ -140,8 +140,10 @@ class Inspector:
         # The devices of ConfigFragments have their own pools.
         placement, own, added = live.placement(), list[Decision](), list[Decision]()
         for decision in facts.decisions:
-            is_added = placement and placement.pools(decision.device, decision.manager)
-            (added if is_added else own).append(decision)
+            if placement and placement.pools(decision.device, decision.manager):
+                added.append(decision)
+            else:
+                own.append(decision)
         added_pools = self.agent.builtins.use(peers.FRAGMENTS, lambda fragments: fragments.pools()) or ()
 
         agent_problems = list(self._warnings())

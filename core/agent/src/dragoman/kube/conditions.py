@@ -52,7 +52,10 @@ class TransitionTimes:
     def time_of(self, uid: str, entry: EntryKey, kind: str, status: str, now: str) -> str:
         """Return the time since which the condition has this status."""
         known = self._claims.get(uid, {}).get((entry, kind))
-        return known[1] if known is not None and known[0] == status and known[1] else now
+        if known is None:
+            return now
+        known_status, since = known
+        return since if known_status == status and since else now
 
     def forget(self, uid: str) -> None:
         """Forget a claim."""

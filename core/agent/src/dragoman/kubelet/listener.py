@@ -93,8 +93,9 @@ class Listener:
 
     def _bind(self, server: grpc.aio.Server) -> Path:
         """Bind the server to a hidden name, and return it. The first call removes those that a crash left behind."""
-        for number in range(10) if not self._binds else ():
-            temporary_socket(self.path, number).unlink(missing_ok=True)
+        if not self._binds:
+            for number in range(10):
+                temporary_socket(self.path, number).unlink(missing_ok=True)
 
         self._binds += 1
         hidden = temporary_socket(self.path, self._binds)

@@ -186,8 +186,11 @@ def leaving(facts: ManagerFacts) -> set[str]:
     names = set()
     for plugin in facts.plugins:
         stops = [*_replaced(plugin, facts), *_not_found(plugin, facts)] if plugin.type else []
+        if not stops:
+            continue
+
         lost = {value for stop in stops for value in stop.values}
-        for decision in facts.decisions if stops else ():
+        for decision in facts.decisions:
             if decision.manager != plugin.type or decision.device.name not in facts.unlisted:
                 continue
             # A manager cannot see hardware that is in a pod, so that counts only if a stop names it.

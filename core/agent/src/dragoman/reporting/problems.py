@@ -109,7 +109,8 @@ def summary(problems: Sequence[Problem], limit: int) -> tuple[ProblemView, ...]:
     for index, problem in enumerate(problems):
         ranks.append((seen[problem.reason], index))
         seen[problem.reason] += 1
-    kept = (problems[index] for index in sorted(index for _, index in sorted(ranks)[:limit]))
+    kept_indices = sorted(index for _, index in sorted(ranks)[:limit])
+    kept = (problems[index] for index in kept_indices)
 
     shown = [
         msgspec.structs.replace(

@@ -135,4 +135,6 @@ def _allocation(
 def _failure(row: AllocationRow, attachment: AttachmentRow | None, problem: str) -> str:
     """Return the failure to show: the recorded one first while the device is being freed, else the current problem."""
     recorded = row.failure or (attachment.failure if attachment else "")
-    return recorded or problem if row.state is AllocationState.FREEING else problem or recorded
+    if row.state is AllocationState.FREEING:
+        return recorded or problem
+    return problem or recorded

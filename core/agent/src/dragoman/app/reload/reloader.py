@@ -61,9 +61,8 @@ class Reloader:
             in_force = live.loaded.raw, live.without_node_config
             try:
                 # In a thread: resolving environment variables may import plugins.
-                new = (
-                    await asyncio.to_thread(evaluate, local.source, files, node_config, installed, in_force)
-                ).accepted()
+                verdict = await asyncio.to_thread(evaluate, local.source, files, node_config, installed, in_force)
+                new = verdict.accepted()
                 await self._apply(new.settings)
             except DragomanError as error:
                 return error
@@ -85,8 +84,10 @@ class Reloader:
         # If nothing has changed, a plugin that was installed since then refuses the NodeConfig.
         if error and wanted == live.node_config and (files != local.files or not wanted):
             file_error, error = file_error or error, None
-        elif error and files != local.files and (file_error := await attempt(files, live.node_config)):
-            error = await attempt(local.files, wanted)
+        elif error and files != local.files:
+            file_error = await attempt(files, live.node_config)
+            if file_error:
+                error = await attempt(local.files, wanted)
 
         live.observed = wanted
         live.report(installed, file_error, error)

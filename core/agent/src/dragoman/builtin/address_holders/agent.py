@@ -51,8 +51,12 @@ class _AddressHolders:
 
         for row in context.ledger.of_claim(uid):
             attachment = context.ledger.attached(row.key)
-            if not (attachment and attachment.attached and (pod := running.get(attachment.key.sandbox_id))):
+            if not (attachment and attachment.attached):
                 continue
+            pod = running.get(attachment.key.sandbox_id)
+            if not pod:
+                continue
+
             key = pod.sandbox.id, attachment.attached.interface
             if _KEY in pod.sandbox.labels and key not in self._tasks:
                 self._tasks[key] = asyncio.create_task(self._report(pod.sandbox, context.record(row, attachment)))

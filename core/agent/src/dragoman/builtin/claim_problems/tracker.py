@@ -62,7 +62,10 @@ class ClaimProblems:
     def _prepared(self, ref: ClaimRef, claim: Claim | None) -> None:
         """Forget a failure, and warn the claim's pods of parameters that were meant for this driver."""
         self._failed.pop(ref.uid, None)
-        if claim is None or not (names := _misspelt_drivers(claim, self._context.driver)):
+        if claim is None:
+            return
+        names = _misspelt_drivers(claim, self._context.driver)
+        if not names:
             return
 
         message = self._ignored[ref.uid] = (
@@ -157,9 +160,8 @@ class ClaimProblems:
             )
 
     def _of_status(self) -> Iterator[Problem]:
-        if errors := [
-            error for uid, error in self._context.status.errors.items() if self._context.ledger.of_claim(uid)
-        ]:
+        errors = [error for uid, error in self._context.status.errors.items() if self._context.ledger.of_claim(uid)]
+        if errors:
             claims = "a claim" if len(errors) == 1 else f"{len(errors)} claims"
             yield Problem(
                 reason="StatusNotWritten",
@@ -171,8 +173,10 @@ class ClaimProblems:
 def _misspelt_drivers(claim: Claim, driver: str) -> list[str]:
     """Return the near misses of ``driver`` in the configuration of its requests, except drivers that the claim uses."""
     results = claim.results or ()
-    requests = {
-        name for result in results if result.driver == driver for name in (result.request, base_request(result.request))
-    }
+    requests: set[str] = set()
+    for result in results:
+        if result.driver == driver:
+            requests.update((result.request, base_request(result.request)))
+
     named = {config.driver for config in claim.config if not config.requests or requests.intersection(config.requests)}
     return sorted(name for name in named - {result.driver for result in results} if near_miss(name, [driver]))

@@ -56,7 +56,10 @@ class _PodWarnings:
         for running in context.sandboxes.users(context.ledger.of_claim(uid)):
             sandbox = running.sandbox
             # The previous agent has looked at a pod that already had containers.
-            if sandbox.id in self._seen or sandbox.has_containers or (devices := self._devices(sandbox)) is None:
+            if sandbox.id in self._seen or sandbox.has_containers:
+                continue
+            devices = self._devices(sandbox)
+            if devices is None:
                 continue
             self._seen[sandbox.id] = asyncio.create_task(self._warn(sandbox, devices)) if devices else None
 
@@ -71,8 +74,10 @@ class _PodWarnings:
         for row in engine.sandboxes.rows(sandbox):
             if row.admin_access:
                 continue
-            is_ready = is_available(row, engine.context.ledger.attached(row.key))
-            if not is_ready or (paths := self._agent.clients.cdi.device_nodes(row)) is None:
+            if not is_available(row, engine.context.ledger.attached(row.key)):
+                return None
+            paths = self._agent.clients.cdi.device_nodes(row)
+            if paths is None:
                 return None
             if paths:
                 devices.append(_Device(row.claim.name, row.key.request, paths))

@@ -120,11 +120,15 @@ class Fragment:
 
 def essentials(body: JsonObject) -> JsonObject:
     """Return the ``source`` of a fragment, without the parts of its object whose change means nothing."""
-    metadata = value if isinstance(value := body.get("metadata"), Mapping) else {}
-    annotations = value if isinstance(value := metadata.get("annotations"), Mapping) else {}
+    metadata = _mapping_or_empty(body.get("metadata"))
+    annotations = _mapping_or_empty(metadata.get("annotations"))
     created = f"{annotations.get(PRECEDENCE_ANNOTATION) or ''} {metadata.get('creationTimestamp') or ''}".strip()
     origin = {"origin": annotations[ORIGIN_ANNOTATION]} if annotations.get(ORIGIN_ANNOTATION) else {}
     return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}, **origin}
+
+
+def _mapping_or_empty(value: object) -> Mapping[str, Any]:
+    return value if isinstance(value, Mapping) else {}
 
 
 def of_drop_in(file: Layer) -> JsonObject:
@@ -151,7 +155,10 @@ def parse(source: JsonObject, installed: Installed) -> Fragment:
     for key, section in additions.device_manager_configs.items():
         if key in managers:
             for outcome in _entries(managers[key], section):
-                entries.append(outcome) if isinstance(outcome, Entry) else faults.append(outcome)
+                if isinstance(outcome, Entry):
+                    entries.append(outcome)
+                else:
+                    faults.append(outcome)
         elif fault := spelling.misspelt_section(MANAGER_PART, key, installed):
             faults.append(Fault(f"spec.spec.{fault.path}", fault.message))
         else:
@@ -163,8 +170,12 @@ def parse(source: JsonObject, installed: Installed) -> Fragment:
 
 def entry_classes(manager: DeviceManager) -> dict[str, type]:
     """Return the class of the items of each list of named entries in a manager's section, by the list's key."""
-    items = ((key, cls) for key in schema.keys(manager.settings) for cls in schema.types_at(manager.settings, [key, 0]))
-    return {key: cls for key, cls in items if isinstance(cls, type) and "name" in schema.keys(cls)}
+    classes: dict[str, type] = {}
+    for key in schema.keys(manager.settings):
+        for cls in schema.types_at(manager.settings, [key, 0]):
+            if isinstance(cls, type) and "name" in schema.keys(cls):
+                classes[key] = cls
+    return classes
 
 
 def as_added(cls: type, item: JsonObject) -> JsonObject:

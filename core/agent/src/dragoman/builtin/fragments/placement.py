@@ -53,7 +53,8 @@ class Placement:
     def adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
         """Replace each device of a fragment that would exclude one of the node or an older fragment by a warning."""
         held = {row.key.device: row for row in rows if not row.admin_access}
-        if (inputs := (lists, set(held), topology)) != self._last[0]:
+        inputs = lists, set(held), topology
+        if inputs != self._last[0]:
             self._last = inputs, self._adjust(lists, held.values(), topology)
         return self._last[1]
 
@@ -191,5 +192,7 @@ class _Earlier:
 
 def _hardware(device: Device) -> list[tuple[str, str]]:
     """Return what only one device can have, as pairs of the word for messages and the value."""
-    link = moved_link(device)
-    return [*([("link", link)] if link else []), ("the name", device.name), ("hardware", device.identity)]
+    exclusive = []
+    if link := moved_link(device):
+        exclusive.append(("link", link))
+    return [*exclusive, ("the name", device.name), ("hardware", device.identity)]

@@ -211,7 +211,8 @@ def missed_outages(before: Mapping[str, HostLink], after: Mapping[str, HostLink]
     """Return how often each link lost its carrier and got it back between two readings, if it did."""
     missed = {}
     for name, link in after.items():
-        if (old := before.get(name)) and old.identity == link.identity and old.up and link.up:
+        old = before.get(name)
+        if old and old.identity == link.identity and old.up and link.up:
             visible = old.carrier and not link.carrier
             missed[name] = link.carrier_losses - old.carrier_losses - visible
     return {name: count for name, count in missed.items() if count > 0}

@@ -77,11 +77,11 @@ class PluginMetrics:
 
 def metric_names(families: Iterable[Metric]) -> frozenset[str]:
     """Return the names that the text format has for these families and their samples."""
-    return frozenset(
-        name
-        for family in families
-        for name in (family.name + "_total" * (family.type == "counter"), *(sample.name for sample in family.samples))
-    )
+    names: set[str] = set()
+    for family in families:
+        names.add(f"{family.name}_total" if family.type == "counter" else family.name)
+        names.update(sample.name for sample in family.samples)
+    return frozenset(names)
 
 
 def _conflict(names: Iterable[str], owners: Mapping[str, str]) -> str | None:

@@ -71,4 +71,9 @@ def _table(namespace: Netns) -> dict[str, list[str]]:
             lines = Path("/proc/thread-self/net/dev").read_text("utf-8", errors="replace").split("\n")[2:]
     except OSError:
         return {}
-    return {name.strip(" "): numbers.split() for name, _, numbers in (line.partition(":") for line in lines)}
+
+    columns = {}
+    for line in lines:
+        name, _, numbers = line.partition(":")
+        columns[name.strip(" ")] = numbers.split()
+    return columns

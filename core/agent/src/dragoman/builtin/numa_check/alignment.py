@@ -28,7 +28,8 @@ def mismatches(
     taken not to use those that are near another container.
     """
     pinned: dict[str, set[int]] = {}
-    for container in [container for container in containers if container.has_claims] or containers:
+    with_claims = [container for container in containers if container.has_claims]
+    for container in with_claims or containers:
         if nodes := {cpu_nodes[cpu] for cpu in container.exclusive_cpus if cpu in cpu_nodes}:
             pinned[container.name] = nodes
 

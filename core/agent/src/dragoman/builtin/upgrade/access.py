@@ -44,7 +44,12 @@ class _Review(msgspec.Struct):
 def capability_problems(status: str) -> Iterator[Problem]:
     """Check the effective capabilities in the text of ``/proc/self/status``."""
     effective = re.search(r"^CapEff:\s*([0-9a-f]+)$", status, re.MULTILINE)
-    if missing := [name for name, bit in _CAPABILITIES.items() if effective and not int(effective[1], 16) >> bit & 1]:
+    if not effective:
+        return
+
+    mask = int(effective[1], 16)
+    missing = [name for name, bit in _CAPABILITIES.items() if not mask & (1 << bit)]
+    if missing:
         yield Problem(
             reason="CapabilityMissing",
             message=f"the agent lacks the capability {' and '.join(missing)}",

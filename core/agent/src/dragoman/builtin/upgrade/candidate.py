@@ -137,7 +137,8 @@ class CandidateChecks:
         initial = nri.state
         self._connection.start(nri.run)
         with contextlib.suppress(TimeoutError):
-            if (await wait_for(clock, _CONNECT_TIMEOUT, nri.wait_for(lambda state: state != initial))).runtime_name:
+            first_change = await wait_for(clock, _CONNECT_TIMEOUT, nri.wait_for(lambda state: state != initial))
+            if first_change.runtime_name:
                 await wait_for(clock, _SYNC_TIMEOUT, nri.wait_for(lambda state: state.synchronized))
         return nri
 

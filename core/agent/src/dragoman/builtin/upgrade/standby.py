@@ -97,8 +97,11 @@ class Standby:
             return None
 
         min_ready = await self._read_min_ready(pods[0].daemon_set)
-        (*old, new), state = pods, self._state()
-        if not old or state is (State.PASSIVE if new.metadata.uid == self._pod_uid else State.ACTIVE):
+        *old, new = pods
+        state = self._state()
+        is_new_agent = new.metadata.uid == self._pod_uid
+        old_agent_serves = state is (State.PASSIVE if is_new_agent else State.ACTIVE)
+        if not old or old_agent_serves:
             return None  # there is one pod, or the old one serves
 
         # The kubelet sets this time, so it is by this node's clock.

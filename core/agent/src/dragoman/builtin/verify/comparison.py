@@ -90,19 +90,15 @@ class Verification:
     async def _read_kernel(self) -> None:
         await self._read_links()
         for manager in self._context.hooks.managers():
-            devices = [
-                (
-                    evidence,
-                    self._context.with_siblings(evidence.row, self._context.record(evidence.row, evidence.attachment)),
-                )
-                for evidence in self._found.values()
-                if evidence.row
-                and evidence.row.serves_pods
-                and evidence.row.manager == manager.type
-                and not evidence.row.failure
-            ]
-            results = await self._context.hooks.verify_devices(manager.type, [record for _, record in devices])
-            for (evidence, _), result in zip(devices, results, strict=True):
+            to_verify, records = [], []
+            for evidence in self._found.values():
+                row = evidence.row
+                if row and row.serves_pods and row.manager == manager.type and not row.failure:
+                    to_verify.append(evidence)
+                    records.append(self._context.with_siblings(row, self._context.record(row, evidence.attachment)))
+
+            results = await self._context.hooks.verify_devices(manager.type, records)
+            for evidence, result in zip(to_verify, results, strict=True):
                 evidence.verified = result
 
     async def _read_links(self) -> None:
@@ -149,70 +145,74 @@ class Verification:
                 if (entry.driver, entry.pool) == self._ours:
                     self._found[_Key(namespace, name, entry.device, entry.share_id or "")].entry = entry
 
-    def _row(self, key: _Key, each: _Evidence) -> VerifiedRow:
-        state = each.row.state.value.lower() if each.row else "absent"
-        differences = list(_node_differences(each))
+    def _row(self, key: _Key, evidence: _Evidence) -> VerifiedRow:
+        state = evidence.row.state.value.lower() if evidence.row else "absent"
+        differences = list(_node_differences(evidence))
         if "claimStatus" not in self._unread:
-            differences += _status_differences(each)
+            differences += _status_differences(evidence)
+
         return VerifiedRow(
             claim=f"{key.namespace}/{key.claim}",
             device=key.device,
             share=key.share or None,
-            ledger=f"in {each.attachment.pod_name}" if each.attachment else state,
-            kernel="unknown" if "kernel" in self._unread else _kernel_state(each),
-            kubelet="unknown" if "kubelet" in self._unread else ", ".join(each.pods) or None,
-            claim_status="unknown" if "claimStatus" in self._unread else _claim_state(each.entry),
+            ledger=f"in {evidence.attachment.pod_name}" if evidence.attachment else state,
+            kernel="unknown" if "kernel" in self._unread else _kernel_state(evidence),
+            kubelet="unknown" if "kubelet" in self._unread else ", ".join(evidence.pods) or None,
+            claim_status="unknown" if "claimStatus" in self._unread else _claim_state(evidence.entry),
             differences=tuple(differences),
         )
 
 
-def _kernel_state(each: _Evidence) -> str | None:
-    if each.in_kernel is False or _loss(each):
+def _kernel_state(evidence: _Evidence) -> str | None:
+    if evidence.in_kernel is False or _loss(evidence):
         return "absent"
-    if each.link:
-        return each.link.interface
-    return "present" if each.verified and each.row and (each.row.device_nodes_only or each.attachment) else None
+    if evidence.link:
+        return evidence.link.interface
+    if evidence.verified and evidence.row and (evidence.row.device_nodes_only or evidence.attachment):
+        return "present"
+    return None
 
 
-def _loss(each: _Evidence) -> str:
-    if each.verified:
-        return each.verified.lost
-    return each.row.failure if each.row and each.row.serves_pods else ""
+def _loss(evidence: _Evidence) -> str:
+    if evidence.verified:
+        return evidence.verified.lost
+    return evidence.row.failure if evidence.row and evidence.row.serves_pods else ""
 
 
-def _node_differences(each: _Evidence) -> Iterator[str]:
+def _node_differences(evidence: _Evidence) -> Iterator[str]:
     """Yield how the kernel and the kubelet differ from the ledger.
 
     A device that the kubelet does not list is no difference: it lists only claims that a container references.
     """
-    if each.pods and not each.row:
-        yield f"the kubelet assigned it to pod {each.pods[0]}, but the ledger does not have it"
-    if each.pods and each.row and each.row.target and not each.attachment:
-        yield f"the kubelet assigned it to pod {each.pods[0]}, but it is not attached"
+    if evidence.pods and not evidence.row:
+        yield f"the kubelet assigned it to pod {evidence.pods[0]}, but the ledger does not have it"
+    if evidence.pods and evidence.row and evidence.row.target and not evidence.attachment:
+        yield f"the kubelet assigned it to pod {evidence.pods[0]}, but it is not attached"
 
-    if each.in_kernel is False:
+    if evidence.in_kernel is False:
         yield "the ledger says attached, but the link is not in the pod"
-    if loss := _loss(each):
+    if loss := _loss(evidence):
         yield f"it is lost: {loss}"
-    if each.verified and each.in_kernel is not False:
-        yield from each.verified.drift
+    if evidence.verified and evidence.in_kernel is not False:
+        yield from evidence.verified.drift
 
-    if each.link and not each.taken_by_guest and each.attachment and (recorded := each.attachment.attached):
-        if each.link.interface != recorded.interface:
-            yield f"the link was attached as {recorded.interface} and is now {each.link.interface}"
-        if lost := sorted(set(recorded.ips) - set(each.link.ips)):
+    recorded = evidence.attachment.attached if evidence.attachment else None
+    if evidence.link and not evidence.taken_by_guest and recorded:
+        if evidence.link.interface != recorded.interface:
+            yield f"the link was attached as {recorded.interface} and is now {evidence.link.interface}"
+        if lost := sorted(set(recorded.ips) - set(evidence.link.ips)):
             yield f"the link no longer has {', '.join(lost)}"
 
 
-def _status_differences(each: _Evidence) -> Iterator[str]:
+def _status_differences(evidence: _Evidence) -> Iterator[str]:
     """Yield how the claim's status differs from the ledger."""
-    reported = _claim_state(each.entry)
-    if each.row is None:
+    reported = _claim_state(evidence.entry)
+    if evidence.row is None:
         if reported in {"prepared", "attached"}:
             yield f"the claim status says {reported}, but the ledger does not have it"
-    elif each.row.state is AllocationState.PREPARED:
-        expected = "attached" if each.attachment else "prepared"
-        if reported != expected and not each.row.failure:
+    elif evidence.row.state is AllocationState.PREPARED:
+        expected = "attached" if evidence.attachment else "prepared"
+        if reported != expected and not evidence.row.failure:
             yield f"the ledger says {expected}, but the claim status says {reported}"
 
 

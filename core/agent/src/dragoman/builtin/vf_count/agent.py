@@ -59,7 +59,8 @@ def _free(published: Mapping[str, Device], rows: Sequence[AllocationRow]) -> Cou
     """Count what a new claim could get. Each of the node's resources has an entry."""
     held, free = {row.key.device for row in rows}, Counter[str]()
     for device in published.values():
-        if not isinstance(resource := device.attributes.get("resourceName"), str):
+        resource = device.attributes.get("resourceName")
+        if not isinstance(resource, str):
             continue
         name = VfCount.capacity(resource)
         free.setdefault(name, 0)

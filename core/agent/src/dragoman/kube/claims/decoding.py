@@ -136,22 +136,22 @@ class ClaimObject(msgspec.Struct):
         return (allocation.devices.results if allocation.devices else None) or []
 
 
-def to_model(found: ClaimObject) -> Claim:
+def to_model(claim: ClaimObject) -> Claim:
     """Return the claim with the results and entries of all drivers."""
-    status, results = found.status or Status(), found.allocated()
+    status, results = claim.status or Status(), claim.allocated()
     devices = (status.allocation.devices if status.allocation else None) or Devices()
-    classes = (found.spec or Spec()).classes()
+    classes = (claim.spec or Spec()).classes()
     return Claim(
-        uid=found.metadata.uid,
-        namespace=found.metadata.namespace,
-        name=found.metadata.name,
+        uid=claim.metadata.uid,
+        namespace=claim.metadata.namespace,
+        name=claim.metadata.name,
         results=None if results is None else tuple(_result(result, classes) for result in results),
         config=tuple(_config(entry, entry.opaque) for entry in devices.config or () if entry.opaque),
         reserved_for=tuple(map(_consumer, status.reserved_for or ())),
         entries=tuple(map(_entry, status.devices or ())),
-        pod_claim_name=(found.metadata.annotations or {}).get(POD_CLAIM_NAME) or None,
-        resource_version=found.metadata.resource_version,
-        generation=found.metadata.generation or 0,
+        pod_claim_name=(claim.metadata.annotations or {}).get(POD_CLAIM_NAME) or None,
+        resource_version=claim.metadata.resource_version,
+        generation=claim.metadata.generation or 0,
     )
 
 
@@ -190,9 +190,13 @@ def _entry(entry: Mapping[str, Any]) -> StatusEntry:
     )
 
 
-def _condition(found: Mapping[str, Any]) -> Condition:
-    type_, status, reason, message = (found.get(key) or "" for key in ("type", "status", "reason", "message"))
-    return Condition(type=type_, status=status, reason=reason, message=message)
+def _condition(condition: Mapping[str, Any]) -> Condition:
+    return Condition(
+        type=condition.get("type") or "",
+        status=condition.get("status") or "",
+        reason=condition.get("reason") or "",
+        message=condition.get("message") or "",
+    )
 
 
 def _consumer(entry: Reserved) -> Consumer:

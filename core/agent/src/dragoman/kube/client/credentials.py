@@ -70,7 +70,8 @@ def load(context: Context) -> Credentials:
 
     authority: Any = FileOrData(cluster, "certificate-authority").as_data()
     cluster.pop("certificate-authority", None)
-    if (plugin := user.pop("exec", None)) and not _STATIC & user.keys():
+    plugin = user.pop("exec", None)
+    if plugin and not _STATIC & user.keys():
         user, expires = exec_plugin.run(plugin, cluster | {"certificate-authority-data": authority})
     # The official client would copy it to a temporary file, and the root file system may be read-only.
     cluster.pop("certificate-authority-data", None)

@@ -88,14 +88,14 @@ class KnownObjects:
         if type_ == "DELETED":
             self._deletions.append((Key.of(item), self._revision))
 
-    def check_listed(self, key: Key, found: Version) -> None:
+    def check_listed(self, key: Key, listed: Version) -> None:
         """Report a restore if the object's last change is one that the watch would have shown, but did not."""
-        if not 0 < found.revision <= self._revision:
+        if not 0 < listed.revision <= self._revision:
             return
         known = self.versions.get(key)
         # Not the digest, which also changes when an upgraded server adds defaults.
-        if known is None or (known.uid, known.revision) != (found.uid, found.revision):
-            self._report(f"{key.name} is back at version {found.revision}")
+        if known is None or (known.uid, known.revision) != (listed.uid, listed.revision):
+            self._report(f"{key.name} is back at version {listed.revision}")
 
     async def can_resume(self, version: str) -> bool:
         """Return whether the spot check passes for a watch that stopped at this version. Raises like a list."""

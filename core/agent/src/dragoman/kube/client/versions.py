@@ -122,9 +122,11 @@ class Versions:
 
         is_first = previous is None and not self._was_unavailable
         self._was_unavailable = False
-        self._api = api = Api(version, number or _RELEASES[version], previous.epoch + 1 if previous else 1, release)
-        for callback in () if is_first else self._listeners:
-            callback(api)
+        epoch = previous.epoch + 1 if previous else 1
+        self._api = api = Api(version, number or _RELEASES[version], epoch, release)
+        if not is_first:
+            for callback in self._listeners:
+                callback(api)
         return api
 
     async def _served(self) -> set[str]:

@@ -116,7 +116,10 @@ class WatchStream:
                 self._response = response
                 stopped = self._stopped
             self._call_in_loop(self._on_open)
-            for line in () if stopped else _lines(response):
+            if stopped:
+                return
+
+            for line in _lines(response):
                 event = read(line, WatchEvent)
                 if event.type == "ERROR":
                     raise event_failure(self._what, bytes(event.object))

@@ -95,12 +95,16 @@ class SliceCache:
             if same:
                 del self._slices[slice_.name]
                 self._changed(True)
-        elif slice_.uid not in self._deleted and not (same and known is not None and not _newer(slice_, known)):
-            self._slices[slice_.name] = slice_
-            self._changed(False)
+        elif slice_.uid not in self._deleted:
+            is_stale = same and known is not None and not _newer(slice_, known)
+            if not is_stale:
+                self._slices[slice_.name] = slice_
+                self._changed(False)
 
 
-def _newer(one: StoredSlice, other: StoredSlice) -> bool:
-    versions = one.resource_version, other.resource_version
+def _newer(received: StoredSlice, known: StoredSlice) -> bool:
+    new_version, old_version = received.resource_version, known.resource_version
     # Resource versions are comparable numbers (guaranteed since Kubernetes 1.35, true before); else every event counts.
-    return int(versions[0]) > int(versions[1]) if all(v.isdigit() for v in versions) else versions[0] != versions[1]
+    if new_version.isdigit() and old_version.isdigit():
+        return int(new_version) > int(old_version)
+    return new_version != old_version

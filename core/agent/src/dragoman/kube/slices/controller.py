@@ -148,8 +148,9 @@ class SlicePublisher:
 
     async def _reconcile_and_notify(self, wanted: DesiredSlices) -> None:
         await self._reconcile(wanted)
-        if self._reported != (now := (wanted.refusals(), wanted.warnings())):
-            self._reported = now
+        outcome = wanted.refusals(), wanted.warnings()
+        if self._reported != outcome:
+            self._reported = outcome
             for callback in self._listeners:
                 callback()
 
@@ -176,7 +177,8 @@ class SlicePublisher:
         # If the Node was recreated, the garbage collector would delete a slice with its old UID again.
         self._writer.forget_owner()
 
-        if (now := self._clock.monotonic()) > self._recreate_at:  # slices that are deleted together count once
+        now = self._clock.monotonic()
+        if now > self._recreate_at:  # slices that are deleted together count once
             if pause := self._recreations.delay(self._wanted, now):
                 logger.warning("another program keeps deleting this node's ResourceSlices; waiting {:.0f} s", pause)
             self._recreate_at = now + max(pause, self._recreate_delay())

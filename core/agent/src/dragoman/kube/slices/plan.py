@@ -8,9 +8,17 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
 from dragoman.kube.slices.encoding import index_of
+
+
+class PoolHeader(NamedTuple):
+    """``spec.pool`` of a slice."""
+
+    name: str
+    generation: int
+    slice_count: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -36,10 +44,14 @@ class StoredSlice:
         return str(self.metadata.get("resourceVersion"))
 
     @property
-    def pool(self) -> tuple[str, int, int]:
+    def pool(self) -> PoolHeader:
         """Name, generation and slice count of its pool."""
         pool = self.spec.get("pool") or {}
-        return str(pool.get("name")), int(pool.get("generation") or 0), int(pool.get("resourceSliceCount") or 0)
+        return PoolHeader(
+            name=str(pool.get("name")),
+            generation=int(pool.get("generation") or 0),
+            slice_count=int(pool.get("resourceSliceCount") or 0),
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,10 +74,10 @@ def make_plan(
 ) -> SlicePlan:
     """Plan the writes for the slices with the ``wanted`` indices. ``same(index, slice)`` compares contents."""
     stored = tuple(existing)
-    generation = max((slice_.pool[1] for slice_ in stored if slice_.pool[0] == pool), default=0)
+    generation = max((slice_.pool.generation for slice_ in stored if slice_.pool.name == pool), default=0)
     matched = match(pool, wanted, stored)
 
-    header = (pool, generation, len(wanted))
+    header = PoolHeader(pool, generation, len(wanted))
     changed = {index for index, slice_ in matched.items() if slice_.pool != header or not same(index, slice_)}
     creates = tuple(sorted(set(wanted) - set(matched)))
     new_generation = bool(creates) or len(changed) > 1
@@ -84,8 +96,8 @@ def make_plan(
 def match(pool: str, wanted: Collection[int], existing: Iterable[StoredSlice]) -> dict[int, StoredSlice]:
     """Find for each index the slice of the pool that carries it: the newest generation, then the first name."""
     by_index: dict[int, StoredSlice] = {}
-    for candidate in sorted(existing, key=lambda slice_: (-slice_.pool[1], slice_.name)):
+    for candidate in sorted(existing, key=lambda slice_: (-slice_.pool.generation, slice_.name)):
         index = index_of(candidate.name)
-        if index is not None and index in wanted and candidate.pool[0] == pool:
+        if index is not None and index in wanted and candidate.pool.name == pool:
             by_index.setdefault(index, candidate)
     return by_index
