@@ -1,11 +1,11 @@
-"""The chain from a package to a published device, as a node reports it, and the search for the step that fails.
+"""Explains why a node does not publish a device, from the steps that the node reports in its NodeReport.
 
-Each manager passes the same steps. The agent records a *stop* wherever one loses devices: all of them, as when it is
-disabled, or some, as when one of two parents is missing. A stop of the second kind explains only a request for one of
-its ``values``. The later steps are the scheduler's and the claim's: a device is selected, is free, and takes the
-parameters.
+Each device manager passes the same *chain* of steps, from an installed package to a published device. The agent records
+a *stop* wherever a manager loses devices: all of them, as when it is disabled, or some, as when one of two parents is
+missing. A stop of the second kind explains only a request for one of its ``values``. The later steps are the
+scheduler's and the claim's: a device is selected, is free, and takes the parameters.
 
-Most managers of a node are unused. They have no stop and are worded by the reader, which keeps reports small.
+Most managers of a node are unused. They have no stop, and the reader words their message, which keeps reports small.
 """
 
 from __future__ import annotations
@@ -43,12 +43,13 @@ class _Record(msgspec.Struct, frozen=True, rename="camel", omit_defaults=True):
 
 
 class Stop(_Record, frozen=True):
-    """``values`` are attribute values by which the lost devices may be asked for, such as the name of their parent."""
+    """A step at which a manager or a pool loses devices, with the cause and what to do about it."""
 
     step: Step
     cause: str
     advice: str = ""
     values: tuple[str, ...] = ()
+    """Attribute values by which the lost devices may be asked for, such as the name of their parent."""
 
     def problem(self) -> Problem:
         cause, advice = (text.encode(errors="replace").decode() for text in (self.cause, self.advice))
@@ -56,26 +57,27 @@ class Stop(_Record, frozen=True):
 
 
 class Manager(_Record, frozen=True, kw_only=True):
-    """``settings_key`` is empty if it was not imported. With ``type_unknown``, ``type`` is only the plugin's name.
-
-    ``used``: it has settings or devices.
-    """
+    """How far one device manager got along the chain."""
 
     type: str
     package: str = ""
     settings_key: str = ""
+    """Its key in the settings. Empty if its plugin was not imported."""
     type_unknown: bool = False
+    """Whether ``type`` is only the plugin's name."""
     attributes: tuple[str, ...] | None = None
     used: bool = False
+    """Whether it has settings or devices."""
     publishes: bool = False
     stops: tuple[Stop, ...] = ()
 
 
 class Pool(_Record, frozen=True):
-    """``stop`` is why it has no published device."""
+    """A device pool in the node's settings."""
 
     name: str
     stop: Stop | None = None
+    """Why the pool has no published device."""
 
 
 class PluginGroup(_Record, frozen=True):
@@ -89,15 +91,16 @@ class PluginGroup(_Record, frozen=True):
 class NodeChain(_Record, frozen=True, kw_only=True):
     """How far each device manager of a node got on the way from its package to a published device.
 
-    The fields are those of ``status.chain`` in a NodeReport. ``stops`` concern all managers.
-    ``in_pod``: the agent runs from an image, so its plugins are not installed with pip.
+    The fields are those of ``status.chain`` in a NodeReport.
     """
 
     plugins: tuple[PluginGroup, ...] = ()
     managers: tuple[Manager, ...] = ()
     pools: tuple[Pool, ...] | None = None
     stops: tuple[Stop, ...] = ()
+    """The stops that concern all managers."""
     in_pod: bool = False
+    """Whether the agent runs from an image, so that its plugins are not installed with pip."""
 
     @classmethod
     def of(cls, status: JsonObject) -> NodeChain | None:
@@ -131,13 +134,14 @@ class NodeChain(_Record, frozen=True, kw_only=True):
         return [stop.problem() for manager in used for stop in manager.stops if stop.step is not Step.IN_POOL]
 
     def _with_unread_sections(self, stop: Stop) -> Stop:
-        """A manager that seems to have no settings may have them under a wrong key."""
+        """Add the sections that no plugin reads to the cause: the manager's settings may be under a wrong key."""
         unread = [manager.type for manager in self.managers if manager.type_unknown and not manager.package]
         if not unread:
             return stop
         return Stop(stop.step, f"{stop.cause}, and no plugin reads the section {some(unread)}", stop.advice)
 
     def _manager(self, type_: str) -> Manager:
+        """Return the reported manager of this type, or an entry that explains why it is missing."""
         for manager in self.managers:
             if manager.type == type_ or (manager.type_unknown and _letters(manager.type) == _letters(type_)):
                 return manager
@@ -177,22 +181,30 @@ def not_installed(name: str, package: str, *, in_pod: bool = False) -> Stop:
 
 
 def _stop_of(alternatives: Sequence[Manager], values: Collection[str], *, in_pod: bool) -> Stop | None:
-    """One device of any of them would do, so among equals the stop nearest to success counts."""
+    """Return the stop that best explains why none of these managers offers the device, or None.
+
+    One device of any of them would do, so among equals the stop nearest to success counts.
+    """
     stops = [stop for manager in alternatives for stop in manager.stops]
+
     # A stop that lost the very devices that are asked for is the cause, whatever else is published.
     if asked_for := [stop for stop in stops if not set(values).isdisjoint(stop.values)]:
         return max(asked_for, key=_position)
+
     # Devices got through, so a later step fails.
     if not alternatives or any(manager.publishes for manager in alternatives):
         return None
+
     # A manager with settings is the one that the user meant.
     if of_used := [stop for manager in alternatives if manager.used for stop in manager.stops]:
         return max(of_used, key=_position)
+
     # Configuring a loaded manager takes less than repairing or installing another.
     if idle := [manager for manager in alternatives if manager.settings_key and not manager.stops]:
         return _not_configured(idle)
     if stops:
         return max(stops, key=_position)
+
     # Agents report no stop for a manager that is neither installed nor configured.
     return not_installed(alternatives[0].type, alternatives[0].package, in_pod=in_pod)
 

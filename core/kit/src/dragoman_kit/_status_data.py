@@ -13,7 +13,10 @@ _VLAN_LINK = re.compile(r"(.+)\.([1-9][0-9]{0,3})")
 
 
 class _Part(msgspec.Struct, frozen=True, rename="camel"):
-    """Unknown keys are ignored. All have defaults, because the agent cuts parts of an entry that is too large."""
+    """The base of all parts of the data. Unknown keys are ignored.
+
+    Parts have defaults, because the agent cuts parts of an entry that is too large.
+    """
 
 
 class _Attribute(_Part, frozen=True):
@@ -66,34 +69,35 @@ class _Warning(_Part, frozen=True):
 
 
 class StatusData(_Part, frozen=True, kw_only=True):
-    """What an agent of any release reports about a prepared device. ``truncated`` has the keys that it cut.
-
-    ``config`` are the parameters in effect, and ``device`` is the manager's state. ``addresses`` is the provider's
-    answer: ``addresses``, ``gateways``, ``needs_link`` and ``state``. ``target`` is None for a device with nothing to
-    attach. ``attachment`` has ``pod_name`` and ``pod_uid`` while a pod has the device.
-    ``unrepaired_link_plugins`` is None without drift, and from an agent before 0.1.3.
-    ``warnings`` are what its manager finds wrong now, each with ``reason``, ``message`` and ``advice``.
-    """
+    """What an agent of any release reports about a prepared device."""
 
     VERSION: ClassVar[str] = "status.dragoman.dev/v1"
 
     manager: str = ""
     pool: str | None = None
     config: JsonObject | None = None
+    """The parameters in effect."""
     device: JsonObject | None = None
+    """The manager's state."""
     host_link: str | None = None
     depends_on: tuple[str, ...] = ()
     advertised: _Advertised = msgspec.field(default_factory=_Advertised)
     addresses: _Addresses | None = None
+    """The address provider's answer: ``addresses``, ``gateways``, ``needs_link`` and ``state``."""
     target: _Target | None = _Target()
+    """What goes into the pod. None for a device with nothing to attach."""
     attachment: _Attachment | None = None
+    """Has ``pod_name`` and ``pod_uid`` while a pod has the device."""
     unrepaired_link_plugins: tuple[str, ...] | None = None
+    """The link plugins whose drift is not repaired. None without drift, and from an agent before 0.1.3."""
     warnings: tuple[_Warning, ...] = ()
+    """What the manager finds wrong now, each with ``reason``, ``message`` and ``advice``."""
     truncated: tuple[str, ...] = ()
+    """The keys that the agent cut because the entry was too large."""
 
     @classmethod
     def decode(cls, data: object) -> StatusData | None:
-        """Return None for data of another format, or malformed data: the API server does not validate it."""
+        """Decode an entry's data. Return None if it has another format or is malformed: nothing has validated it."""
         if not isinstance(data, dict) or data.get("apiVersion") != cls.VERSION:
             return None
         try:
@@ -108,8 +112,8 @@ class StatusData(_Part, frozen=True, kw_only=True):
 
     @property
     def link_plugins(self) -> list[str]:
-        """The types of the link plugins that act on it in its pod."""
-        return [each.type for each in self.attachment.link_plugins] if self.attachment else []
+        """The types of the link plugins that act on the device in its pod."""
+        return [plugin.type for plugin in self.attachment.link_plugins] if self.attachment else []
 
     @property
     def autoconfigured(self) -> tuple[str, ...] | None:

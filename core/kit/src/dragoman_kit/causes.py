@@ -52,15 +52,14 @@ def not_offered(reason: str, headline: str, evidence: str, *, link: str = "", en
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceOutage:
-    """A period in which a pod's device did not work, as the pod's events record it.
-
-    ``began`` and ``ended`` are in RFC 3339. ``ended`` is empty in the event that reports the start.
-    """
+    """A period in which a pod's device did not work, as the pod's events record it."""
 
     device: str
     cause: str
     began: str
+    """The start, in RFC 3339."""
     ended: str = ""
+    """The end, in RFC 3339. Empty in the event that reports the start."""
 
     @classmethod
     def of(cls, annotations: Mapping[str, str]) -> DeviceOutage | None:
@@ -86,19 +85,20 @@ class DeviceOutage:
 class NodeCauses:
     """Why the node ``name`` lacks usable devices, according to its NodeReport.
 
-    ``links``: the node's links, or None if they are unknown.
-    ``unhealthy``: causes by device. ``withheld``: causes by entry of the settings. One that came as text alone, from a
-    plugin, an older agent or through an older CRD, has the reason ``Unknown``.
-    ``warnings``: managers' warnings that came as text alone, so that it is unknown which entry they concern.
-    ``absent``: why no device has a value of the attribute ``pool`` or ``deviceManager``, by attribute and value.
+    A cause that came as text alone, from a plugin, an older agent or through an older CRD, has the reason ``Unknown``.
     """
 
     name: str
     links: frozenset[str] | None
+    """The node's links, or None if they are unknown."""
     unhealthy: Mapping[str, Problem]
+    """Why devices are unhealthy, by device."""
     withheld: Mapping[str, Problem]
+    """Why devices are withheld, by entry of the settings."""
     warnings: tuple[str, ...]
+    """Managers' warnings that came as text alone, so that it is unknown which entry they concern."""
     absent: Mapping[tuple[str, str], Problem]
+    """Why no device has a value of the attribute ``pool`` or ``deviceManager``, by attribute and value."""
 
     @classmethod
     def of(cls, report: JsonObject, driver: str) -> NodeCauses | None:
@@ -119,18 +119,19 @@ class NodeCauses:
 
 @functools.lru_cache(maxsize=64)
 def _link_set(names: tuple[str, ...]) -> frozenset[str]:
-    """Nodes with the same links share one set: with 300 VLANs it takes 35 kB."""
+    """Return a set that all nodes with the same links share: with 300 VLANs it takes 35 kB."""
     return frozenset(names)
 
 
 def _by_name(groups: object, key: str) -> dict[str, Problem]:
-    found: dict[str, Problem] = {}
+    """Return the cause for each name that the report's groups list under ``key``."""
+    causes: dict[str, Problem] = {}
     for group in list_at(groups):
         match group:
             case {"cause": str(message)} if message:
                 cause = _with_facts(_encodable(message), group.get("facts"))
-                found |= dict.fromkeys(map(str, list_at(group, key)), cause)
-    return found
+                causes |= dict.fromkeys(map(str, list_at(group, key)), cause)
+    return causes
 
 
 def _with_facts(message: str, facts: object) -> Problem:
@@ -151,27 +152,27 @@ def _with_facts(message: str, facts: object) -> Problem:
 
 
 def _absent(problems: object) -> dict[tuple[str, str], Problem]:
-    found: dict[tuple[str, str], Problem] = {}
+    causes: dict[tuple[str, str], Problem] = {}
     for problem in list_at(problems):
         match problem:
             case {"reason": reason, "message": str(message), "facts": dict(facts)} if message:
                 cause = _with_facts(_encodable(message), {"reason": reason, "advice": problem.get("advice", "")})
                 if reason == "EmptyPool" and "pool" in facts:
-                    found["pool", str(facts["pool"])] = cause
+                    causes["pool", str(facts["pool"])] = cause
                 for manager in list_at(facts, "missingManagers"):
-                    found.setdefault(("deviceManager", str(manager)), cause)
-    return found
+                    causes.setdefault(("deviceManager", str(manager)), cause)
+    return causes
 
 
 def _text_only_warnings(problems: object) -> tuple[str, ...]:
-    found = []
+    warnings = []
     for problem in list_at(problems):
         match problem:
             case {"reason": "DevicesNotOffered", "message": str(message)} if not problem.get("facts"):
-                found.append(message)
-    return tuple(found)
+                warnings.append(message)
+    return tuple(warnings)
 
 
 def _encodable(text: str) -> str:
-    """The kernel allows bytes in a link's name that are not UTF-8."""
+    """Replace what UTF-8 cannot encode. The kernel allows such bytes in a link's name."""
     return text.encode(errors="replace").decode()

@@ -35,17 +35,17 @@ def qualified(vendor: str, class_: str, device: str) -> str:
 
 def edits_json(edits: ContainerEdits) -> dict[str, Any]:
     """Return the ``containerEdits`` of a device."""
-    out: dict[str, Any] = {}
+    encoded: dict[str, Any] = {}
     if edits.env:
-        out["env"] = [f"{name}={value}" for name, value in sorted(edits.env.items())]
+        encoded["env"] = [f"{name}={value}" for name, value in sorted(edits.env.items())]
     if edits.device_nodes:
-        out["deviceNodes"] = [_node_json(node) for node in edits.device_nodes]
+        encoded["deviceNodes"] = [_node_json(node) for node in edits.device_nodes]
     if edits.mounts:
-        out["mounts"] = [
+        encoded["mounts"] = [
             {"hostPath": mount.host_path, "containerPath": mount.container_path, "options": list(mount.options)}
             for mount in edits.mounts
         ]
-    return out
+    return encoded
 
 
 def _node_json(node: DeviceNode) -> dict[str, Any]:
@@ -62,7 +62,9 @@ def _node_json(node: DeviceNode) -> dict[str, Any]:
 def minimum_version(devices: Sequence[Mapping[str, Any]]) -> str:
     """Return the lowest CDI version for devices that use only env, device nodes and mounts."""
     leading_digit = any(device["name"][0].isdigit() for device in devices)
-    host_path = any("hostPath" in node for d in devices for node in d["containerEdits"].get("deviceNodes", ()))
+    host_path = any(
+        "hostPath" in node for device in devices for node in device["containerEdits"].get("deviceNodes", ())
+    )
     return "0.5.0" if leading_digit or host_path else "0.3.0"
 
 
@@ -74,10 +76,11 @@ def spec(vendor: str, class_: str, devices: Mapping[str, ContainerEdits]) -> byt
     """
     entries = []
     for name, edits in sorted(devices.items()):
-        qualified(vendor, class_, name)
+        qualified(vendor, class_, name)  # only to validate the names
         body = edits_json(edits)
         if not body:
             raise InvalidCdiName(f"CDI device {name!r} has no edits; a runtime refuses such a spec")
         entries.append({"name": name, "containerEdits": body})
+
     document = {"cdiVersion": minimum_version(entries), "kind": f"{vendor}/{class_}", "devices": entries}
     return msgspec.json.format(json.dumps(document).encode()) + b"\n"  # json itself indents in pure Python

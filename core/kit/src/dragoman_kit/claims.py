@@ -16,25 +16,26 @@ __all__ = ["ReportedDevice", "StatusData", "claim_names", "reported_devices"]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReportedDevice:
-    """A prepared device. Of all this, a tenant can write only ``claim_parameters``.
-
-    ``report_as`` is the name that its class reports, such as a Multus definition's ``namespace/name``, or empty.
-    ``pod_uid`` is the pod that it is attached to. It is empty before that, and for a device with nothing to attach.
-    ``ips`` have a prefix length. The parameters are in the order in which they merge. ``data`` is the status entry's.
-    ``drift`` says why the agent cannot repair the device or a link plugin's work on it, or is empty.
-    """
+    """A prepared device, as the status of its claim reports it. A tenant can write only ``claim_parameters``."""
 
     name: str
     request: str
     device_class: str
     report_as: str
+    """The name that its class reports, such as a Multus definition's ``namespace/name``, or empty."""
     pod_uid: str
+    """The pod that it is attached to. Empty before that, and for a device with nothing to attach."""
     interface: str
     ips: tuple[str, ...]
+    """Its addresses, each with a prefix length."""
     class_parameters: Sequence[JsonObject]
+    """The parameters from the class, in the order in which they merge."""
     claim_parameters: Sequence[JsonObject]
+    """The parameters from the claim, which merge in order after those of the class."""
     data: JsonObject
+    """The field ``data`` of the status entry."""
     drift: str = ""
+    """Why the agent cannot repair the device or a link plugin's work on it, or empty."""
 
     @property
     def status(self) -> StatusData:
@@ -58,10 +59,11 @@ class ReportedDevice:
             with contextlib.suppress(ValueError):
                 if (subnet := ip_interface(address).network).num_addresses > 1:
                     subnets.append(Route(destination=str(subnet)))
+
         written, answer = _routes(self.parameters.get("routes")), self.status.addresses
-        replaced = {(each.destination, each.table) for each in (*written, *subnets)}
+        replaced = {(route.destination, route.table) for route in (*written, *subnets)}
         provided = [
-            each for each in _routes(answer and answer.routes) if (each.destination, each.table) not in replaced
+            route for route in _routes(answer and answer.routes) if (route.destination, route.table) not in replaced
         ]
         return tuple(dict.fromkeys((*subnets, *provided, *written)))
 
@@ -77,14 +79,14 @@ class ReportedDevice:
 
 
 def _routes(listed: object) -> list[Route]:
-    found = []
+    routes = []
     for entry in listed if isinstance(listed, list) else ():
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
             metric, table = (values.INTEGER.parse(entry.get(key) or 0) for key in ("metric", "table"))
             gateway, source = entry.get("gateway"), entry.get("source")
             route = Route(destination=entry["destination"], gateway=gateway, source=source, metric=metric, table=table)
-            found.append(route.normalised())
-    return found
+            routes.append(route.normalised())
+    return routes
 
 
 def claim_names(pod: JsonObject) -> list[str]:
@@ -99,22 +101,25 @@ def claim_names(pod: JsonObject) -> list[str]:
 
 def reported_devices(claim: JsonObject, driver: str) -> list[ReportedDevice]:
     """Return the driver's devices in a claim of any API version, except for admin access and malformed entries."""
-    found = []
+    devices = []
     for entry in (claim.get("status") or {}).get("devices") or ():
         # The API server validates neither data nor parameters, and one malformed claim must not stop a controller.
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError, StopIteration):
             data = StatusData.decode(entry["data"]) if entry["driver"] == driver else None
             if data and (device := _device(claim, entry, data)):
-                found.append(device)
-    return found
+                devices.append(device)
+    return devices
 
 
 def _device(claim: JsonObject, entry: JsonObject, data: StatusData) -> ReportedDevice | None:
     allocation, network = claim["status"]["allocation"]["devices"], entry.get("networkData") or {}
     keys = ("driver", "pool", "device", "shareID")
-    result = next(each for each in allocation["results"] if all(each.get(key) == entry.get(key) for key in keys))
+    result = next(
+        allocated for allocated in allocation["results"] if all(allocated.get(key) == entry.get(key) for key in keys)
+    )
     if result.get("adminAccess"):
         return None
+
     of_class, of_claim = select_parameters(allocation.get("config") or (), result["driver"], result["request"])
     conditions = entry.get("conditions") or ()
     return ReportedDevice(

@@ -1,4 +1,7 @@
-"""Device nodes, such as those of RDMA, reach only the containers that list their claim. A link reaches the pod."""
+"""Predicts the device nodes of a claim, such as ``/dev/infiniband``, and warns when no container gets them.
+
+A link reaches the whole pod, but device nodes reach only the containers that list their claim.
+"""
 
 from __future__ import annotations
 
@@ -19,15 +22,16 @@ _WITH_OWN_RDMA: Final = (None, "netdev", "sr-iov")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RequestNodes:
-    """The ``paths`` that a request or subrequest gives. ``names`` are those of its claim in ``spec.resourceClaims``."""
+    """The device nodes that one request or subrequest of a claim provides."""
 
     names: Sequence[str]
+    """The names of its claim in the pod's ``spec.resourceClaims``."""
     request: str
     paths: Sequence[str]
 
 
 def expected(attributes: Mapping[str, object], parameters: JsonObject) -> list[str]:
-    """Return where a NIC or a VF will have nodes. Its manager can use this as ``DeviceManager.device_nodes``."""
+    """Return the paths of a NIC's or a VF's device nodes. Its manager can use this as ``DeviceManager.device_nodes``."""
 
     def is_on(key: str) -> bool:
         return values.BOOLEAN.normalise(parameters.get(key)) is True
@@ -52,13 +56,14 @@ def unused(spec: JsonObject, nodes: Iterable[RequestNodes]) -> Problem | None:
     """
     paths: set[str] = set()
     requests: dict[str, set[str]] = {}
-    for each in nodes:
-        request = each.request.partition("/")[0]
-        if each.paths and each.names and not _reaches_a_container(spec, each.names, request):
-            paths.update(each.paths)
-            requests.setdefault(each.names[0], set()).add(request)
+    for provided in nodes:
+        request = provided.request.partition("/")[0]
+        if provided.paths and provided.names and not _reaches_a_container(spec, provided.names, request):
+            paths.update(provided.paths)
+            requests.setdefault(provided.names[0], set()).add(request)
     if not requests:
         return None
+
     claims = " and ".join(f"claim {name} (request {', '.join(sorted(own))})" for name, own in requests.items())
     entries = " and ".join(f"{{name: {name}}}" for name in requests)
     return Problem(
@@ -69,7 +74,10 @@ def unused(spec: JsonObject, nodes: Iterable[RequestNodes]) -> Problem | None:
 
 
 def _reaches_a_container(spec: JsonObject, names: Sequence[str], request: str) -> bool:
-    """A privileged container has all nodes of its host. As an init container it is a setup step, and not their user."""
+    """Return whether some container gets the request's device nodes.
+
+    A privileged container has all nodes of its host. As an init container it is a setup step, and not their user.
+    """
     main = spec.get("containers") or ()
     for container in (*main, *(spec.get("initContainers") or ())):
         match container:

@@ -20,9 +20,9 @@ SHARED_VLANS = "shared-vlans-"
 
 def name_faults(key: str, names: Sequence[str]) -> Iterator[Fault]:
     """Yield an error for each invalid or repeated name in the list with this JSON key. An empty name is none."""
-    first: dict[str, int] = {}
+    first_index: dict[str, int] = {}
     for index, name in enumerate(names):
         if name and (message := dns_label(name)):
             yield Fault(f"{key}[{index}].name", message)
-        elif name and first.setdefault(name, index) != index:
-            yield Fault(f"{key}[{index}].name", f"{name} is the name of {key}[{first[name]}] already")
+        elif name and first_index.setdefault(name, index) != index:
+            yield Fault(f"{key}[{index}].name", f"{name} is the name of {key}[{first_index[name]}] already")

@@ -22,6 +22,7 @@ def write_atomic(path: Path, content: bytes, *, mode: int = 0o644, durable: bool
     _unlink(temporary)
     if _has_content(target, content):
         return False
+
     try:
         _create(temporary, content, mode, durable=durable)
         os.replace(temporary, target)  # noqa: PTH105

@@ -19,13 +19,12 @@ __all__ = ["Heartbeat"]
 
 @dataclass(frozen=True, slots=True)
 class Heartbeat:
-    """The last renewal, in seconds since the epoch. Since 0.1.5.
-
-    Without ``is_server_time`` it is by the writer's clock, so a wrong clock may be why it looks old.
-    """
+    """The last renewal of a Lease or a NodeReport. Since 0.1.5."""
 
     time: float = -math.inf
+    """In seconds since the epoch."""
     is_server_time: bool = False
+    """Whether ``time`` is by the API server's clock. If not, the writer's wrong clock may be why it looks old."""
 
     @classmethod
     def of(cls, body: JsonObject, *path: str) -> Heartbeat:
@@ -33,6 +32,7 @@ class Heartbeat:
         written = parse_time(text_at(body, *path, "renewTime"))
         if written is None:
             return cls()
+
         keys = [f"f:{key}" for key in path]
         for entry in objects_at(body, "metadata", "managedFields"):
             fields = object_at(entry, "fieldsV1")

@@ -1,4 +1,4 @@
-"""Kubernetes label selectors, for ``schema.decode``."""
+"""Kubernetes label selectors, as dataclasses that ``schema.decode`` can read from settings and objects."""
 
 from __future__ import annotations
 
@@ -23,20 +23,20 @@ class LabelRequirement:
     values: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
-        needed = self.operator in {"In", "NotIn"}
-        mismatch = f"must {'not ' if needed else ''}be empty with operator {self.operator}"
+        needs_values = self.operator in {"In", "NotIn"}
+        mismatch = f"must {'not ' if needs_values else ''}be empty with operator {self.operator}"
         _raise_if_invalid(
             [
                 ("key", _key_error(self.key)),
-                ("values", mismatch if needed != bool(self.values) else None),
+                ("values", mismatch if needs_values != bool(self.values) else None),
                 *((f"values[{index}]", _value_error(value)) for index, value in enumerate(self.values)),
             ]
         )
 
     def matches(self, labels: Mapping[str, str]) -> bool:
         """Return whether an object with these labels meets the condition."""
-        found = labels.get(self.key) in self.values if self.values else self.key in labels
-        return found == (self.operator in {"In", "Exists"})
+        has_label = labels.get(self.key) in self.values if self.values else self.key in labels
+        return has_label == (self.operator in {"In", "Exists"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,7 +54,7 @@ class LabelSelector:
     def matches(self, labels: Mapping[str, str]) -> bool:
         """Return whether it selects an object with these labels."""
         return self.match_labels.items() <= labels.items() and all(
-            each.matches(labels) for each in self.match_expressions
+            requirement.matches(labels) for requirement in self.match_expressions
         )
 
 

@@ -70,6 +70,7 @@ def opened(netns: Netns | str) -> Iterator[int]:
         if error.errno in (errno.ENOENT, errno.ENXIO, errno.ELOOP, errno.ENAMETOOLONG, errno.ESRCH):
             raise _gone(path) from error
         raise
+
     try:
         if not _is_network_namespace(handle) or (isinstance(netns, Netns) and cookie(handle) != netns.cookie):
             raise _gone(path)
@@ -94,23 +95,23 @@ def entered(handle: int) -> Iterator[None]:
 
 def fresh() -> int:
     """Create an anonymous namespace, which lives while its file descriptor or another reference does."""
-    made: list[int] = []
-    failed: list[OSError] = []
+    handles: list[int] = []
+    errors: list[OSError] = []
 
     def make() -> None:
         try:
             _check(_libc.unshare(_CLONE_NEWNET), "a new network namespace")
-            made.append(os.open(_OWN, os.O_RDONLY))
+            handles.append(os.open(_OWN, os.O_RDONLY))
         except OSError as error:
-            failed.append(error)
+            errors.append(error)
 
     # Unshare in a short-lived thread, so that the caller never leaves its own namespace.
     thread = threading.Thread(target=make, name="netns")
     thread.start()
     thread.join()
-    if failed:
-        raise failed[0]
-    return made[0]
+    if errors:
+        raise errors[0]
+    return handles[0]
 
 
 def create(path: str) -> Netns:

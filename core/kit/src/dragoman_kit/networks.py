@@ -1,4 +1,8 @@
-"""The controller's status on a NetworkAttachmentDefinition, and the names of NUMA tokens and counts of VFs."""
+"""Names and formats that several plugins must agree on.
+
+They are the status that the controller writes on a NetworkAttachmentDefinition, the extended resources that align a
+container with the NUMA node of its devices (*NUMA tokens*), and the shared device that counts a node's VFs.
+"""
 
 from __future__ import annotations
 
@@ -30,10 +34,12 @@ _SEPARATORS: Final = {NetworkState.READY: "; ", NetworkState.REFUSED: ": ", Netw
 
 @dataclass(frozen=True, slots=True)
 class NetworkStatus:
-    """A ``state`` for programs, or None if it is unknown, and a ``message`` for people. ``str`` encodes both."""
+    """The controller's status of a definition. ``str`` encodes it for the annotation."""
 
     state: NetworkState | None
+    """For programs. None if it is unknown."""
     message: str = ""
+    """For people."""
 
     @classmethod
     def of(cls, definition: JsonObject) -> NetworkStatus:

@@ -21,11 +21,13 @@ _OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeState:
-    """``ready`` is the status of the condition Ready, or empty. ``is_out_of_service``: the Node has that taint."""
+    """The parts of a Node object that show whether the node is down."""
 
     name: str
     ready: str = ""
+    """The status of the condition Ready, or empty."""
     is_out_of_service: bool = False
+    """Whether the Node has the taint ``node.kubernetes.io/out-of-service``."""
 
     @classmethod
     def of(cls, node: JsonObject) -> NodeState:

@@ -63,6 +63,7 @@ _COMPLAINT: Final = re.compile(
     r"(?>(?: (?:text|a whole number|a number|a list|an object|true|false|null|or))+), not(?= )))"
 )
 """What our validators say about a key. It stays, so that an error about a password can still be understood."""
+
 _QUOTED: Final = re.compile(r"""['"].*['"]""", re.DOTALL)
 _LINE: Final = re.compile(r"(?P<indent>[ \t]*+)(?P<text>[^\n]*+)")
 
@@ -90,11 +91,13 @@ def redact_text(text: str, secrets: Iterable[str] = ()) -> str:
     """Hide PEM blocks, tokens, passwords in URLs, the values of secret-looking keys, and known ``secrets``."""
     spans = [span for secret in secrets for span in _occurrences(text, secret)]
     lower = text.lower()
-    # All look at the original text: one could otherwise remove the key by which another finds a value.
+    # Both searches read the original text: one could otherwise remove the key by which the other finds a value.
     if any(word in lower for word in _SHAPE_WORDS):
-        spans += (found.span() for found in _BY_SHAPE.finditer(text))
+        spans += (match.span() for match in _BY_SHAPE.finditer(text))
     if any(word in lower for word in _KEY_WORDS):
         spans += _values(text)
+
+    # Spans that overlap or touch become one.
     parts: list[str] = []
     end = 0
     for start, stop in sorted(spans):
@@ -126,23 +129,24 @@ def secrets_in(value: object) -> Iterator[str]:
             continue
         seen.add((id(item), hidden))
         if isinstance(item, Mapping):
-            pending += [(each, hidden or _holds_secret(str(key))) for key, each in item.items()]
+            pending += [(child, hidden or _holds_secret(str(key))) for key, child in item.items()]
         elif isinstance(item, list):
-            pending += [(each, hidden) for each in item]
+            pending += [(child, hidden) for child in item]
         elif hidden and isinstance(item, str | int | float) and not isinstance(item, bool):
             yield str(item)
 
 
 def _holds_secret(key: str) -> bool:
-    """``tokenFile`` only says where a secret is, and errors need to name that place."""
+    """Return whether the key's value is itself a secret. ``tokenFile`` only names a place, which errors must show."""
     return is_secret(key) and not key.endswith(("File", "Path", "Dir", "Name", "Ref"))
 
 
 def _occurrences(text: str, secret: str) -> Iterator[tuple[int, int]]:
-    for each in {secret, repr(secret)[1:-1], json.dumps(secret)[1:-1], json.dumps(secret, ensure_ascii=False)[1:-1]}:
+    """Yield the spans where the text has the secret, literally or escaped as in Python or JSON."""
+    for form in {secret, repr(secret)[1:-1], json.dumps(secret)[1:-1], json.dumps(secret, ensure_ascii=False)[1:-1]}:
         # A short value may also be part of an ordinary word.
-        pattern = re.escape(each) if len(each) > 5 else rf"(?<!\w){re.escape(each)}(?!\w)"
-        yield from (found.span() for found in re.finditer(pattern, text) if found[0].strip())
+        pattern = re.escape(form) if len(form) > 5 else rf"(?<!\w){re.escape(form)}(?!\w)"
+        yield from (match.span() for match in re.finditer(pattern, text) if match[0].strip())
 
 
 def _redact_key(key: str) -> str:
@@ -157,15 +161,15 @@ def _is_secret_flag(word: object) -> bool:
 def _values(text: str) -> Iterator[tuple[int, int]]:
     """Yield where the values of secret-looking keys are."""
     position = 0
-    while found := _KEY.search(text, position):
-        start = found.end()
-        if not _introduces_secret(found):
-            position = found.end("key")
+    while key_match := _KEY.search(text, position):
+        start = key_match.end()
+        if not _introduces_secret(key_match):
+            position = key_match.end("key")
         elif simple := _SIMPLE_VALUE.match(text, start):
             yield simple.span("value")
             position = simple.end()
         else:
-            complaint = _COMPLAINT.match(text, start) if found["colon"] else None
+            complaint = _COMPLAINT.match(text, start) if key_match["colon"] else None
             position = start = complaint.end() if complaint else start
             if not (complaint and not complaint["value_follows"]) and not _NO_VALUE.match(text, start):
                 position = _end_of_block(text, start)
@@ -184,8 +188,8 @@ def _introduces_secret(found: re.Match[str]) -> bool:
 
 def _end_of_block(text: str, start: int) -> int:
     """Return the end of the line, or of the lines below it that continue its value in YAML or formatted JSON."""
-    own, rest = _line(text, text.rfind("\n", 0, start) + 1), _line(text, start)
-    end, depth = rest.end(), len(own["indent"])
+    first_line, rest = _line(text, text.rfind("\n", 0, start) + 1), _line(text, start)
+    end, depth = rest.end(), len(first_line["indent"])
     while end < len(text):
         line = _line(text, end + 1)
         is_item = not rest["text"].strip() and line["text"].startswith("- ")
@@ -196,6 +200,6 @@ def _end_of_block(text: str, start: int) -> int:
 
 
 def _line(text: str, start: int) -> re.Match[str]:
-    found = _LINE.match(text, start)
-    assert found is not None
-    return found
+    line = _LINE.match(text, start)
+    assert line is not None
+    return line

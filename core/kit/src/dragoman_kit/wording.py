@@ -20,5 +20,5 @@ def similar_names(name: str, known: Iterable[str], *, cutoff: float = 0.75) -> l
     ``cutoff`` is the least similarity, from 0 to 1. Raise it where a match causes a warning, and does not only add a
     hint to an error.
     """
-    by_lower = {each.lower(): each for each in known}
-    return [by_lower[each] for each in difflib.get_close_matches(name.lower(), by_lower, n=3, cutoff=cutoff)]
+    by_lower = {candidate.lower(): candidate for candidate in known}
+    return [by_lower[match] for match in difflib.get_close_matches(name.lower(), by_lower, n=3, cutoff=cutoff)]

@@ -19,10 +19,12 @@ _PLACEHOLDER_KINDS = ("dummy", "bridge")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FoundLink:
-    """``link`` is None if it has left the pod. ``placeholder`` is set if a KubeVirt guest has taken it."""
+    """The result of the search for an attached link."""
 
     link: LinkInfo | None
+    """None if the link has left the pod."""
     placeholder: LinkInfo | None = None
+    """The link that has its name now, if a KubeVirt guest has taken it."""
 
 
 def find_attached(links: Sequence[LinkInfo], interface: str, record: Record | None = None) -> FoundLink:
@@ -37,6 +39,7 @@ def find_attached(links: Sequence[LinkInfo], interface: str, record: Record | No
     if (port := guest_port(by_name, interface)) and (named is None or _is_placeholder(named)):
         placeholder = named
         named = by_name.get(port)
+
     if record is None:
         return FoundLink(link=named, placeholder=placeholder)
     others = [link for link in links if link is not placeholder]
@@ -63,6 +66,7 @@ def _is_placeholder(link: LinkInfo) -> bool:
 
 
 def _of_record(links: Sequence[LinkInfo], named: LinkInfo | None, record: Record) -> LinkInfo | None:
+    """Return the link with the record's identity, or else ``named``, the link with the expected name."""
     target = record.prepared.target if record.prepared else None
     if not isinstance(target, Link):
         return named

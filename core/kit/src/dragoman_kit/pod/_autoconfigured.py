@@ -1,4 +1,4 @@
-"""The IPv6 addresses that a pod's kernel forms from router advertisements."""
+"""Reads the IPv6 addresses that a pod's kernel forms from router advertisements, so that they can be reported."""
 
 from __future__ import annotations
 
@@ -31,19 +31,22 @@ def updated(record: Record, changed: Attached | None) -> Attached | None:
             lines = table.readlines(_MAX_BYTES)
     except OSError:  # The pod has ended, or the kernel has no IPv6.
         return changed
+
     present = set(_addresses(lines, attached.interface)).difference(attached.ips)
     # A flood of advertisements must not displace an address that is in use.
-    known = [each for each in attached.autoconfigured if each in present]
-    found = (*known, *sorted(present.difference(known)))[:MAX_ADDRESSES]
-    if found == attached.autoconfigured:
+    known = [address for address in attached.autoconfigured if address in present]
+    addresses = (*known, *sorted(present.difference(known)))[:MAX_ADDRESSES]
+    if addresses == attached.autoconfigured:
         return changed
+
     # The advertisement has also brought routes, which must not take the replies of other links.
     with contextlib.suppress(OSError), netns.opened(record.netns) as handle, Netlink.inside(handle) as inside:
         changes.refresh(inside)
-    return replace(attached, autoconfigured=found)
+    return replace(attached, autoconfigured=addresses)
 
 
 def _addresses(lines: list[bytes], interface: str) -> Iterator[str]:
+    """Yield the interface's usable autoconfigured addresses from the lines of ``if_inet6``."""
     for address, _, length, scope, flags, name in map(bytes.split, lines):
         # Until duplicate address detection has passed, the address may be another host's.
         is_own = name == os.fsencode(interface) and not int(flags, 16) & (_DAD_FAILED | _TENTATIVE | _PERMANENT)

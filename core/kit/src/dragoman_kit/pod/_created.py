@@ -34,9 +34,9 @@ class OpenPod:
 
     def require(self, link: Link) -> LinkInfo:
         """Return the link. Raises ``DeviceError``."""
-        if (found := created_links.find(self.netlink.links(), _tag(link))) is None:
+        if (created := created_links.find(self.netlink.links(), _tag(link))) is None:
             raise DeviceError(f"link {link.name} vanished from the pod while it was configured")
-        return found
+        return created
 
     def configure(
         self,
@@ -48,11 +48,11 @@ class OpenPod:
         pod_name: str,
     ) -> Attached:
         """Apply the parameters. After ``AttachPending``, the next call continues with the DHCP lease."""
-        found = self.require(link)
-        steps = PodLink(
+        created = self.require(link)
+        pod_link = PodLink(
             self.netlink,
-            found,
-            partial_snapshot(link, found),
+            created,
+            partial_snapshot(link, created),
             parameters,
             self.target,
             self.handle,
@@ -63,7 +63,7 @@ class OpenPod:
         )
         waiting = leases.pending(link.identity, self.target)
         return _links.describe(
-            self.netlink, steps.finish(leases, waiting.table) if waiting else steps.configure(leases)
+            self.netlink, pod_link.finish(leases, waiting.table) if waiting else pod_link.configure(leases)
         )
 
     def delete(self, link: Link, parameters: Parameters | None) -> None:

@@ -17,7 +17,7 @@ def address(entry: Entry, snapshot: LinkSnapshot, parameters: Parameters) -> Ent
     # A label starts with the name that the link had on the host.
     result = {"local": entry["address"]} | {key: value for key, value in entry.items() if key != "label"}
     if "routes" not in parameters.inherit and any(
-        _configure.is_subnet_route(each, entry) for each in snapshot["routes"]
+        _configure.is_subnet_route(host_route, entry) for host_route in snapshot["routes"]
     ):
         # NetworkManager added the subnet route in the kernel's place. That route stays behind, so the kernel must.
         result["flags"] &= ~_IFA_F_NOPREFIXROUTE

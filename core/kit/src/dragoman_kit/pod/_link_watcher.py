@@ -28,22 +28,26 @@ _MAX_EVENTS = 4096
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinkChanges:
-    """``states`` are those that a link has had since the last poll, oldest first; none if it cannot be found.
-
-    ``complete`` is False if the link may have had others in between.
-    """
+    """What has happened to one link since the last poll."""
 
     states: tuple[LinkInfo, ...]
+    """The states that the link has had, oldest first. Empty if it cannot be found."""
     complete: bool = True
+    """False if the link may have had other states in between."""
 
 
 class _Place(NamedTuple):
+    """Where a link is, as the kernel's events name it."""
+
     namespace_id: int | None
     link_index: int
 
 
 class LinkWatcher:
-    """For one thread in the host's namespace. Without the capability NET_BROADCAST, each poll reads all links."""
+    """Reports the changes of attached links each time it is polled.
+
+    It is for one thread in the host's namespace. Without the capability NET_BROADCAST, each poll reads all links.
+    """
 
     def __init__(self) -> None:
         self._events: Subscription | None = None
@@ -63,13 +67,14 @@ class LinkWatcher:
             self._places = {}
             with contextlib.suppress(PermissionError):
                 self._events = Subscription(LINKS, all_namespaces=True)
+
         states = {key: self._read(key, record) for key, record in records.items() if key not in self._places}
         from_events = self._drain()
         if from_events is None:
             self.close()  # the next poll starts over
-            return {key: LinkChanges(states=self._read(key, each), complete=False) for key, each in records.items()}
+            return {key: LinkChanges(states=self._read(key, record), complete=False) for key, record in records.items()}
         # Events replace a reading: it may be newer than they are, but then another event follows.
-        return {key: LinkChanges(states=each, complete=complete) for key, each in (states | from_events).items()}
+        return {key: LinkChanges(states=history, complete=complete) for key, history in (states | from_events).items()}
 
     def close(self) -> None:
         """Close the socket."""
@@ -78,6 +83,7 @@ class LinkWatcher:
         self._events = None
 
     def _read(self, key: str, record: Record) -> tuple[LinkInfo, ...]:
+        """Read a link's state in its pod, and remember its place, by which its events are recognised."""
         assert record.netns is not None
         with (
             contextlib.suppress(DeviceError),  # the pod has ended, or has copied the identity

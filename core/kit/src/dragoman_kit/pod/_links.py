@@ -75,6 +75,7 @@ def move_in(
     if fault := rules.interface_name(name):
         raise DeviceError(f"link {snapshot['name']} cannot go into the pod: {fault}")
     _lifetimes.check_inherit(snapshot, parameters)
+
     host = host or HostPaths()
     with step(f"attach link {snapshot['name']}"), contextlib.ExitStack() as stack:
         with step(f"open the network namespace of the pod for link {snapshot['name']}"):
@@ -85,9 +86,11 @@ def move_in(
             link = _in_pod(inside, name)
             return PodLink(inside, link, snapshot, parameters, target, handle, host.proc, probe_on, gateways, pod_name)
 
+        # After AttachPending, the link is in the pod already.
         if parameters.dhcp and leases and (waiting := leases.pending(snapshot["identity"], target)):
             with _undone_on_error(snapshot, parameters, target, host, leases):
                 return describe(inside, in_pod(waiting.probe_on).finish(leases, waiting.table))
+
         outside = stack.enter_context(Netlink())
         link = _check_on_host(outside, snapshot, parameters)
         with _undone_on_error(snapshot, parameters, target, host, leases):
@@ -128,6 +131,7 @@ def current(record: Record, leases: Leases) -> Attached | None:
     link = snapshot["identity"] if snapshot else target.identity if isinstance(target, Link) else None
     if not (parameters.dhcp and link and attached) or (lease := leases.lease(link)) is None:
         return None
+
     inherited = _lifetimes.inherited(snapshot, parameters, "addresses") if snapshot else []
     static = {address.partition("/")[0] for address in parameters.addresses} | set(map(_lifetimes.ip_of, inherited))
     ips = [ip for ip in attached.ips if ":" in ip or ip.partition("/")[0] in static]
@@ -155,8 +159,8 @@ def find_inside(link: Link, target: Netns) -> tuple[JsonObject, Attached] | None
         except FileNotFoundError:
             return None
         inside = stack.enter_context(Netlink.inside(handle))
-        found = identity.find(inside.links(), link.identity)
-        return (dict(partial_snapshot(link, found)), describe(inside, found)) if found else None
+        pod_link = identity.find(inside.links(), link.identity)
+        return (dict(partial_snapshot(link, pod_link)), describe(inside, pod_link)) if pod_link else None
 
 
 def _in_pod(inside: Netlink, name: str) -> LinkInfo:
@@ -175,6 +179,7 @@ def describe(inside: Netlink, link: LinkInfo) -> Attached:
         for entry in addresses
         if entry["scope"] != _SCOPE_LINK
     ]
+
     # Inherited and autoconfigured addresses can exceed what a claim's status holds.
     if unlisted := ips[MAX_ADDRESSES:]:
         _log.warning(

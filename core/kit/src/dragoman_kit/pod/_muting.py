@@ -1,4 +1,7 @@
-"""Keep a pod's kernel from sending on a link. No sysctl stops its MLD reports and neighbour advertisements."""
+"""Mute a link: nftables drops what the pod's kernel sends on it.
+
+No sysctl stops the kernel's MLD reports and neighbour advertisements.
+"""
 
 from __future__ import annotations
 

@@ -64,10 +64,11 @@ def address_holders(
     It waits for carrier, and then takes 0.6 s. Raises ``DeviceError`` or ``OSError``.
     """
     with netns.opened(target) as handle, Netlink.inside(handle) as netlink:
-        if (found := netlink.link(name)) is None:
+        if (named := netlink.link(name)) is None:
             raise DeviceError(f"the pod has no link {name}")
-        routers = {*gateways, *filter(None, map(gateway_of, netlink.routes(found.index)))}
-    link = _ethernet_link(target, found.index)
+        routers = {*gateways, *filter(None, map(gateway_of, netlink.routes(named.index)))}
+    link = _ethernet_link(target, named.index)
+
     ips = [ipaddress.ip_interface(each).ip for each in addresses[:_MAX_ADDRESSES]]
     own, sources = list(map(str, ips)), {len(each.packed): each.packed for each in ips}
     others = sorted(each for each in routers if len(ipaddress.ip_address(each).packed) in sources)[:_MAX_ADDRESSES]
@@ -95,7 +96,7 @@ def _answers(
     target: Netns, link: LinkInfo, addresses: Sequence[str], sources: Mapping[int, bytes]
 ) -> list[tuple[str, str]]:
     """Return each address with each MAC that claims it. ``sources`` are the sender's, by length; a probe has none."""
-    found: set[tuple[str, str]] = set()
+    answers: set[tuple[str, str]] = set()
     with _sockets(target, link, addresses) as sockets:
         for _ in range(_PROBES):
             for ip, socket in sockets.items():
@@ -105,15 +106,16 @@ def _answers(
                 else:
                     option = _SOURCE_MAC_OPTION + socket.mac if any(source) else b""
                     _send_icmp(socket, source, _SOLICITED_NODES + ip[13:], _SOLICITATION, bytes(4) + ip + option)
+
             for protocol, payload, sender in receive(list(sockets.values()), _PROBE_SECONDS):
                 # Redundant routers name one virtual MAC, in frames from their own.
                 if protocol == ARP:
                     claimed, mac = payload[14:18], payload[8:14]
                 else:
                     claimed, mac = payload[48:64], payload[66:72] if payload[64:66] == _TARGET_MAC_OPTION else sender
-                if claimed in sockets and len(found) < _MAX_ANSWERS:
-                    found.add((str(ipaddress.ip_address(claimed)), mac.hex(":")))
-    return sorted(found)
+                if claimed in sockets and len(answers) < _MAX_ANSWERS:
+                    answers.add((str(ipaddress.ip_address(claimed)), mac.hex(":")))
+    return sorted(answers)
 
 
 def announce(target: Netns, link: LinkInfo, addresses: Sequence[str], *, router: bool = False) -> None:
@@ -142,7 +144,7 @@ def announce_on_carrier(target: Netns, index: int, addresses: Sequence[str], *, 
 def _wait_for_carrier(target: Netns, index: int) -> LinkInfo | None:
     deadline = time.monotonic() + _CARRIER_SECONDS
     while time.monotonic() < deadline:
-        # Opened for each look, because a socket would keep the namespace of a deleted pod alive.
+        # Opened for each check, because a socket would keep the namespace of a deleted pod alive.
         with netns.opened(target) as handle, Netlink.inside(handle) as netlink:
             link = netlink.link_at(index)
         if link is None or link.carrier:

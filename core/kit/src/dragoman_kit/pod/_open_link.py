@@ -48,6 +48,6 @@ def find_target(netlink: Netlink, target: Link, snapshot: LinkSnapshot | None) -
     """Find a prepared link by its identity. Raises ``ForeignLink``."""
     # A VLAN or ipvlan link has its parent's MAC, and must not be mistaken for the parent.
     links = [
-        each for each in identity.candidates(netlink, target.identity) if not snapshot or each.kind == snapshot["kind"]
+        link for link in identity.candidates(netlink, target.identity) if not snapshot or link.kind == snapshot["kind"]
     ]
     return identity.find(links, target.identity, snapshot["mac"] if snapshot else None)

@@ -108,7 +108,7 @@ class PortSocket(PacketSocket):
 def receive(sockets: Sequence[PacketSocket], seconds: float) -> Iterator[tuple[int, bytes, bytes]]:
     """Yield the protocol, payload and sender's MAC of each packet that arrives within ``seconds``."""
     deadline = time.monotonic() + seconds
-    by_descriptor = {each.fileno(): each for each in sockets}
+    by_descriptor = {packet_socket.fileno(): packet_socket for packet_socket in sockets}
     poll = select.poll()
     for descriptor in by_descriptor:
         poll.register(descriptor, select.POLLIN)

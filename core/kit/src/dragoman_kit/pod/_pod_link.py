@@ -31,21 +31,23 @@ _MAX_HOST_NAME = 63
 
 @dataclass(slots=True)
 class PodLink:
-    """A link that is still down. ``netlink``, ``target`` and the descriptor ``handle`` are the pod's namespace.
-
-    ``probe_on`` is the index of a host link that sends the conflict probes in this link's place. ``gateways`` are
-    those of the address provider.
-    """
+    """Configures a link that is in its pod and still down: settings first, then addresses, DHCP and routes."""
 
     netlink: Netlink
+    """A netlink handle in the pod's namespace."""
     link: LinkInfo
     former: LinkSnapshot | JsonObject  # the released name of the argument
+    """The snapshot of the link on the host."""
     parameters: Parameters
     target: Netns
+    """The pod's namespace."""
     handle: int
+    """A file descriptor of that namespace."""
     proc: Path
     probe_on: int | None
+    """The index of a host link that sends the conflict probes in this link's place."""
     gateways: Sequence[str] = ()
+    """The gateways from the address provider."""
     pod_name: str = ""
 
     @property
@@ -56,16 +58,19 @@ class PodLink:
         """Apply all parameters and return the link as it is then. Raises ``DeviceError`` with the failed step."""
         addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
         inherited = self._inherited_addresses()
+
         with step(f"set the group of link {self.link.name}"):
             owners.mark_attached(self.netlink, self.link)
         self._set_link()
         if self.parameters.rate_limit:
             _shaping.apply(self.netlink, self.link, self._snapshot["identity"], self.parameters.rate_limit)
+
         # Only these steps run inside: a thread started there would keep the namespace alive.
         with netns.entered(self.handle):
             self._set_driver()
             table = self._join_vrf()
             self._write_sysctls([*addresses, *inherited])
+
         # The kernel announces the addresses that a link has when it comes up. Those to be probed must wait.
         probing = bool(addresses) and self.parameters.detect_conflicts
         self._add_addresses([] if probing else addresses)
@@ -103,10 +108,12 @@ class PodLink:
                 change: JsonObject = {key: value}
                 with step(f"set {what} of link {link.name} to {value}"), _naming_taken_mac():
                     self.netlink.set_link(link.index, **change)
+
         for key, flag in (("promiscuous", _IFF_PROMISC), ("all_multicast", _IFF_ALLMULTI)):
             if (wanted := getattr(parameters, key)) is not None:
                 with step(f"set {json_key(key)} of link {link.name}"):
                     self.netlink.set_link(link.index, flags=flag if wanted else 0, change=flag)
+
         for key in OFFLOAD_SIZES:
             if (size := getattr(parameters, key)) is None:
                 continue
@@ -114,6 +121,7 @@ class PodLink:
                 raise DeviceError(f"this kernel is too old for {json_key(key)}; remove it from the parameters")
             with step(f"set {json_key(key)} of link {link.name} to {size}"):
                 self.netlink.set_link(link.index, **{key: size})
+
         if parameters.mac:
             self.link = self.netlink.link_at(link.index) or link
 
@@ -142,20 +150,23 @@ class PodLink:
         if socket.AF_INET in families:
             with contextlib.suppress(DeviceError):  # Plain IPv4 also works with a read-only /proc/sys.
                 sysctl.write(self.proc, "ipv4", name, {"arp_notify": "1"})
+
         in_routes = (f"{route.destination}{route.gateway}" for route in parameters.routes)
         if socket.AF_INET6 in families or any(":" in text for text in in_routes):
             # Runtimes turn IPv6 off in pods that have no IPv6 address of the cluster.
             ipv6 = {"disable_ipv6": "0", "ndisc_notify": "1", "keep_addr_on_down": "1"}
+
         if parameters.forwarding is not None:
             ipv4["forwarding"] = value = str(int(parameters.forwarding))
             folder = self.proc / "sys/net/ipv6/conf" / name
             ipv6 |= {leaf: value for leaf in ("forwarding", "force_forwarding") if (folder / leaf).exists()}
+
         sysctl.write(self.proc, "ipv4", name, {**ipv4, **parameters.interface_sysctl_ipv4})
         sysctl.write(self.proc, "ipv6", name, {**ipv6, **parameters.interface_sysctl_ipv6})
         sysctl.write_named(self.proc, name, parameters.pod_sysctls)
 
     def _separate_arp(self) -> None:
-        """Before the link announces its addresses, other links of its subnet must stop answering for them."""
+        """Stop other links of the subnet from answering for the link's addresses, before it announces them."""
         with step(f"read the addresses of the pod of link {self.link.name}"):
             if not self.parameters.vrf and (peers := subnets.peers(self.netlink, self.link.index)):
                 subnets.separate_arp(self.netlink, [self.link.index, *peers])
@@ -186,6 +197,7 @@ class PodLink:
         return [entry | own_table if self._serves_only_own_addresses(entry) else entry for entry in routes]
 
     def _serves_only_own_addresses(self, route: Entry) -> bool:
+        """Return whether a written route belongs in the link's own table instead of the main one."""
         if route["table"] != numbers.MAIN_TABLE or not self.parameters.source_routing:
             return False
         if not route["dst_len"] and not route.get("priority"):
@@ -193,6 +205,7 @@ class PodLink:
         return self.parameters.confine_routes and route["dst_len"] <= 1
 
     def _routes(self, table: int) -> list[Entry]:
+        """Return the written and the inherited routes, in the order in which they can be added."""
         routes = self._written_routes()
         if inherited := self._inherited("routes"):
             local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
@@ -200,15 +213,17 @@ class PodLink:
         return _configure.in_order(entry | {"table": table} if self.parameters.vrf else entry for entry in routes)
 
     def _prepare_cluster_link(self, routes: Sequence[Entry]) -> None:
-        """Comes before the default route changes, for a pod that already runs."""
+        """Prepare the pod's cluster link. This comes before the default route changes, for a pod that already runs."""
         parameters = self.parameters
         has_default = parameters.dhcp_default_route or any(not route["dst_len"] for route in routes)
         if has_default or parameters.keep_cluster_routes or parameters.confine_routes:
             with step(f"set the group of {numbers.CLUSTER_LINK}"):
                 owners.mark_runtime_links(self.netlink)
+
         if parameters.remove_default_route:
             with step(f"remove the default route of {numbers.CLUSTER_LINK}"):
                 cluster.remove_defaults(self.netlink, self.link.index)
+
         own = [ip_network(address, strict=False) for address in parameters.addresses]
         if parameters.keep_cluster_routes or (parameters.confine_routes and confinement.shared_subnets(own, routes)):
             with step(f"keep the cluster's routes on {numbers.CLUSTER_LINK}"):
@@ -217,6 +232,7 @@ class PodLink:
     def _acquire_lease(self, leases: Leases | None, table: int, routes: Sequence[Entry]) -> None:
         if leases is None:
             raise DeviceError(f"the manager of link {self.link.name} does not support dhcp")
+
         identity = self._snapshot["identity"]
         # A created link gets a new random MAC each time, or shares its parent's, so its claim identifies it.
         by_claim = identity.startswith("tag:") and not self.parameters.mac
@@ -248,22 +264,24 @@ class PodLink:
         for entry in routes:
             with step(f"add route {_configure.describe_route(entry)} over link {self.link.name}"):
                 add_route(self.netlink, self.link.index, entry, self._snapshot["ifindex"])
+
         for rule in self.parameters.rules:
             add_rule(self.netlink, rule)
         for entry in _inherited.rules(self._snapshot, self.parameters):
             with step(f"add the inherited rule of priority {entry.get('priority', 0)} to table {entry['table']}"):
                 _configure.add_rule(self.netlink, entry)
+
         written = [
-            {"family": socket.AF_INET6 if ":" in each.address else socket.AF_INET, "state": _NUD_PERMANENT}
-            | {"dst": each.address, "lladdr": each.mac}
-            for each in self.parameters.neighbours
+            {"family": socket.AF_INET6 if ":" in neighbour.address else socket.AF_INET, "state": _NUD_PERMANENT}
+            | {"dst": neighbour.address, "lladdr": neighbour.mac}
+            for neighbour in self.parameters.neighbours
         ]
         for entry in (*self._inherited("neighbours"), *written):
             with step(f"add neighbour {entry['dst']} on link {self.link.name}"):
                 _configure.add_neighbour(self.netlink, self.link.index, entry)
 
     def _route_by_source(self) -> None:
-        """Comes after the written rules, which therefore win over the derived ones of the same priority."""
+        """Set up source routing. The written rules come first, and so win over derived ones of the same priority."""
         with step(f"set up source routing for link {self.link.name}"):
             is_pinned = self.parameters.dhcp_default_route is not None  # by its DHCP client
             if self.parameters.source_routing:
@@ -284,6 +302,7 @@ class PodLink:
         """Announce where the kernel could not: after a probe, and on hardware, which comes up without carrier."""
         if not (now or self.link.kind is None) or not _neighbours.is_ethernet(self.link):
             return
+
         ipv4, ipv6 = self.parameters.interface_sysctl_ipv4, self.parameters.interface_sysctl_ipv6
         notify = {socket.AF_INET: ipv4.get("arp_notify"), socket.AF_INET6: ipv6.get("ndisc_notify")}
         ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]
@@ -296,7 +315,7 @@ class PodLink:
 
 @contextlib.contextmanager
 def _naming_taken_mac() -> Iterator[None]:
-    """The kernel's "Address already in use" reads as if it were about an IP address."""
+    """Reword the kernel's "Address already in use", which reads as if it were about an IP address."""
     try:
         yield
     except OSError as error:

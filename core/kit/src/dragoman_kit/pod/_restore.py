@@ -68,6 +68,7 @@ def move_back(
 
 
 def _fetch(outside: Netlink, snapshot: LinkSnapshot, target: Netns, parameters: Parameters | None) -> None:
+    """Move the link from the pod to the host, if both are still there, and undo its other changes in the pod."""
     with contextlib.ExitStack() as stack:
         try:
             handle = stack.enter_context(netns.opened(target))
@@ -76,6 +77,7 @@ def _fetch(outside: Netlink, snapshot: LinkSnapshot, target: Netns, parameters: 
         home = stack.enter_context(netns.opened(netns.own()))
         if netns.cookie(home) == netns.cookie(handle):
             return
+
         inside = stack.enter_context(Netlink.inside(handle))
         links = inside.links()
         if link := _among(links, snapshot):
@@ -111,6 +113,7 @@ def _delete_copy(outside: Netlink, snapshot: LinkSnapshot) -> None:
 
 
 def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, snapshot: LinkSnapshot) -> None:
+    """Move the link into the namespace ``home``, under a spare name if its own is taken."""
     name = SPARE_NAME if outside.link(snapshot["name"]) else snapshot["name"]
     for altname in link.altnames:
         # A name in use would block the move. The kernel also drops it when a namespace is destroyed.
@@ -128,6 +131,7 @@ def _on_host(outside: Netlink, snapshot: LinkSnapshot, host: HostPaths) -> LinkI
     """Find the link on the host. Hardware reappears there some time after its namespace was deleted."""
     if link := find_unchanged(outside, snapshot):
         return link
+
     deadline = time.monotonic() + _HARDWARE_SECONDS
     while True:
         # Checked first, so that a link that arrives between the two calls is not taken for gone.
@@ -137,6 +141,7 @@ def _on_host(outside: Netlink, snapshot: LinkSnapshot, host: HostPaths) -> LinkI
         if time.monotonic() >= deadline:
             break
         time.sleep(_POLL_SECONDS)
+
     if away:
         address = snapshot["identity"].partition(":")[2]
         raise DeviceError(f"link {snapshot['name']} ({address}) is not back on the host yet; will retry")
@@ -167,6 +172,7 @@ def _among(links: Iterable[LinkInfo], snapshot: LinkSnapshot) -> LinkInfo | None
 def _restore(
     outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, host: HostPaths, parameters: Parameters | None
 ) -> None:
+    """Restore the snapshot on a link that is on the host. A step that fails does not stop the others."""
     failures: list[str] = []
     named = link.name == snapshot["name"] or _rename(outside, link, snapshot)
     if not named and parameters and link.name == parameters.pod_if_name:
@@ -175,11 +181,13 @@ def _restore(
         outside.set_link(link.index, ifname=SPARE_NAME)
     name = snapshot["name"] if named else _find_name(outside, snapshot)
     link = replace(link, name=name)
+
     # First, because an XDP program limits the MTU, the channels and the features.
     if "programs" in snapshot:
         with noting(failures, "detach the pod's eBPF programs"):
             programs = (_ebpf.Program(*program) for program in snapshot["programs"])
             _ebpf.restore_programs(outside, link, programs, reattach=not (parameters and parameters.detach_ebpf))
+
     _restore_attributes(outside, link, snapshot, failures)
     _restore_altnames(outside, link, snapshot, failures)
     with noting(failures, f"make it a port of {snapshot['master']}"):
@@ -189,16 +197,18 @@ def _restore(
         for leaf, value in leaves.items():
             with noting(failures, f"set net.{family}.conf.{name}.{leaf}"):
                 sysctl.write(host.proc, family, name, {leaf: value})
-    rest = _offer_to_daemon(outside, link, snapshot)
-    if rest is None:
+
+    remainder = _offer_to_daemon(outside, link, snapshot)
+    if remainder is None:
         _restore_up_state(outside, link, snapshot, failures)
     # Some settings depend on later ones or need the link up, and igb rebuilds its RSS table when it comes up.
     if unfinished or snapshot.get("driver"):
         failures += _driver_settings.restore(outside, link, snapshot, last_attempt=True)
-    if rest is None:
+    if remainder is None:
         _restore_network(outside, link, snapshot, failures)
     else:
-        _add_the_rest(outside, link, rest)
+        _add_the_rest(outside, link, remainder)
+
     if failures:
         raise DeviceError(f"link {snapshot['name']} is back on the host, but Dragoman cannot {'; '.join(failures)}")
     if not named and not snapshot["identity"].startswith("tag:"):
@@ -208,7 +218,10 @@ def _restore(
 
 
 def _restore_attributes(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, failures: list[str]) -> None:
-    """Write only what differs: a VF's driver may be forbidden to set a MAC. Older snapshots lack some keys."""
+    """Restore the attributes that differ, and only those: a VF's driver may be forbidden to set a MAC.
+
+    Older snapshots lack some keys.
+    """
     for key in _ATTRIBUTES:
         value = snapshot.get(key)
         if value is not None and getattr(link, key) != (str(value).lower() if key == "mac" else value):
@@ -219,6 +232,7 @@ def _restore_attributes(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot
                     # Then no pod has changed it either: an ipvlan link follows its parent's MAC.
                     if (key, error.errno) != ("mac", errno.EOPNOTSUPP) or not snapshot["identity"].startswith("tag:"):
                         raise
+
     sizes: JsonObject = snapshot.get("offload_sizes", {})
     if any(size != getattr(link, key) for key, size in sizes.items()):
         with noting(failures, "restore its GSO and GRO sizes"):
@@ -226,6 +240,10 @@ def _restore_attributes(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot
 
 
 def _offer_to_daemon(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> LinkSnapshot | None:
+    """Offer the link to the network daemon that had configured it.
+
+    Return the part of the snapshot that is left to restore, or None if no daemon takes the link.
+    """
     if not _network_daemons.has_configured(snapshot):
         return None
     if link.up:  # It has taken the link already, and does not bring it up again after our rename.
@@ -263,6 +281,7 @@ def _restore_network(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, f
 
 
 def _rename(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> bool:
+    """Give the link its name on the host. Return False if another link has that name."""
     if (other := outside.link(snapshot["name"])) and other.index != link.index:
         return False
     if link.up:
@@ -290,6 +309,7 @@ def _restore_altnames(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, 
 
 
 def _change(key: str, value: Any) -> JsonObject:
+    """Return the arguments of ``set_link`` that restore one attribute of a snapshot."""
     if key == "flags":
         return {"flags": value, "change": SETTABLE_FLAGS}
     return {{"mac": "address", "alias": "ifalias", "queue_length": "txqlen"}.get(key, key): value}

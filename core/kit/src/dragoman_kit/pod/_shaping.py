@@ -34,6 +34,7 @@ def apply(inside: Netlink, link: LinkInfo, key: str, rates: RateLimit) -> None:
             _add_bucket(inside, link.index, rates.egress, rates.egress_burst, mtu)
         if not rates.ingress:
             return
+
         with contextlib.suppress(FileExistsError):
             inside.add_link(_ifb_name(key), "ifb", mtu=mtu)
         ifb = _require(inside, _ifb_name(key))
