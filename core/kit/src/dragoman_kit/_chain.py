@@ -145,7 +145,9 @@ class NodeChain(_Record, frozen=True, kw_only=True):
         for manager in self.managers:
             if manager.type == type_ or (manager.type_unknown and _letters(manager.type) == _letters(type_)):
                 return manager
-        for stop in (stop for manager in self.managers if manager.type_unknown for stop in manager.stops):
+        unidentified = [manager for manager in self.managers if manager.type_unknown]
+        stops = [stop for manager in unidentified for stop in manager.stops]
+        for stop in stops:
             if stop.step is Step.LOADED:
                 cause = f"no loaded plugin provides the device manager {type_}, and {stop.cause}"
                 advice = f"if that is its plugin, {stop.advice}; otherwise install the right one"

@@ -122,6 +122,7 @@ def _device(claim: JsonObject, entry: JsonObject, data: StatusData) -> ReportedD
 
     of_class, of_claim = select_parameters(allocation.get("config") or (), result["driver"], result["request"])
     conditions = entry.get("conditions") or ()
+    drifted = (condition for condition in conditions if condition.get("reason") == "Drifted")
     return ReportedDevice(
         name=str(result["device"]),
         request=str(result["request"]),
@@ -133,15 +134,13 @@ def _device(claim: JsonObject, entry: JsonObject, data: StatusData) -> ReportedD
         class_parameters=of_class,
         claim_parameters=of_claim,
         data=entry["data"],
-        drift=next(
-            (str(each.get("message") or "Drifted") for each in conditions if each.get("reason") == "Drifted"), ""
-        ),
+        drift=next((str(condition.get("message") or "Drifted") for condition in drifted), ""),
     )
 
 
 def _device_class(claim: JsonObject, request: str) -> str:
     name, _, subrequest = request.partition("/")
-    found = next(each for each in claim["spec"]["devices"]["requests"] if each["name"] == name)
+    spec = next(candidate for candidate in claim["spec"]["devices"]["requests"] if candidate["name"] == name)
     if subrequest:
-        found = next(each for each in found["firstAvailable"] if each["name"] == subrequest)
-    return str(found.get("exactly", found)["deviceClassName"])  # v1beta1 has no "exactly"
+        spec = next(candidate for candidate in spec["firstAvailable"] if candidate["name"] == subrequest)
+    return str(spec.get("exactly", spec)["deviceClassName"])  # v1beta1 has no "exactly"

@@ -31,7 +31,7 @@ class RequestNodes:
 
 
 def expected(attributes: Mapping[str, object], parameters: JsonObject) -> list[str]:
-    """Return the paths of a NIC's or a VF's device nodes. Its manager can use this as ``DeviceManager.device_nodes``."""
+    """Return the paths of a NIC's or a VF's device nodes. A manager can use this as ``DeviceManager.device_nodes``."""
 
     def is_on(key: str) -> bool:
         return values.BOOLEAN.normalise(parameters.get(key)) is True

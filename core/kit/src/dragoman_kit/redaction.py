@@ -171,17 +171,18 @@ def _values(text: str) -> Iterator[tuple[int, int]]:
         else:
             complaint = _COMPLAINT.match(text, start) if key_match["colon"] else None
             position = start = complaint.end() if complaint else start
-            if not (complaint and not complaint["value_follows"]) and not _NO_VALUE.match(text, start):
+            is_only_complaint = complaint and not complaint["value_follows"]
+            if not is_only_complaint and not _NO_VALUE.match(text, start):
                 position = _end_of_block(text, start)
                 yield start + text.startswith(" ", start), position
 
 
-def _introduces_secret(found: re.Match[str]) -> bool:
-    key = found["key"]
-    if found["space"]:
+def _introduces_secret(key_match: re.Match[str]) -> bool:
+    key = key_match["key"]
+    if key_match["space"]:
         return _is_secret_flag(key)
     # "/run/token: no such file" and "claim shop/token-service: ..." name a subject; example.com/token is a key.
-    is_subject = found["colon"] and "/" in key and "." not in key.partition("/")[0]
+    is_subject = key_match["colon"] and "/" in key and "." not in key.partition("/")[0]
     # pydantic quotes the input of an error under this name, on a line below its key.
     return not is_subject and (is_secret(key) or key == "input_value")
 

@@ -36,7 +36,8 @@ def find_attached(links: Sequence[LinkInfo], interface: str, record: Record | No
     by_name = {name: link for link in links for name in (link.name, *link.altnames)}
     named = by_name.get(interface)
     placeholder = None
-    if (port := guest_port(by_name, interface)) and (named is None or _is_placeholder(named)):
+    port = guest_port(by_name, interface)
+    if port and (named is None or _is_placeholder(named)):
         placeholder = named
         named = by_name.get(port)
 

@@ -24,7 +24,8 @@ _DAD_FAILED, _TENTATIVE, _PERMANENT = 0x08, 0x40, 0x80
 
 def updated(record: Record, changed: Attached | None) -> Attached | None:
     """Return ``changed``, or else ``record.attached``, with the present addresses. None if nothing has changed."""
-    if (attached := changed or record.attached) is None or record.netns is None or not attached.interface:
+    attached = changed or record.attached
+    if attached is None or record.netns is None or not attached.interface:
         return changed
     try:
         with netns.opened(record.netns) as handle, netns.entered(handle), _TABLE.open("rb") as table:

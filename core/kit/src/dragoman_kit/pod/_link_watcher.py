@@ -61,7 +61,8 @@ class LinkWatcher:
         if not records:
             self.close()
             return {}
-        if complete := self._events is not None:
+        complete = self._events is not None
+        if complete:
             self._places = {key: place for key, place in self._places.items() if key in records and key not in reread}
         else:
             self._places = {}

@@ -128,8 +128,14 @@ def current(record: Record, leases: Leases) -> Attached | None:
     parameters, attached = record.allocation.parameters, record.attached
     snapshot = as_snapshot(record.snapshot) if record.snapshot else None
     target = record.prepared.target if record.prepared else None
-    link = snapshot["identity"] if snapshot else target.identity if isinstance(target, Link) else None
-    if not (parameters.dhcp and link and attached) or (lease := leases.lease(link)) is None:
+    if snapshot:
+        link_identity: str | None = snapshot["identity"]
+    else:
+        link_identity = target.identity if isinstance(target, Link) else None
+    if not (parameters.dhcp and link_identity and attached):
+        return None
+    lease = leases.lease(link_identity)
+    if lease is None:
         return None
 
     inherited = _lifetimes.inherited(snapshot, parameters, "addresses") if snapshot else []

@@ -69,14 +69,18 @@ def address_holders(
         routers = {*gateways, *filter(None, map(gateway_of, netlink.routes(named.index)))}
     link = _ethernet_link(target, named.index)
 
-    ips = [ipaddress.ip_interface(each).ip for each in addresses[:_MAX_ADDRESSES]]
-    own, sources = list(map(str, ips)), {len(each.packed): each.packed for each in ips}
-    others = sorted(each for each in routers if len(ipaddress.ip_address(each).packed) in sources)[:_MAX_ADDRESSES]
+    ips = [ipaddress.ip_interface(address).ip for address in addresses[:_MAX_ADDRESSES]]
+    own = [str(ip) for ip in ips]
+    sources = {len(ip.packed): ip.packed for ip in ips}
+    reachable = [router for router in routers if len(ipaddress.ip_address(router).packed) in sources]
+    others = sorted(reachable)[:_MAX_ADDRESSES]
+
     prober = target, link
     # The answer to an ARP probe has no destination address, so only an ipvlan link's parent receives it.
     if link.kind == "ipvlan" and link.lower_elsewhere:
         prober = netns.own(), _ethernet_link(netns.own(), link.lower_elsewhere[1])
-    holders: dict[str, list[str]] = {each: [] for each in (*own, *others)}
+
+    holders: dict[str, list[str]] = {address: [] for address in (*own, *others)}
     for address, mac in _answers(*prober, own, {}) + _answers(target, link, others, sources):
         if mac != link.mac:
             holders.setdefault(address, []).append(mac)
@@ -112,7 +116,8 @@ def _answers(
                 if protocol == ARP:
                     claimed, mac = payload[14:18], payload[8:14]
                 else:
-                    claimed, mac = payload[48:64], payload[66:72] if payload[64:66] == _TARGET_MAC_OPTION else sender
+                    claimed = payload[48:64]
+                    mac = payload[66:72] if payload[64:66] == _TARGET_MAC_OPTION else sender
                 if claimed in sockets and len(answers) < _MAX_ANSWERS:
                     answers.add((str(ipaddress.ip_address(claimed)), mac.hex(":")))
     return sorted(answers)

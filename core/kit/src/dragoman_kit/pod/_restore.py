@@ -136,7 +136,8 @@ def _on_host(outside: Netlink, snapshot: LinkSnapshot, host: HostPaths) -> LinkI
     while True:
         # Checked first, so that a link that arrives between the two calls is not taken for gone.
         away = _is_away(snapshot, host)
-        if (link := _find(outside, snapshot)) or away is False:
+        link = _find(outside, snapshot)
+        if link or away is False:
             return link
         if time.monotonic() >= deadline:
             break
@@ -282,7 +283,8 @@ def _restore_network(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, f
 
 def _rename(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> bool:
     """Give the link its name on the host. Return False if another link has that name."""
-    if (other := outside.link(snapshot["name"])) and other.index != link.index:
+    other = outside.link(snapshot["name"])
+    if other and other.index != link.index:
         return False
     if link.up:
         # Before Linux 6.2 a link cannot be renamed while it is up.
@@ -312,7 +314,8 @@ def _change(key: str, value: Any) -> JsonObject:
     """Return the arguments of ``set_link`` that restore one attribute of a snapshot."""
     if key == "flags":
         return {"flags": value, "change": SETTABLE_FLAGS}
-    return {{"mac": "address", "alias": "ifalias", "queue_length": "txqlen"}.get(key, key): value}
+    netlink_keys = {"mac": "address", "alias": "ifalias", "queue_length": "txqlen"}
+    return {netlink_keys.get(key, key): value}
 
 
 def _enslave(outside: Netlink, link: LinkInfo, name: str | None) -> None:

@@ -47,7 +47,8 @@ def apply(inside: Netlink, link: LinkInfo, key: str, rates: RateLimit) -> None:
 
 def undo(inside: Netlink, key: str) -> None:
     """Delete the ifb link of a limit, if it exists. Raises ``OSError``."""
-    if (ifb := inside.link(_ifb_name(key))) and ifb.kind == "ifb":
+    ifb = inside.link(_ifb_name(key))
+    if ifb and ifb.kind == "ifb":
         inside.delete_link(ifb.index)
 
 
