@@ -47,11 +47,13 @@ def read_pages(cluster: Cluster, kind: ObjectKind, path: str, reduce: Callable[[
                 # The continue token expired. An unpaginated list cannot expire.
                 reduced, query = [], {"limit": 0}
                 continue
+
             items, metadata = page.get("items") or [], object_at(page, "metadata")
             count += len(items)
             reduced.append(reduce(items))
             if not (token := metadata.get("continue")):
                 return reduced
+
             del page, items  # Or two pages would be in memory.
             remaining = metadata.get("remainingItemCount")
             show(f"reading {kind.plural}: {count:,}" + (f" of {count + remaining:,}" if remaining else ""))
@@ -66,6 +68,8 @@ def read_compressed(cluster: Cluster, kind: ObjectKind, path: str, header: JsonO
 
 
 class _Page:
+    """One page of objects, compressed if possible."""
+
     def __init__(self, objects: list[JsonObject]) -> None:
         self.count = len(objects)
         self._content: bytes | list[JsonObject] = objects
@@ -79,6 +83,8 @@ class _Page:
 
 
 class _Pages(Sequence[JsonObject]):
+    """The objects of several pages as one sequence, which decompresses a page at a time."""
+
     def __init__(self, pages: Sequence[_Page]) -> None:
         self._pages = pages
 

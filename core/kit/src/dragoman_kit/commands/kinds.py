@@ -64,7 +64,7 @@ def collection_paths(kind: ObjectKind, namespace: str = "") -> dict[str, str]:
     """
     versions = [kind.api_version]
     if kind.api_version == _DRA:
-        versions = [f"resource.k8s.io/{each}" for each in (_RULE_VERSIONS if kind == TAINT_RULES else DRA_VERSIONS)]
+        versions = [f"resource.k8s.io/{name}" for name in (_RULE_VERSIONS if kind == TAINT_RULES else DRA_VERSIONS)]
     scope = ("namespaces", namespace) if namespace and kind.namespaced else ()
     root = "/apis" if "/" in kind.api_version else "/api"
     return {version: api_path(f"{root}/{version}", *scope, kind.plural) for version in versions}

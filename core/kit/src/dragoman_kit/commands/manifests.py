@@ -61,12 +61,14 @@ class NoCluster(DragomanError):
 
 @dataclass(frozen=True, slots=True)
 class _Origin:
-    """Where an object is written. ``items`` is the path that leads to it through lists."""
+    """Where an object is written."""
 
     file: str
     positions: _positions.Positions | None
     document: int
+    """The index of its document in the file."""
     items: str = ""
+    """The path that leads to it through lists."""
 
     @property
     def source(self) -> str:
@@ -92,24 +94,25 @@ class Manifest:
 
 @dataclass(frozen=True, slots=True)
 class Contents:
-    """A file's objects, the ``others`` such as chart values or JSON patches, and the places of all that is no object.
-
-    ``error`` says why the whole file was skipped.
-    """
+    """What one file contains, sorted into Kubernetes objects and the rest."""
 
     objects: Sequence[Manifest] = ()
     others: Sequence[Manifest] = ()
+    """Mappings that are no Kubernetes objects, such as chart values or JSON patches."""
     skipped: Sequence[str] = ()
+    """The places of all that is no object."""
     error: str = ""
+    """Why the whole file was skipped."""
 
 
 @dataclass(frozen=True, slots=True)
 class File:
-    """One input; ``in_folder`` if it was found in a folder rather than named."""
+    """One input: a file, or standard input."""
 
     path: Path
     content: bytes
     in_folder: bool
+    """Whether it was found in a folder rather than named."""
 
     @property
     def name(self) -> str:
@@ -148,7 +151,7 @@ def files(given: Iterable[Path], suffixes: Collection[str] = SUFFIXES) -> Iterat
         if path == STDIN or not path.is_dir():
             yield File(path, _content(path), in_folder=False)
             continue
-        for file in sorted(each for each in path.rglob("*") if each.suffix.lower() in suffixes and each.is_file()):
+        for file in sorted(entry for entry in path.rglob("*") if entry.suffix.lower() in suffixes and entry.is_file()):
             yield File(file, _content(file), in_folder=True)
 
 
@@ -212,7 +215,7 @@ def note(text: str) -> None:
 
 def note_unused(unused: Iterable[Manifest]) -> None:
     """Report how many objects of each kind had no part in a command's answer."""
-    kinds = (each.body.get("kind") for each in unused)
+    kinds = (manifest.body.get("kind") for manifest in unused)
     if counts := Counter(kind if isinstance(kind, str) else "without a kind" for kind in kinds):
         note("not used: " + ", ".join(f"{count} {kind}" for kind, count in counts.items()))
 
@@ -298,6 +301,7 @@ def _documents(text: bytes, source: str) -> Iterator[tuple[_Origin, Any]]:
 
 
 def _related(text: bytes, source: str, kinds: Collection[str]) -> Contents:
+    """Read a file from a folder, which may have nothing to do with ``kinds``. Raises ``Unreadable`` only if it has."""
     objects, others, skipped = [], [], []
     try:
         for origin, document in _documents(text, source):
@@ -316,7 +320,7 @@ def _related(text: bytes, source: str, kinds: Collection[str]) -> Contents:
     except Unreadable as error:
         # Dropping the zero bytes lets the patterns match UTF-16 too.
         narrow = text.replace(b"\0", b"")
-        relevant = any(found[1].decode() in kinds for found in _KIND.finditer(narrow))
+        relevant = any(match[1].decode() in kinds for match in _KIND.finditer(narrow))
         # Skipping a damaged dump would give a wrong answer, whatever templates its annotations contain.
         if relevant and (not _TEMPLATE.search(narrow) or b"resourceVersion" in narrow):
             raise
@@ -325,18 +329,22 @@ def _related(text: bytes, source: str, kinds: Collection[str]) -> Contents:
 
 
 def _is_object(body: JsonObject, kinds: Collection[str]) -> bool:
-    """An object of a used kind counts even if its header is wrong, so that the caller can report that."""
+    """Return whether it is a Kubernetes object.
+
+    One of a used kind counts even if its header is wrong, so that the caller can report that.
+    """
     if isinstance(body.get("kind"), str) and isinstance(body.get("apiVersion"), str):
         return True
     return any(key.lower() == "kind" and isinstance(value, str) and value in kinds for key, value in body.items())
 
 
 def _is_object_array(document: Any) -> bool:
-    """Such as the output of ``jq .items``."""
-    return isinstance(document, list) and all(isinstance(each, dict) and "kind" in each for each in document)
+    """Return whether it is a plain list of objects, such as the output of ``jq .items``."""
+    return isinstance(document, list) and all(isinstance(item, dict) and "kind" in item for item in document)
 
 
 def _flatten(source: str, document: Any, origin: _Origin) -> Iterator[Manifest]:
+    """Yield the document as a manifest, or its items if it is a list. Raises ``Unreadable``."""
     if document is None:
         return
     items_path = origin.items + ("" if isinstance(document, list) else ".items")
@@ -345,17 +353,20 @@ def _flatten(source: str, document: Any, origin: _Origin) -> Iterator[Manifest]:
     if not isinstance(document, dict):
         hint = hint_for_text(document) if isinstance(document, str) else ""
         raise Unreadable(f"{source} is {type_name(document)} where an object of the API is expected{hint}")
+
     kind, items = document.get("kind"), document.get("items")
     if kind is None and items and _is_object_array(items):
         # kubectl writes the kind after the items.
         raise Unreadable(f"{source} has items but no kind: is the file cut off?")
     if isinstance(kind, str) and kind != "List" and kind.strip(" .").lower() == "list":
         raise Unreadable(f"{source} has the kind {kind!r}; did you mean List?")
+
     # A named object without items, such as an AccessList, is no list.
     is_named = "items" not in document and _identity(document, "") is not None
     if is_named or not (isinstance(kind, str) and kind.endswith("List")):
         yield Manifest(source, document, bool(origin.items), origin)
         return
+
     if not isinstance(items, list | None):
         raise Unreadable(f"{source}: items is {type_name(items)} where a list is expected")
     # Items of a typed list carry no kind of their own.
@@ -366,6 +377,7 @@ def _flatten(source: str, document: Any, origin: _Origin) -> Iterator[Manifest]:
 
 
 def _identity(body: JsonObject, namespace: str) -> tuple[str, ...] | None:
+    """Return an object's API group, kind, namespace and name, or None if it lacks one."""
     match body:
         case {"apiVersion": str(version), "kind": str(kind), "metadata": {"name": str(name)} as metadata} if name:
             scope = "" if kind in _CLUSTER_SCOPED else str(metadata.get("namespace") or namespace)

@@ -65,7 +65,7 @@ class ClusterReader:
         """Read the objects now. Raises ``Forbidden``, or ``ApiRefused`` if a built-in kind is not served."""
 
         def read(path: str, header: JsonObject) -> Sequence[JsonObject]:
-            return [each | header for each in self._cluster.list(api_path(path, fields=fields, labels=labels))]
+            return [body | header for body in self._cluster.list(api_path(path, fields=fields, labels=labels))]
 
         return self._in_served_version(kind, namespace, read) or ()
 
@@ -110,7 +110,7 @@ class ClusterReader:
                 if error.status != HTTPStatus.NOT_FOUND:
                     return True
             else:
-                if any(each["name"] == kind.plural for each in resources):
+                if any(resource["name"] == kind.plural for resource in resources):
                     return True
         return False
 

@@ -47,7 +47,7 @@ def status_line(delay: float = 0.5) -> Iterator[Callable[[str], None]]:
 
 def printable(text: str) -> str:
     """Escape control characters, so that a name from a file or a cluster cannot drive the terminal."""
-    return text if text.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in text)
+    return text if text.isprintable() else "".join(char if char.isprintable() else ascii(char)[1:-1] for char in text)
 
 
 def node_names(names: Sequence[str]) -> str:

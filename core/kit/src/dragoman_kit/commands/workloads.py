@@ -23,30 +23,28 @@ _GROUPS_WITHOUT_PODS: Final = ("resource.k8s.io", "dragoman.dev", "apiextensions
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PodTemplate:
-    """A pod, or a template of pods.
-
-    ``body``: its ``metadata`` and ``spec``. These are the workload's own objects, not copies.
-    ``prefix``: what precedes ``metadata`` in a path, such as ``spec.template.``; None for a pod spec that stands alone.
-    ``spec_path``: the path of its pod spec.
-    ``role``: the workload's name for these pods, such as ``worker``, if it has one.
-    ``count``: how many pods run at a time. It is 1 where that is unknown.
-    ``faults``: mistakes in the workload around it. An invalid count is a ``ConfigWarning``, as it may be a variable.
-    ``per_node``: one pod runs on each node.
-    ``ends_first``: other pods of the workload start only once these have completed.
-    ``partial``: it was recognized only by its shape, so its controller may add to it.
-    ``surges``: an update starts a new pod before it stops the old one.
-    """
+    """A pod, or a template of pods."""
 
     body: JsonObject
+    """Its ``metadata`` and ``spec``. These are the workload's own objects, not copies."""
     prefix: str | None
+    """What precedes ``metadata`` in a path, such as ``spec.template.``; None for a pod spec that stands alone."""
     spec_path: str
+    """The path of its pod spec."""
     role: str = ""
+    """The workload's name for these pods, such as ``worker``, if it has one."""
     count: int = 1
+    """How many pods run at a time. It is 1 where that is unknown."""
     faults: tuple[Fault, ...] = ()
+    """Mistakes in the workload around it. An invalid count is a ``ConfigWarning``, as it may be a variable."""
     per_node: bool = False
+    """Whether one pod runs on each node."""
     ends_first: bool = False
+    """Whether other pods of the workload start only once these have completed."""
     partial: bool = False
+    """Whether it was recognized only by its shape, so that its controller may add to it."""
     surges: bool = False
+    """Whether an update starts a new pod before it stops the old one."""
 
     @property
     def has_replicas(self) -> bool:
@@ -72,15 +70,16 @@ def pod_templates(body: JsonObject, *, include_missing: bool = False) -> list[Po
     group, kind = str(body.get("apiVersion")).rpartition("/")[0], str(body.get("kind"))
     if group in _GROUPS_WITHOUT_PODS:
         return []
+
     # The group of a built-in kind is easily forgotten.
     layout = _LAYOUTS.get((group or BUILT_IN.get(kind, "").rpartition("/")[0], kind))
     root = _Field(body, "", [])
-    known = [each for each in layout(root) if each.body or include_missing] if layout else []
+    known = [template for template in layout(root) if template.body or include_missing] if layout else []
     if known and known[0].prefix and "resourceClaims" in root["spec"].members():
         message = f"unknown field (it belongs at {known[0].spec_path}.resourceClaims)"
         root.faults.append(Fault("spec.resourceClaims", message))
-    known = [replace(each, faults=tuple(root.faults)) for each in known]
-    return [*known, *_by_shape(root, {each.prefix for each in known})]
+    known = [replace(template, faults=tuple(root.faults)) for template in known]
+    return [*known, *_by_shape(root, {template.prefix for template in known})]
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +103,7 @@ class _Field:
 
     def entries(self) -> list[_Field]:
         values = self.value if isinstance(self.value, list) else []
-        return [_Field(each, f"{self.path}[{index}]", self.faults) for index, each in enumerate(values)]
+        return [_Field(value, f"{self.path}[{index}]", self.faults) for index, value in enumerate(values)]
 
     def text(self) -> str:
         return self.value if isinstance(self.value, str) else ""
@@ -122,7 +121,10 @@ class _Field:
 
 
 def _by_shape(root: _Field, known: Collection[str | None]) -> Iterator[PodTemplate]:
-    """Search without recursion, because JSON may be nested as deeply as Python's stack allows."""
+    """Yield whatever has the shape of a pod spec, outside the templates with the ``known`` prefixes.
+
+    The search does not recurse, because JSON may be nested as deeply as Python's stack allows.
+    """
     pending = [root]
     while pending:
         field = pending.pop()
@@ -139,7 +141,7 @@ def _by_shape(root: _Field, known: Collection[str | None]) -> Iterator[PodTempla
 
 
 def _is_pod_spec(field: _Field) -> bool:
-    return any(isinstance(each.value, dict) for key in _POD_SPEC_LISTS for each in field[key].entries())
+    return any(isinstance(entry.value, dict) for key in _POD_SPEC_LISTS for entry in field[key].entries())
 
 
 def _pod(root: _Field) -> Iterator[PodTemplate]:
@@ -172,8 +174,8 @@ def _job(job: _Field) -> Iterator[PodTemplate]:
 
 def _job_set(root: _Field) -> Iterator[PodTemplate]:
     jobs = root["spec"]["replicatedJobs"].entries()
-    dependencies = [each for job in jobs for each in job["dependsOn"].entries()]
-    awaited = {each["name"].text() for each in dependencies if each["status"].text() == "Complete"}
+    dependencies = [dependency for job in jobs for dependency in job["dependsOn"].entries()]
+    awaited = {dependency["name"].text() for dependency in dependencies if dependency["status"].text() == "Complete"}
     for job in jobs:
         (pods,), name = _job(job["template"]), job["name"].text()
         yield replace(pods, role=name, count=pods.count * job["replicas"].count(), ends_first=name in awaited)
@@ -234,6 +236,7 @@ _LAYOUTS: Final[Mapping[tuple[str, str], Callable[[_Field], Iterator[PodTemplate
     **{("kubeflow.org", kind): _kubeflow_job for kind in _KUBEFLOW_JOBS},
     ("batch.volcano.sh", "Job"): _volcano_job,
 }
+"""By API group and kind, the function that yields the object's templates."""
 
 KINDS: Final = frozenset(kind for _, kind in _LAYOUTS)
 """The kinds whose templates and counts are known, and ``Pod``."""

@@ -1,4 +1,4 @@
-"""Events of controllers."""
+"""Writes Kubernetes events on behalf of a controller."""
 
 from __future__ import annotations
 

@@ -118,6 +118,7 @@ class Informer(Generic[T]):
         if type_ == "SYNCED":
             self._replace()
             return
+
         key = "/".join(filter(None, (body["metadata"].get("namespace"), body["metadata"]["name"])))
         items = self._items if self._listing is None else self._listing
         old, new = items.get(key), None if type_ == "DELETED" else self._transform(body)
@@ -125,10 +126,12 @@ class Informer(Generic[T]):
             items.pop(key, None)
         else:
             items[key] = new
+
         if self._listing is None and new != old:
             self._changed(key, old, new)
 
     def _replace(self) -> None:
+        """Make the list that has been read the cache, and report every key of the old and the new one."""
         old, new = self._items, self._listing or {}
         self._items, self._listing, self.refusal, self.synced = new, None, None, True
         for key in old | new:

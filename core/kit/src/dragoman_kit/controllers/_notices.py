@@ -1,4 +1,4 @@
-"""Warning events about states that last."""
+"""Writes warning events about problems that last, and repeats them for as long as they do."""
 
 from __future__ import annotations
 

@@ -46,4 +46,6 @@ class RepairBackoff:
 
 def timeless(status: JsonObject) -> JsonObject:
     """Return a status without the times of its conditions, which are new whenever somebody has removed them."""
-    return status | {"conditions": [each | {"lastTransitionTime": ""} for each in status.get("conditions") or ()]}
+    return status | {
+        "conditions": [condition | {"lastTransitionTime": ""} for condition in status.get("conditions") or ()]
+    }

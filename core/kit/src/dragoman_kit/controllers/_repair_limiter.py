@@ -23,14 +23,18 @@ _SWEEP_SECONDS: Final = 60.0
 
 @dataclass(slots=True)
 class _History:
-    """The recent writes to one path. ``subject`` and ``version`` are from the last answer."""
+    """The recent writes to one path."""
 
     backoffs: dict[str, RepairBackoff] = field(default_factory=dict)
+    """By verb, such as ``apply``."""
     subject: JsonObject | None = None
+    """A reference to the object for its event, from the last answer."""
     version: str | None = None
+    """The ``resourceVersion`` in the last answer."""
     deleted_uid: str | None = None
     deleted_at: float | None = None
     reported: bool = False
+    """Whether the event ``RepairDelayed`` has been attempted."""
 
 
 class RepairLimiter:
@@ -95,6 +99,7 @@ class RepairLimiter:
         if uid is not None and uid == last.deleted_uid:  # the caller's cache is behind
             self._cluster.delete(path, uid=uid, **version)
             return
+
         self._admit("delete", path, b"")
         self._cluster.delete(path, uid=uid, **version)
         with self._lock:
@@ -105,6 +110,7 @@ class RepairLimiter:
         content = _content(verb, path, body)
         self._admit(verb, path, content)
         stored = send()
+
         metadata = stored["metadata"]
         with self._lock:
             history = self._histories.get(path, _History())
@@ -119,6 +125,7 @@ class RepairLimiter:
         return stored
 
     def _admit(self, verb: str, path: str, content: bytes) -> None:
+        """Raise ``ApiRefused`` if the write repeats the last one too soon."""
         with self._lock:
             history = self._histories.get(path, _History())
             if verb not in history.backoffs or not history.backoffs[verb].delay(content, self._clock()):
@@ -141,7 +148,7 @@ class RepairLimiter:
             self._histories = {
                 key: history
                 for key, history in self._histories.items()
-                if not all(each.is_over(now) for each in history.backoffs.values())
+                if not all(backoff.is_over(now) for backoff in history.backoffs.values())
             }
         history = self._histories.setdefault(path, _History())
         history.backoffs.setdefault(verb, RepairBackoff()).record(content, now)
@@ -149,6 +156,7 @@ class RepairLimiter:
 
 
 def _content(verb: str, path: str, body: JsonObject) -> bytes:
+    """Return a digest of what a write changes, by which its repetition is recognized."""
     metadata = body["metadata"]
     if path.endswith("/status") and "status" in body:
         parts = timeless(body["status"])

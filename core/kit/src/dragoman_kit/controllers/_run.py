@@ -28,7 +28,7 @@ def run(
     """
 
     def raise_errors() -> None:
-        for error in (*(each.error for each in informers), *(each.error for each in queues)):
+        for error in (*(informer.error for informer in informers), *(queue.error for queue in queues)):
             if error:
                 raise error
 
@@ -40,6 +40,7 @@ def run(
                 if stopped.is_set():
                     return
                 raise_errors()
+
         for queue in queues:
             running.callback(queue.stop)
             queue.start(stopped)

@@ -16,7 +16,9 @@ _MAX_DOUBLINGS: Final = 32
 
 
 class Schedule(Generic[K]):
-    """Up to ``workers`` first attempts run at once, and one retry beside them. Attempts for one key never overlap.
+    """The due times, running attempts and backoffs of a work queue's keys.
+
+    Up to ``workers`` first attempts run at once, and one retry beside them. Attempts for one key never overlap.
 
     A key's backoff doubles from one second up to ``max_backoff``. Times are seconds on any one clock. Not thread-safe.
     """
@@ -105,6 +107,7 @@ class Schedule(Generic[K]):
                 self.add(key, now)
 
     def _next_first_attempt(self) -> float:
+        """Return when the next first attempt is due, or infinity if there is none or no worker is free."""
         while self._heap and len(self._running - self._retrying) < self._workers:
             due, _, key = self._heap[0]
             if self.due(key) == due and key not in self._running and key not in self._failures:
@@ -120,8 +123,8 @@ class Schedule(Generic[K]):
     def _release(self, key: K) -> bool:
         """Free the key's worker. Return whether the outcome counts."""
         counts = key not in self._discarded
-        for each in (self._running, self._retrying, self._discarded):
-            each.discard(key)
+        for keys in (self._running, self._retrying, self._discarded):
+            keys.discard(key)
         if key in self._due:  # It was added during the attempt.
             self.add(key, self._due[key])
         return counts

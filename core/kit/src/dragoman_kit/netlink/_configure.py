@@ -79,6 +79,7 @@ def route_entry(route: Route) -> Entry:
     }
     if destination.prefixlen:
         entry["dst"] = str(destination.network_address)
+
     if metrics := [[key, size] for key, size in (("RTAX_MTU", route.mtu), ("RTAX_ADVMSS", route.advmss)) if size]:
         entry["metrics"] = {"attrs": metrics}
     optional = {"gateway": route.gateway, "prefsrc": route.source, "priority": metric}
@@ -161,6 +162,7 @@ def describe_route(entry: Entry) -> str:
 
 
 def _over(entry: Entry, index: int, former_index: int | None) -> Entry:
+    """Return the request for a route over the link ``index``, which replaces ``former_index`` in multipath hops."""
     wanted = {key: value for key, value in entry.items() if key != "nexthop"}
     wanted["flags"] = entry.get("flags", 0) & _RTNH_F_ONLINK
     if "multipath" not in entry:

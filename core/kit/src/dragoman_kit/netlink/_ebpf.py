@@ -43,11 +43,13 @@ _log = logging.getLogger(__name__)
 
 
 class Program(NamedTuple):
-    """An attached program. ``link`` is the id of the BPF link that holds it, or 0."""
+    """An eBPF program that is attached to a network link."""
 
     hook: str
+    """Where it is attached, such as ``tcx/ingress`` or ``xdpdrv``."""
     id: int
     link: int
+    """The id of the BPF link that holds it, or 0."""
 
     def is_among(self, others: Iterable[Program]) -> bool:
         """Return whether this attachment is one of ``others``. The owner of a BPF link may replace its program."""
@@ -56,10 +58,10 @@ class Program(NamedTuple):
 
 def programs(link: LinkInfo) -> list[Program]:
     """List the programs of a link; only those of XDP if the caller may not use bpf(2). Raises ``OSError``."""
-    found = _xdp_programs(link)
+    attached = _xdp_programs(link)
     with _ignoring(*_NO_ACCESS):
-        found += _tcx_programs(link.index)
-    return found
+        attached += _tcx_programs(link.index)
+    return attached
 
 
 def program_names(netlink: Netlink, link: LinkInfo) -> set[str]:
@@ -72,6 +74,7 @@ def program_names(netlink: Netlink, link: LinkInfo) -> set[str]:
         names.append(options.get(_TCA_BPF_NAME, b""))
         if _TCA_BPF_ID in options:
             ids += struct.unpack("=I", options[_TCA_BPF_ID])
+
     for id_ in ids:
         info = array.array("B", bytes(_NAME_IN_INFO.stop))
         with _ignoring(errno.ENOENT, *_NO_ACCESS), _opened(_PROG_GET_FD_BY_ID, id_) as handle:
@@ -131,7 +134,7 @@ def _detach(netlink: Netlink, index: int, program: Program) -> None:
 
 
 def _attach(netlink: Netlink, index: int, program: Program) -> bool:
-    """Return False if the program was unloaded, or is bound to a device that no longer exists."""
+    """Attach a program again. Return False if it was unloaded, or is bound to a device that no longer exists."""
     with _ignoring(errno.ENOENT, errno.EINVAL, *_NO_ACCESS), _opened(_PROG_GET_FD_BY_ID, program.id) as handle:
         if program.hook in _XDP_MODES:
             _set_xdp(netlink, index, program.hook, handle)
@@ -178,14 +181,14 @@ def _xdp_link(index: int, program: int) -> int:
 
 
 def _tcx_programs(index: int) -> list[Program]:
-    found = []
+    attached = []
     for hook, number in _TCX_HOOKS.items():
         ids, links = (array.array("I", [0] * _MAX_PROGRAMS) for _ in range(2))
         query = struct.pack("=II8xQI12xQ16x", index, number, ids.buffer_info()[0], len(ids), links.buffer_info()[0])
         with _ignoring(errno.EINVAL, errno.ENOENT):  # No tcx before Linux 6.6.
             bpf(_PROG_QUERY, query)
-        found += [Program(hook, id_, link) for id_, link in zip(ids, links, strict=True) if id_]
-    return found
+        attached += [Program(hook, id_, link) for id_, link in zip(ids, links, strict=True) if id_]
+    return attached
 
 
 @contextlib.contextmanager

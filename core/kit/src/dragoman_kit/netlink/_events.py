@@ -1,4 +1,4 @@
-"""Link events, which trigger scans."""
+"""Watches the kernel's link events, so that a manager can scan for devices again when a link changes."""
 
 from __future__ import annotations
 
@@ -46,6 +46,7 @@ def watch_links(
                     changed()
             if not (socket.readable(_WAKE_SECONDS) and socket.drain(may_move_default_route)):
                 continue
+
             deadline = time.monotonic() + longest
             # Sleep instead of reading each event, so as not to slow a move into a pod by this same process.
             while time.monotonic() < deadline and not stopped.wait(quiet) and socket.drain(may_move_default_route):

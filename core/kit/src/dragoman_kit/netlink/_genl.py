@@ -27,14 +27,14 @@ class GenericNetlink:
         self._socket = Rtnl(connection=open_socket(NETLINK_GENERIC))
         self._id, self._version = GENL_ID_CTRL, 1
         try:
-            (found,) = self.request(ctrlmsg, CTRL_CMD_GETFAMILY, {"CTRL_ATTR_FAMILY_NAME": family})
+            (description,) = self.request(ctrlmsg, CTRL_CMD_GETFAMILY, {"CTRL_ATTR_FAMILY_NAME": family})
         except OSError as error:
             self.close()
             if error.errno == errno.ENOENT:
                 raise OSError(errno.ENOENT, f"this kernel has no generic netlink family {family!r}") from None
             raise
-        self._id, self._version = found.get_attr("CTRL_ATTR_FAMILY_ID"), found.get_attr("CTRL_ATTR_VERSION")
-        self._family = found
+        self._id, self._version = description.get_attr("CTRL_ATTR_FAMILY_ID"), description.get_attr("CTRL_ATTR_VERSION")
+        self._family = description
 
     @property
     def commands(self) -> frozenset[int]:
@@ -70,7 +70,7 @@ class GenericNetlink:
 
 @functools.cache
 def _prefixed(kind: wire.MessageClass) -> wire.MessageClass:
-    """``wire.encode`` needs an attribute prefix, which pyroute2's generic netlink classes lack."""
+    """Return the class with an attribute prefix. ``wire.encode`` needs one, and pyroute2's generic classes lack it."""
     return kind if kind.prefix else type(kind.__name__, (kind,), {"prefix": "_"})
 
 

@@ -29,7 +29,7 @@ _BY_EXPLANATION = {
     "Specified qdisc not found": _QDISCS,  # older kernels
     "TC classifier not found": {"u32": ("NET_CLS_U32", "cls_u32"), "bpf": ("NET_CLS_BPF", "cls_bpf")},
 }
-"""The option and the module for each kind."""
+"""By the kernel's explanation, and then by kind of link, qdisc or filter: the build option and the module."""
 _ROUTING_RULES = {socket.AF_INET: "IP_MULTIPLE_TABLES", socket.AF_INET6: "IPV6_MULTIPLE_TABLES"}
 
 

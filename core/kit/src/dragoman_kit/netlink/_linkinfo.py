@@ -48,40 +48,39 @@ _Fields = tuple[int, int, tuple[int, ...], tuple[bytes, ...]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinkInfo:
-    """A link as the kernel shows it.
-
-    ``kind`` is None for hardware. ``permanent_mac`` is what the hardware came with; virtual links have none.
-    ``parent_device`` and ``parent_bus`` are those of sysfs, e.g. ``0000:03:00.1`` and ``pci``. ``lower`` is the index
-    of the link that this one is stacked on, or of its peer, in the same namespace; ``master`` that of the bridge, bond
-    or VRF that it is a port of. ``flags`` are those of ``SETTABLE_FLAGS`` that are on, ``queue_length`` is in packets.
-    ``passthru`` marks a macvlan or macvtap link of that mode. ``vlan_id`` is set for an 802.1Q link, ``vrf_table`` for
-    a VRF. The GSO and GRO sizes are in bytes, and None on a kernel that lacks them. ``lower_elsewhere`` replaces
-    ``lower`` if that link is in another namespace: the id of the namespace as seen from this one, and the index there.
-    ``carrier_losses`` counts how often the link has lost its carrier; comparisons ignore it. ``linkmode``
-    (1 is dormant) and ``proto_down`` are the kernel's numbers. ``xdp`` has the mode and id of each XDP program;
-    comparisons ignore it too.
-    """
+    """A link as the kernel shows it. The GSO and GRO sizes are in bytes, and None on a kernel that lacks them."""
 
     index: int
     name: str
     kind: str | None = None
+    """Such as ``vlan``. None for hardware."""
     alias: str = ""
     up: bool = False
     mtu: int = 0
     mac: str | None = None
     permanent_mac: str | None = None
+    """The MAC that the hardware came with. Virtual links have none."""
     parent_device: str | None = None
+    """The device as in sysfs, such as ``0000:03:00.1``."""
     parent_bus: str | None = None
+    """The device's bus as in sysfs, such as ``pci``."""
     lower: int | None = None
+    """The index of the link that this one is stacked on, or of its peer, in the same namespace."""
     master: int | None = None
+    """The index of the bridge, bond or VRF that it is a port of."""
     altnames: tuple[str, ...] = ()
     flags: int = 0
+    """Those of ``SETTABLE_FLAGS`` that are on."""
     group: int = 0
     queue_length: int = 0
+    """In packets."""
     carrier: bool = False
     passthru: bool = False
+    """Whether it is a macvlan or macvtap link of that mode."""
     vlan_id: int | None = None
+    """Set for an 802.1Q link."""
     vrf_table: int | None = None
+    """Set for a VRF."""
     gso_max_size: int | None = None
     gro_max_size: int | None = None
     gso_ipv4_max_size: int | None = None
@@ -89,10 +88,15 @@ class LinkInfo:
     gso_max_segs: int | None = None
     broadcast: str | None = None
     linkmode: int = 0
+    """The kernel's number; 1 is dormant."""
     proto_down: int = 0
+    """The kernel's number."""
     lower_elsewhere: tuple[int, int] | None = None
+    """Replaces ``lower`` if that link is in another namespace: that one's id as seen from here, and the index there."""
     carrier_losses: int = field(default=0, compare=False)
+    """How often the link has lost its carrier. Comparisons ignore it."""
     xdp: tuple[tuple[str, int], ...] = field(default=(), compare=False)
+    """The mode and id of each XDP program. Comparisons ignore it."""
 
 
 class ListingParser:
@@ -120,11 +124,12 @@ def _fields(message: bytes) -> _Fields:
 
 
 def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, ...]) -> LinkInfo:
-    found: dict[str, Any] = {"name": ""}
+    decoded: dict[str, Any] = {"name": ""}
     for type_, value in zip(types, values, strict=True):
-        found |= _decode(type_, _without_timers(value) if type_ == _LINKINFO else value)
-    lower, namespace = found.pop("lower", None), found.pop("lower_namespace", None)
-    lower = found.pop("vxlan_lower", lower)
+        decoded |= _decode(type_, _without_timers(value) if type_ == _LINKINFO else value)
+
+    lower, namespace = decoded.pop("lower", None), decoded.pop("lower_namespace", None)
+    lower = decoded.pop("vxlan_lower", lower)
     return LinkInfo(
         index=index,
         up=bool(flags & _IFF_UP),
@@ -132,7 +137,7 @@ def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, 
         carrier=bool(flags & _IFF_LOWER_UP),
         lower=lower if namespace is None else None,
         lower_elsewhere=(namespace, lower) if lower and namespace is not None else None,
-        **found,
+        **decoded,
     )
 
 
@@ -184,5 +189,5 @@ def parse_sysctls(message: bytes) -> bytes:
 
 
 def _text(value: Any) -> Any:
-    """pyroute2 leaves text that is not UTF-8 as bytes."""
+    """Decode text that pyroute2 left as bytes because it is not UTF-8. Other values stay as they are."""
     return value.decode(errors="surrogateescape") if isinstance(value, bytes) else value

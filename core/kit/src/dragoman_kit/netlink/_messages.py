@@ -17,7 +17,7 @@ _IP_LENGTHS = (4, 16)
 
 
 def _compiled(kind: Any) -> Any:
-    """A subclass would otherwise inherit its parent's attribute table, if anyone has used the parent before."""
+    """Compile a message class's own attribute table. It would inherit its parent's, if that has been used before."""
     kind().compile_nla_table()
     return kind
 
@@ -34,7 +34,7 @@ def _or_packed(usual: Any) -> Any:
 
 
 class _HardwareAddress(nlmsg_atoms.l2addr):
-    """Of any length: InfiniBand's has 20 bytes."""
+    """A link-layer address of any length: InfiniBand's has 20 bytes."""
 
     def encode(self) -> None:
         self["value"] = bytes(int(octet, 16) for octet in self.value.split(":") if octet)
@@ -138,7 +138,7 @@ class Nexthop(nlmsg):
 
 @_compiled
 class _TokenBucket(sched_tbf.options):
-    """With rates above 34 Gbit/s, and a burst in bytes."""
+    """The options of tbf, with rates above 34 Gbit/s and a burst in bytes."""
 
     nla_map = (
         *sched_tbf.options.nla_map[:4],

@@ -130,11 +130,11 @@ class Netlink(_rtnl.Rtnl):
 
     def table(self, number: int, *, family: int = socket.AF_UNSPEC, where: Prefilter = bool) -> list[Entry]:
         """List the routes of one table; none where the table does not exist."""
-        found = []
-        for each in (family,) if family else _FAMILIES:
+        routes = []
+        for listed_family in (family,) if family else _FAMILIES:
             with contextlib.suppress(FileNotFoundError):
-                found += self._routes({"family": each, "table": number}, where)
-        return found
+                routes += self._routes({"family": listed_family, "table": number}, where)
+        return routes
 
     def default_routes(self, *, type_: int = 0) -> list[Entry]:
         """List the default routes of all tables; with ``type_``, only those of that type (``RTN_*``)."""

@@ -1,4 +1,7 @@
-"""Routes that only name a nexthop object, as the kernel shows them with ``net.ipv4.nexthop_compat_mode=0``."""
+"""Fills in the links and gateways of routes that only name a nexthop object.
+
+The kernel lists routes in that short form with ``net.ipv4.nexthop_compat_mode=0``.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +43,7 @@ def outgoing(route: Entry) -> list[int]:
 
 
 def _hops(nexthops: Mapping[int, Entry], route: Entry) -> Entry:
+    """Return the keys that spell out the route's nexthop object: those of one hop, or ``multipath`` for a group."""
     nexthop = nexthops.get(route.get("nh_id", 0), {})
     if "group" not in nexthop:
         return _hop(nexthop, route)

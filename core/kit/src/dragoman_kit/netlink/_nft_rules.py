@@ -34,16 +34,14 @@ _SOURCE_FIELDS = {_IPV4: (12, 4), _IPV6: (8, 16)}
 
 
 class Expression(NamedTuple):
-    """One step of a rule.
-
-    ``name`` is the kernel's, such as ``cmp``; or a verdict, such as ``accept``; or a match of iptables, such as
-    ``xt_physdev``. ``data`` is what ``cmp`` compares with, or the structure of such a match. ``chain`` is where
-    ``jump`` and ``goto`` lead.
-    """
+    """One step of a rule."""
 
     name: str
+    """The kernel's, such as ``cmp``; or a verdict, such as ``accept``; or an iptables match, such as ``xt_physdev``."""
     data: bytes = b""
+    """What ``cmp`` compares with, or the structure of an iptables match."""
     chain: str = ""
+    """Where ``jump`` and ``goto`` lead."""
 
 
 def decode(rule: bytes) -> list[Expression]:
@@ -145,7 +143,7 @@ def _mask(bits: int) -> bytes:
 
 
 def _expression(name: str, *arguments: int | bytes) -> bytes:
-    """The arguments are the expression's attributes, in the order of their types."""
+    """Encode an expression. The arguments are its attributes, in the order of their types."""
     attributes = [
         number(type_, value) if isinstance(value, int) else nested(type_, nlattr.pack(_DATA_VALUE, value))
         for type_, value in enumerate(arguments, 1)

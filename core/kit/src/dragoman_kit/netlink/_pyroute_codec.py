@@ -47,6 +47,7 @@ def encode(kind: MessageClass, entry: Entry, type_: int, flags: int, sequence: i
             # The name of a link need not be UTF-8.
             is_raw = isinstance(value, str) and not value.isascii()
             attributes.append([name, value.encode(errors="surrogateescape") if is_raw else value])
+
     message["attrs"] = attributes
     message["header"]["type"] = type_
     message["header"]["flags"] = flags

@@ -74,15 +74,15 @@ class Rtnl:
 
     def drain(self, is_relevant: Callable[[bytes], bool] = bool) -> bool:
         """Discard waiting multicast messages. Return whether one was relevant, or some were lost (ENOBUFS)."""
-        found = False
+        has_relevant = False
         while self.readable(0):
             try:
-                found |= is_relevant(self._socket.recv(_RECEIVE_BYTES))
+                has_relevant |= is_relevant(self._socket.recv(_RECEIVE_BYTES))
             except OSError as error:
                 if error.errno != errno.ENOBUFS:
                     raise
-                found = True
-        return found
+                has_relevant = True
+        return has_relevant
 
     def request(self, kind: wire.MessageClass, type_: int, entry: wire.Entry, flags: int = 0) -> list[bytes]:
         """Send one request; return the replies, header included, that came before its acknowledgement.
@@ -92,6 +92,7 @@ class Rtnl:
         sys.audit("dragoman_kit.request", type_, entry)
         sequence = next(self._sequence) & 0xFFFFFFFF
         self._socket.send(wire.encode(kind, entry, type_, NLM_F_REQUEST | NLM_F_ACK | flags, sequence))
+
         replies: list[bytes] = []
         while True:
             for reply_type, reply_flags, payload in self._receive(sequence):
@@ -126,6 +127,7 @@ class Rtnl:
                 for type_, flags, payload in requests
             )
         )
+
         pending = sum(bool(flags & NLM_F_ACK) or flags == NLM_F_DUMP for _, flags, _ in requests)
         replies: list[bytes] = []
         while pending > 0:
@@ -153,6 +155,7 @@ class Rtnl:
                 yield reply
 
     def _dump_once(self, kind: wire.MessageClass, type_: int, entry: wire.Entry) -> list[bytes] | None:
+        """Read a dump. Return None if the list changed meanwhile."""
         sequence = next(self._sequence) & 0xFFFFFFFF
         self._socket.send(wire.encode(kind, entry, type_, NLM_F_REQUEST | NLM_F_DUMP, sequence))
         messages: list[bytes] = []
@@ -166,12 +169,14 @@ class Rtnl:
                 messages.append(payload)
 
     def _receive(self, sequence: int) -> Iterator[tuple[int, int, bytes]]:
+        """Read one datagram, and yield the type, the flags and the bytes of each message with this sequence number."""
         try:
             data, _, message_flags, _ = self._socket.recvmsg(_RECEIVE_BYTES)
         except BlockingIOError:
             raise TimeoutError(f"the kernel did not answer within {_TIMEOUT_SECONDS} s") from None
         if message_flags & socket.MSG_TRUNC:
             raise OSError(errno.EMSGSIZE, f"an rtnetlink message is longer than {_RECEIVE_BYTES} bytes")
+
         offset = 0
         while offset + _HEADER.size <= len(data):
             length, type_, flags, number, _ = _HEADER.unpack_from(data, offset)
@@ -193,11 +198,13 @@ def _open(groups: int) -> socket.socket:
 
 
 def _raise_error(payload: bytes, flags: int, *, done: bool = False, request: wire.Entry | None = None) -> None:
+    """Raise the ``OSError`` in an ``NLMSG_ERROR`` or ``NLMSG_DONE`` message, unless it reports success."""
     if len(payload) < _HEADER.size + 4:
         return
     code = -struct.unpack_from("=i", payload, _HEADER.size)[0]
     if code <= 0:
         return
+
     text = os.strerror(code)
     explanation = _explanation(payload, flags, done=done)
     if request and (missing := missing_option(request, explanation)):

@@ -17,5 +17,6 @@ _SO_ATTACH_FILTER = 26
 
 
 def attach(receiver: socket.socket, program: Program) -> None:
+    """Make the kernel run the program on each packet for the socket. Raises ``OSError``."""
     code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *instruction) for instruction in program))
     receiver.setsockopt(socket.SOL_SOCKET, _SO_ATTACH_FILTER, struct.pack("HP", len(program), ctypes.addressof(code)))

@@ -30,15 +30,17 @@ NO_SPECIFIC_ROUTES: Program = (
     ACCEPT,
     DROP,
 )
-"""A routing daemon changes those by the thousand."""
+"""Drops the events of routes other than default ones, which a routing daemon changes by the thousand."""
 
 
 class Event(NamedTuple):
-    """``message`` includes its header. ``namespace`` is the id of another namespace in which it happened."""
+    """One rtnetlink event."""
 
     type: int
     message: bytes
+    """The whole message, header included."""
     namespace: int | None
+    """The id of the namespace in which it happened, if that is another."""
 
 
 class Subscription:

@@ -46,22 +46,26 @@ _Request = tuple[int, int, bytes]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BaseChain:
-    """A chain at a ``hook``, such as ``forward``. ``device`` is for the family ``netdev``. ``drops`` is its policy."""
+    """A chain that is attached to a netfilter hook."""
 
     name: str
     hook: str
+    """Such as ``forward``."""
     priority: int = 0
     type: str = "filter"
     device: str = ""
+    """The link, in the family ``netdev``."""
     drops: bool = False
+    """Whether its policy is ``drop``."""
 
 
 class Rule(NamedTuple):
-    """``encoded`` is the kernel's list of expressions."""
+    """A rule as the kernel lists it."""
 
     chain: str
     comment: str
     encoded: bytes
+    """The kernel's list of expressions."""
 
     def expressions(self) -> list[Expression]:
         """Decode the rule."""
@@ -101,11 +105,11 @@ class Table:
 
     def rules(self) -> list[Rule]:
         """Return the rules of all chains, or none if the table is missing."""
-        found = []
+        rules = []
         for rule in self._dump(_GET_RULE):
             comment = text(rule.get(_RULE_USER_DATA, b"")[_COMMENT_HEADER_BYTES:])
-            found.append(Rule(text(rule[_RULE_CHAIN]), comment, rule.get(_RULE_EXPRESSIONS, b"")))
-        return found
+            rules.append(Rule(text(rule[_RULE_CHAIN]), comment, rule.get(_RULE_EXPRESSIONS, b"")))
+        return rules
 
     def counters(self) -> dict[str, int]:
         """Return the packets of the named counters."""

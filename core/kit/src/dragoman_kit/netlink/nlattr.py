@@ -24,20 +24,26 @@ def pack(type_: int, *parts: bytes) -> bytes:
 
 def split(data: bytes, offset: int = 0) -> list[tuple[int, bytes]]:
     """Return the type, without flags, and the value of each attribute from ``offset`` on."""
-    found = []
+    attributes = []
     unpack, last = _HEADER.unpack_from, len(data) - 4
     while offset <= last:
         length, type_ = unpack(data, offset)
-        found.append((type_ & _TYPE_MASK, data[offset + 4 : offset + length]))
+        attributes.append((type_ & _TYPE_MASK, data[offset + 4 : offset + length]))
         offset += (length + 3) & ~3 or 4
-    return found
+    return attributes
 
 
 class _Shape(NamedTuple):
+    """The compiled layout of messages that have their attributes at the same offsets."""
+
     headers: struct.Struct
+    """Reads the header of every attribute."""
     expected: tuple[int, ...]
+    """What ``headers`` reads from a message of this shape."""
     values: struct.Struct
+    """Reads the wanted values."""
     types: tuple[int, ...]
+    """The types of those values."""
 
 
 class Selector:

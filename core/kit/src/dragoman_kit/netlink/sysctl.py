@@ -59,15 +59,15 @@ def differing(proc: Path, interface: str, fingerprint: Hashable = None) -> dict[
     out. This reads about 200 files. With a ``fingerprint`` of the namespace and of the values that netlink reports,
     links that are configured alike share most of that work for a minute.
     """
-    found = {}
+    by_family = {}
     for family in ("ipv4", "ipv6"):
         folder = f"{proc}/sys/net/{family}/conf"
         memo = _memo(folder, fingerprint, time.monotonic() // _MEMO_SECONDS) if fingerprint else {}
         leaves = memo["leaves"] if memo else _leaves(f"{folder}/{interface}")
-        found[family] = {leaf: value for leaf in leaves if (value := _if_differing(folder, interface, leaf))}
+        by_family[family] = {leaf: value for leaf in leaves if (value := _if_differing(folder, interface, leaf))}
         if leaves:
-            memo.setdefault("leaves", [leaf for leaf in leaves if leaf in found[family] or leaf not in _IN_NETLINK])
-    return found
+            memo.setdefault("leaves", [leaf for leaf in leaves if leaf in by_family[family] or leaf not in _IN_NETLINK])
+    return by_family
 
 
 @functools.lru_cache(maxsize=32)
@@ -84,6 +84,7 @@ def _leaves(folder: str) -> list[str]:
 
 
 def _if_differing(folder: str, interface: str, leaf: str) -> str:
+    """Return a sysctl's value if it is writable and differs from the default, or else ""."""
     path = f"{folder}/{interface}/{leaf}"
     value = _read(path)
     return value if value and value != _read(f"{folder}/default/{leaf}") and Path(path).stat().st_mode & S_IWUSR else ""

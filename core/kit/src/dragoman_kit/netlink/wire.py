@@ -88,7 +88,7 @@ def narrow(key: str, value: int) -> int:
 
 
 def _class(kind: MessageClass) -> MessageClass:
-    """A released ``dragoman_kit.layouts.Layout`` stands for a class."""
+    """Return the message class itself, for which a released ``dragoman_kit.layouts.Layout`` may stand."""
     return kind if isinstance(kind, type) else kind.message_class
 
 
@@ -99,5 +99,5 @@ def _encode_query(kind: MessageClass, *items: tuple[str, int | str]) -> bytes:
 
 @functools.lru_cache(maxsize=_CACHED_MESSAGES)
 def _as_json(kind: MessageClass, data: bytes) -> bytes:
-    """As text, so that every caller gets an entry of its own."""
+    """Return a message's entry as JSON text, so that every caller decodes a copy of its own from the cache."""
     return msgspec.json.encode(load().flatten(decode(kind, data)))

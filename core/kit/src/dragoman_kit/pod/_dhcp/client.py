@@ -39,13 +39,12 @@ class LeaseRefused(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lease:
-    """An address in CIDR form and its routes, each a destination and a gateway ("" for on-link).
-
-    Times are those of ``time.monotonic``, which all processes of one boot share.
-    """
+    """A lease from a DHCP server. Times are those of ``time.monotonic``, which all processes of one boot share."""
 
     address: str
+    """The address in CIDR form."""
     routes: Sequence[Sequence[str]]
+    """Each is a destination and a gateway ("" for on-link)."""
     server: str
     server_mac: str
     renew_at: float
@@ -84,18 +83,21 @@ def open_socket(name: str, guest_mac: str | None = None) -> PacketSocket:
 
 @dataclass(frozen=True, slots=True)
 class Client:
-    """``client_id`` empty: the MAC identifies the client. ``broadcast``: ask servers to broadcast their offers.
+    """Exchanges messages with DHCP servers over one link.
 
-    Servers leave out the options that do not fit into ``mtu`` bytes. ``host_name`` is sent unless it is empty.
     Methods raise ``OSError``; ``TimeoutError`` if there is no usable answer in time or ``stopped`` is set.
     """
 
     socket: PacketSocket
     client_id: str
+    """If empty, the MAC identifies the client."""
     broadcast: bool
+    """Whether to ask servers to broadcast their offers."""
     stopped: threading.Event
     mtu: int = _MIN_REPLY_BYTES
+    """Servers leave out the options that do not fit into this many bytes."""
     host_name: str = ""
+    """Sent to the server unless it is empty."""
 
     @property
     def is_for_guest(self) -> bool:
@@ -182,12 +184,16 @@ class Client:
     def _packet(
         self, xid: int, type_: int, source: str = _NO_ADDRESS, to: str = _EVERYONE, *, secs: int = 0, **options: Any
     ) -> bytes:
+        """Return a DHCP message of this type inside its UDP and IP headers. Empty options are left out."""
         mac = self.socket.mac.hex(":")
         client_id = {"type": 0, "key": self.client_id.encode()} if self.client_id else {"type": 1, "key": mac}
-        options = {"message_type": type_, "client_id": client_id} | {k: v for k, v in options.items() if v}
+        options = {"message_type": type_, "client_id": client_id} | {
+            key: value for key, value in options.items() if value
+        }
         flags = _BROADCAST_FLAG if self.broadcast and source == _NO_ADDRESS else 0
         message = {"xid": xid, "secs": secs, "flags": flags, "ciaddr": source, "chaddr": mac, "options": options}
         body = _encode(message).ljust(_MIN_BYTES, b"\0")
+
         start = struct.pack("!BBHIBB", 0x45, 0, _HEADER_BYTES + len(body), 0, 64, _UDP)
         addresses = socket.inet_aton(source) + socket.inet_aton(to)
         udp = struct.pack("!HHHH", _CLIENT_PORT, _SERVER_PORT, 8 + len(body), 0)
@@ -226,6 +232,7 @@ def _options(data: bytes) -> dict[int, bytes]:
 
 
 def _read_field(data: bytes, options: dict[int, bytes]) -> None:
+    """Add the options in one field of a message to ``options``."""
     while (data := data.lstrip(bytes([_PAD]))) and (code := data[0]) != _END:
         end = 2 + data[1]
         if end > len(data):
@@ -249,13 +256,16 @@ def _lease(ip: str, options: dict[int, bytes], sender: bytes, began: float) -> L
     address = ipaddress.IPv4Interface(f"{ip}/{_address(options[_MASK]) if _MASK in options else 32}")
     if address.ip.is_unspecified or address.ip.is_multicast or address.ip.is_loopback:
         return None
+
     seconds = max(_seconds(options[_LEASE_TIME]), _MIN_LEASE_SECONDS)
     rebind = min(_seconds(options.get(_REBINDING_TIME) or bytes(4)) or seconds, seconds * 7 / 8)
     renew = min(_seconds(options.get(_RENEWAL_TIME) or bytes(4)) or seconds / 2, rebind)
+
     # RFC 3442: classless routes replace the router option.
     routes = list(_classless_routes(options.get(_CLASSLESS_ROUTES, b"")))
     if not routes and any(options.get(_ROUTER, b"")[:4]):
         routes = [("0.0.0.0/0", _address(options[_ROUTER]))]
+
     return Lease(
         address=str(address),
         routes=routes,

@@ -20,33 +20,38 @@ _LATER_KEYS = ("host_ip", "default_route", "host_name")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LeasedLink:
-    """A link in a pod that uses DHCP. ``routes`` are its own IPv4 routes, which the kernel drops with the address.
-
-    ``host_ip`` is the address that the host had leased for the link. It is asked for first, and never released,
-    because the host gets it back. ``default_route`` is the parameter ``dhcpDefaultRoute``. ``host_name`` is
-    sent to the server unless it is empty.
-    """
+    """A link in a pod that uses DHCP, with the parameters that its client needs."""
 
     identity: str
     target: Netns
     index: int
     client_id: str
     table: int
+    """The table for the lease's routes."""
     routes: Sequence[Entry]
+    """The link's own IPv4 routes, which the kernel drops with the address."""
     detect_conflicts: bool
     probe_on: int | None
+    """The index of a host link that sends the conflict probes in this link's place."""
     host_ip: str | None = None
+    """The address that the host had leased for the link.
+
+    It is asked for first, and never released, because the host gets it back.
+    """
     default_route: str | None = None
+    """The parameter ``dhcpDefaultRoute``."""
     host_name: str = ""
+    """Sent to the server unless it is empty."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StoredLease:
-    """``applied``: whether the pod has got the lease's routes; None in the files of versions that did not record it."""
+    """The content of a lease file."""
 
     link: LeasedLink
     lease: Lease
     applied: bool | None
+    """Whether the pod has got the lease's routes. None in the files of versions that did not record it."""
     precedence: Precedence | None = None
     """Set from the end of a lease until the next is applied, if the link's default route was in force."""
 

@@ -93,6 +93,7 @@ class Leases:
             renewal.join()
 
     def _begin(self, renewal: Renewal) -> None:
+        """Start the client of a new link, and wait for its first lease unless too many callers wait already."""
         renewal.check()
         with self._lock:
             # A concurrent ``resume`` may have started a client for the lease that was just released.
@@ -100,6 +101,7 @@ class Leases:
                 previous.stopped.set()
             self._renewals[renewal.path] = self._pending[renewal.path] = renewal
             renewal.start()
+
         if self._waiting.acquire(blocking=False):
             renewal.bound.wait(self._wait)
             self._waiting.release()

@@ -45,7 +45,10 @@ class _LinkGone(DeviceError):
 
 
 class Renewal(threading.Thread):
-    """Keeps one link supplied with a lease. ``bound`` is set once it has the first; ``problem`` says why it has not."""
+    """The thread that keeps one link supplied with a lease.
+
+    ``bound`` is set once the link has its first lease. Until then, ``problem`` says why it has none.
+    """
 
     def __init__(
         self,
@@ -145,12 +148,14 @@ class Renewal(threading.Thread):
             if old is not None and client.is_for_guest:
                 self._renew_for_guest(client, old)
                 return
+
             if old is None or old.expires_at <= time.monotonic():
                 new = self._acquire(inside, client, old)
             elif self._applied is False:
                 new = old
             else:
                 new = self._renew(inside, client, old)
+
             if old is not None and old.address == new.address and time.monotonic() < old.expires_at:
                 self._extend(inside, old, new)
             else:
@@ -204,6 +209,7 @@ class Renewal(threading.Thread):
         self._store(dataclasses.replace(lease, expires_at=min(lease.expires_at, time.monotonic())), applied=False)
 
     def _end(self, inside: Netlink, lease: Lease) -> None:
+        """Take a lease's address and routes off the link."""
         if self._applied is not False:
             self._note_precedence(inside, lease)
         # Stored first: the next agent would take the missing address of a valid lease for the workload's change.
@@ -223,6 +229,7 @@ class Renewal(threading.Thread):
             except _neighbours.AddressConflict:
                 client.decline(new)
                 raise
+
         if old and old.address != new.address:
             self._logger.warning("DHCP changed the address of a pod's link from %s to %s", old.address, new.address)
         self._store(new, applied=False)
@@ -242,6 +249,7 @@ class Renewal(threading.Thread):
 
     @contextlib.contextmanager
     def _client(self) -> Iterator[tuple[Netlink, LinkInfo, Client]]:
+        """Yield a handle on the pod, the link as it is now, and a client on it. Raises ``_LinkGone``."""
         if not netns.same(self.link.target):
             raise _LinkGone("the pod ended while its link waited for DHCP")
         with netns.opened(self.link.target) as handle, Netlink.inside(handle) as inside:
@@ -250,6 +258,7 @@ class Renewal(threading.Thread):
                 raise _LinkGone("the link vanished while it waited for DHCP")
             if not _neighbours.is_ethernet(link):
                 raise DeviceError(f"link {link.name} is not Ethernet and cannot use dhcp")
+
             mac = guest_mac(inside.links(), link) if link.master else None
             with netns.entered(handle):
                 packets = open_socket(link.name, mac)
@@ -311,6 +320,7 @@ class Renewal(threading.Thread):
             # A second route to the router would stay when the workload replaces the first.
             wanted = [route for route in wanted if route["dst_len"]]
         self._remove_routes(inside, keep=wanted)
+
         add_own = functools.partial(routes.add_route, precedence=self._precedence)
         for add, entries in ((_configure.add_route, wanted), (add_own, self.link.routes if own else ())):
             for entry in entries:
@@ -319,12 +329,14 @@ class Renewal(threading.Thread):
                 except OSError as error:
                     route = _configure.describe_route(entry)
                     self._logger.warning("route %s cannot be added with DHCP address %s: %s", route, lease.ip, error)
+
         had_router = old is not None and any(to == "0.0.0.0/0" for to, _ in old.routes)
         self._update_derived_routes(inside, lease, default, had_router=had_router)
 
     def _update_derived_routes(
         self, inside: Netlink, lease: Lease, default: Entry | None, *, had_router: bool = False
     ) -> None:
+        """Update what depends on the lease: the route of ``dhcpDefaultRoute``, the link's table and the detours."""
         written = [entry for entry in self.link.routes if entry["proto"] == numbers.STATIC]
         try:
             if self.link.default_route:

@@ -61,6 +61,7 @@ def _wants_default(rules: Iterable[Entry]) -> bool:
 
 
 def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_ip: str | None) -> None:
+    """Update a link's own table, the rules that lead there, and its subnet routes in the tables of ``routes``."""
     tables = {route["table"] for route in routes} - {numbers.MAIN_TABLE, numbers.table_of(index)}
     rules = link_tables.rules(inside, index)
     peers = subnets.peers(inside, index)
@@ -68,14 +69,16 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
     link = inside.link_at(index) if has_table or tables else None
     if link is None or link.master:  # A VRF keeps its links apart by itself.
         return
+
     addresses = inside.addresses(index)
     if lease_ip:
-        given = {lease_ip, *(rule.get("src") for rule in rules)}
-        addresses = [address for address in addresses if address.get("local", address["address"]) in given]
+        given_ips = {lease_ip, *(rule.get("src") for rule in rules)}
+        addresses = [address for address in addresses if address.get("local", address["address"]) in given_ips]
     # Before 0.1.5 a pinned link had such rules too, which go here.
     link_tables.set_sources(inside, index, addresses if link_tables.is_source_routed(rules) else ())
     if confinement.is_confined(inside, index):
         confinement.take_routes(inside, index, addresses, routes)
+
     present = link_tables.given_routes(inside, index) if lease_ip else entries.routes_of(inside, index)
     wanted: list[Entry] = []
     for table in tables:
@@ -86,6 +89,7 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
     if _wants_default(rules):
         wanted += link_tables.guessed_defaults(present, index)
     link_tables.set_copies(inside, index, present, wanted)
+
     for member in (index, *peers) if peers else ():
         _share_routers(inside, member)
 

@@ -1,4 +1,4 @@
-"""What stays on the cluster's link when another link takes the pod's default route.
+"""Keeps the cluster reachable over a pod's ``eth0``, the *cluster's link*, when another link takes the default route.
 
 ``keepClusterRoutes`` narrows the default route of the cluster's link to the cluster's networks. ``removeDefaultRoute``
 moves that route to a table to which no rule leads. There it carries nothing, whether or not the agent runs, and
@@ -34,12 +34,12 @@ _POD_RANGE_LENGTHS = {socket.AF_INET: 16, socket.AF_INET6: 48}
 
 def all_networks(inside: Netlink, known: Iterable[str]) -> list[entries.Subnet]:
     """Return the cluster's networks: the known ones, and those that the pod shows. Raises ``OSError``."""
-    found = [ipaddress.ip_network(network) for network in (*known, _LINK_LOCAL)]
+    networks = [ipaddress.ip_network(network) for network in (*known, _LINK_LOCAL)]
     if cluster := inside.link(CLUSTER_LINK):
         for address in filter(subnets.is_routable, inside.addresses(cluster.index)):
             length = _POD_RANGE_LENGTHS[address["family"]]
-            found.append(subnets.subnet(address | {"prefixlen": length}))
-    return [network for network in dict.fromkeys(found) if network.prefixlen]
+            networks.append(subnets.subnet(address | {"prefixlen": length}))
+    return [network for network in dict.fromkeys(networks) if network.prefixlen]
 
 
 def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
@@ -55,6 +55,7 @@ def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
         best_first = [*removed, *Owners(inside).given(_defaults(inside, cluster.index, MAIN_TABLE))]
         if not (by_family := {route["family"]: route for route in reversed(best_first)}):
             return
+
         # The metric loses every tie, and names the link with which the route goes.
         metric = FALLBACK_METRIC + (cluster.index if removed else index)
         for network in all_networks(inside, networks):
@@ -72,6 +73,7 @@ def pin(inside: Netlink, index: int) -> None:
     for route in _defaults(inside, index, REMOVED_TABLE):
         if route["family"] == socket.AF_INET:
             wanted.append(link_tables.copy(route, table_of(index)))
+
     # A specific route through the default router adds nothing, and may be the workload's.
     routers = {route["gateway"] for route in wanted if not route["dst_len"] and "gateway" in route}
     needed = [route for route in wanted if not route["dst_len"] or route.get("gateway") not in routers]
@@ -89,6 +91,7 @@ def remove_defaults(inside: Netlink, index: int) -> None:
             for route in _defaults(inside, cluster.index, MAIN_TABLE):
                 if entries.metric(route) < DEMOTION:
                     defaults.shift(inside, route, _REMOVAL)
+
         for route in _defaults(inside, cluster.index, MAIN_TABLE):
             if entries.metric(route) >= DEMOTION:
                 _configure.add_route(inside, cluster.index, entries.changed(route, table=REMOVED_TABLE), append=True)
@@ -102,6 +105,7 @@ def prune(inside: Netlink) -> None:
     cluster = inside.link(CLUSTER_LINK)
     if cluster is None or inside.table(REMOVED_TABLE) or not _defaults(inside, cluster.index, MAIN_TABLE):
         return
+
     needed = False
     for route in inside.routes(cluster.index):
         if (route["table"], route["proto"]) != (MAIN_TABLE, DERIVED):

@@ -1,8 +1,8 @@
 """``confineRoutes``: a link's routes serve its own addresses, and connections that the pod opens beyond the cluster.
 
-The routes move from the main table to the link's own, as with the CNI plugin sbr, and detours lead to them. So every
-route of the workload wins, even a less specific one such as a VPN's. Three kinds of packets are exempt from the
-detours, and go where they would without the link:
+The routes move from the main table to the link's own, as with the CNI plugin sbr, and rules lead to them (``detours``).
+So every route of the workload wins, even a less specific one such as a VPN's. Three kinds of packets are exempt from
+the detours, and go where they would without the link:
 
 - those from the address of another link, which are mostly replies;
 - those to the cluster's networks;
@@ -44,6 +44,7 @@ def enable(inside: Netlink, link: LinkInfo, cluster_networks: Iterable[Subnet], 
         has_neighbours = any(entries.contains(network, subnet) for subnet in own)
         if not has_neighbours:
             rules.append(_exemption(entries.family_of(network), entries.selector("dst", network)))
+
     with entries.LOCK:
         for rule in rules:
             entries.add_rule_entry(inside, rule)
@@ -62,6 +63,7 @@ def take_routes(inside: Netlink, index: int, addresses: Iterable[Entry], written
     routes = [route for route in link_tables.given_routes(inside, index) if not _is_autoconfigured(route)]
     own = set(map(subnets.subnet, addresses))
     shared = shared_subnets(own, written)
+
     moved = []
     for route in _configure.in_order(routes):
         destination = entries.destination(route)
@@ -72,6 +74,7 @@ def take_routes(inside: Netlink, index: int, addresses: Iterable[Entry], written
             flags = route["flags"] & entries.ON_LINK
             inside.add_route(entries.changed(route, table=table_of(index), flags=flags), replace=True)
             moved.append(route)
+
     for route in reversed(moved):
         entries.delete_route(inside, route)
 
@@ -102,6 +105,7 @@ def update(inside: Netlink) -> None:
     confined = {mark["table"] - FIRST_MARK_TABLE for mark in marks} & owners.links.keys()
     if bypass_rules := [rule for rule in listed if rule["table"] == _BYPASS_TABLE]:
         _replace_bypass(inside, bypass_rules, confined)
+
     present = entries.rules_of(inside, CONFINEMENT)
     detours.replace(inside, present, _wanted_rules(inside, owners, confined, present) if confined else [])
     for mark in marks:
@@ -110,6 +114,7 @@ def update(inside: Netlink) -> None:
 
 
 def _replace_bypass(inside: Netlink, rules: Iterable[Entry], confined: Iterable[int]) -> None:
+    """Convert the bypass table of release 0.1.4, and the rules that lead there, to today's layout."""
     for index in confined:
         take_routes(inside, index, inside.addresses(index))
     for route in inside.table(_BYPASS_TABLE):
@@ -124,10 +129,12 @@ def _exemption(family: int, selectors: Entry) -> Entry:
 
 
 def _wanted_rules(inside: Netlink, owners: Owners, confined: Collection[int], present: Sequence[Entry]) -> list[Entry]:
+    """Return the rules of a pod with confined links: for each family the exemptions, and then the detours."""
     main_table = sorted(owners.main_table(), key=lambda route: -route["dst_len"])
     wanted = []
     for family in numbers.FAMILIES:
         in_main = [route for route in main_table if route["family"] == family]
+
         # If a confined link has the default route, replies have no other way, and are better off with the detours.
         default_link = next(map(entries.link_of, filter(_is_pod_default, in_main)), 0)
         unless = {"suppress_ifgroup": owners.group(default_link)} if default_link in confined else {}
@@ -135,6 +142,7 @@ def _wanted_rules(inside: Netlink, owners: Owners, confined: Collection[int], pr
             rule = _exemption(family, selectors if "dst" in selectors else selectors | unless)
             if rule not in wanted:
                 wanted.append(rule)
+
         routes = []
         for index in sorted(confined):
             routes += inside.table(table_of(index), family=family)
@@ -154,6 +162,7 @@ def _stored_selectors(rules: Iterable[Entry], family: int) -> Iterator[Entry]:
 
 
 def _other_sources(inside: Netlink, owners: Owners, confined: Collection[int], family: int) -> Iterator[Entry]:
+    """Yield a selector for each address of the given links that are not confined."""
     for address in filter(subnets.is_routable, inside.addresses(0)):
         if address["family"] == family and address["index"] in owners.links and address["index"] not in confined:
             yield entries.selector("src", subnets.host(address))
@@ -184,7 +193,10 @@ def _outranks(route: Entry, other: Entry) -> bool:
 
 
 def _lacks_cluster_default(inside: Netlink, owners: Owners, family: int) -> bool:
-    """Only then is a lease's router the last resort, and not when the workload has deleted the default route."""
+    """Return whether the pod never had, or was stripped of, the cluster's default route in this family.
+
+    Only then is a lease's router the last resort, and not when the workload has deleted the default route.
+    """
     addresses = filter(subnets.is_routable, inside.addresses(owners.cluster)) if owners.cluster else ()
     has_family = any(address["family"] == family for address in addresses)
     return not has_family or bool(inside.table(numbers.REMOVED_TABLE, family=family))

@@ -1,6 +1,7 @@
-"""Ranks the default routes of a pod's links.
+"""Ranks the default routes of a pod's links by metric. A route that makes way for another is *demoted*.
 
 Equal metrics would not do: IPv6 balances between such routes, and IPv4 switches whenever a neighbour turns stale.
+Only *given* routes are ranked: those from the container runtime or from Dragoman, and not the workload's (``owners``).
 """
 
 from __future__ import annotations
@@ -59,7 +60,10 @@ def make_room(inside: Netlink, index: int, entry: Entry, former: Precedence | No
 
 
 def _yields_to_peer(entry: Entry, first: Entry) -> bool:
-    """Of the links of one network the first keeps the route, unless a later one asks for metric 0 at another router."""
+    """Return whether a new default route goes behind ``first``, if their links are in one network.
+
+    The first link keeps the route, unless a later one asks for metric 0 at another router.
+    """
     if numbers.LEASED_DEFAULT in (entry.get("proto"), first["proto"]):
         return False
     insists = entry.get("priority") == 0 and entry.get("gateway") != first.get("gateway")
@@ -67,10 +71,14 @@ def _yields_to_peer(entry: Entry, first: Entry) -> bool:
 
 
 def _with_ipv6_metric(entry: Entry, others: Sequence[Entry], present: Sequence[Entry]) -> Entry:
-    """Prefer the usual metric, because ``ip route replace default`` replaces only a route that has it."""
+    """Return the IPv6 default route with the metric that ranks it among the others.
+
+    The usual metric is preferred, because ``ip route replace default`` replaces only a route that has it.
+    """
     if metric(entry):
         is_behind_demoted = any(0 < metric(other) - DEMOTION < metric(entry) for other in others)
         return entry | {"priority": metric(entry) + DEMOTION} if is_behind_demoted else entry
+
     # The kernel drops a router's advertisements if a static route through it has their metric.
     may_advertise = ipaddress.ip_address(entry.get("gateway", "::")).is_link_local
     is_reserved = may_advertise or any(route["proto"] == numbers.ADVERTISED for route in present)
@@ -113,8 +121,8 @@ def shift(inside: Netlink, route: Entry, amount: int) -> None:
 
 def _listed(inside: Netlink) -> dict[tuple[int, int], list[Entry]]:
     """Return the default routes of each family and table, best first."""
-    found: dict[tuple[int, int], list[Entry]] = {}
+    by_table: dict[tuple[int, int], list[Entry]] = {}
     for route in sorted(inside.default_routes(), key=metric):
         if metric(route) < FALLBACK_METRIC:
-            found.setdefault((route["family"], route["table"]), []).append(route)
-    return found
+            by_table.setdefault((route["family"], route["table"]), []).append(route)
+    return by_table

@@ -1,4 +1,6 @@
-"""Rules that take packets round one given route of the main table, and round no route of the workload.
+"""Builds *detours*: rules that take packets round one given route of a pod's main table, and round none of its own.
+
+A *given* route came from the container runtime or from Dragoman, and not from the workload (``owners``).
 
 A rule can look into the main table and reject the result by its prefix length, or by the group of its link. This is
 the detour round the route to 192.0.2.0/24 over link 3::
@@ -35,11 +37,12 @@ class Rival:
 
 @dataclass(frozen=True, slots=True)
 class Detour:
-    """Sends a destination to a table in place of its rival. Without one, any route of the main table wins."""
+    """Sends a destination to a table in place of one given route."""
 
     destination: Subnet
     table: int
     rival: Rival | None
+    """The route to go round. With None, any route of the main table wins."""
 
 
 def rules(detours: Sequence[Detour], common: Entry) -> list[Entry]:
@@ -47,7 +50,8 @@ def rules(detours: Sequence[Detour], common: Entry) -> list[Entry]:
     # If one link has the default route and all other rivals, one rule lets the routes over other links win.
     groups = {detour.rival.group if detour.rival else None for detour in detours}
     is_one_rule = len(groups) == 1 and any(detour.rival and not detour.rival.length for detour in detours)
-    found: dict[object, Entry] = {}
+
+    unique_rules: dict[object, Entry] = {}
     for detour in sorted(detours, key=_rank):
         to = entries.selector("dst", detour.destination)
         steps = []
@@ -60,8 +64,8 @@ def rules(detours: Sequence[Detour], common: Entry) -> list[Entry]:
         steps.append({"table": detour.table} | to)
         for step in steps:
             rule = entries.lookup(entries.family_of(detour.destination), MAIN_TABLE) | common | step
-            found.setdefault(_key(rule), rule)
-    return list(found.values())
+            unique_rules.setdefault(_key(rule), rule)
+    return list(unique_rules.values())
 
 
 def _rank(detour: Detour) -> tuple[int, int]:

@@ -1,4 +1,4 @@
-"""``dhcpDefaultRoute``: the default route of a lease comes before that of the cluster's link."""
+"""Implements ``dhcpDefaultRoute``, which puts the default route of a lease before that of the pod's ``eth0``."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ def set_default(
         old = next((route for route in inside.routes(index) if route["proto"] == numbers.LEASED_DEFAULT), None)
         if old and wanted and old.get("gateway") == wanted.get("gateway"):
             return
+
         if old and wanted:
             place = {"table": old["table"], "priority": entries.metric(old), "proto": numbers.LEASED_DEFAULT}
             _configure.add_route(inside, index, wanted | place, append=True)

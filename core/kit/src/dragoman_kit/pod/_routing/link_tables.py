@@ -1,7 +1,8 @@
-"""A link's own table, and the rules of ``sourceRouting`` that lead there.
+"""Maintains a link's own routing table in its pod, and the rules of ``sourceRouting`` that lead there.
 
-The kernel cannot restrict a lookup to one link by the source address, so the table has copies of the link's given
-routes. A link that has such copies and no source routing is *pinned*: only detours lead to its table (``pins``).
+The kernel cannot restrict a lookup to one link by the source address, so the table has copies of the link's *given*
+routes, which are those that the workload did not add (``owners``). A link that has such copies and no source routing is
+*pinned*: only detours lead to its table (``pins``).
 """
 
 from __future__ import annotations
@@ -106,6 +107,7 @@ def set_copies(inside: Netlink, index: int, present: Iterable[Entry], wanted: Se
     for route in derived:
         if _key(route) not in kept:
             entries.delete_route(inside, route)
+
     existing = set(map(_key, derived))
     for route in _configure.in_order(wanted):
         if _key(route) not in existing:

@@ -1,4 +1,4 @@
-"""Tells the routes that a pod was given from those of its workload.
+"""Tells a pod's *given* routes, which came from the container runtime or from Dragoman, from those of its workload.
 
 A route over a link that the workload created, such as a tunnel, is the workload's, and so is one without a link. On
 Dragoman's links the protocol decides: ``ip route`` and VPN clients leave it at ``boot``, and routing daemons have their
@@ -18,7 +18,7 @@ from dragoman_kit.pod._routing import entries, numbers
 PROTOCOLS = frozenset(
     {numbers.KERNEL, numbers.STATIC, numbers.ADVERTISED, numbers.DHCP, numbers.DERIVED, numbers.LEASED_DEFAULT}
 )
-"""Those of the given routes over Dragoman's links."""
+"""The protocols of the given routes over Dragoman's links."""
 
 _OUR_GROUPS = 2_000_000
 _RUNTIME_GROUPS = 4_000_000
@@ -45,7 +45,7 @@ def mark_runtime_links(inside: Netlink) -> None:
 
 
 def _is_ours(link: LinkInfo) -> bool:
-    """A link has no mark if it brought a group, or if a release before 0.1.5 attached it."""
+    """Return whether Dragoman attached the link. It has no mark if it brought a group, or was attached before 0.1.5."""
     if link.group == _OUR_GROUPS + link.index or identity.tag_of(link):
         return True
     return _is_hardware(link) or bool(link.group and link.kind in _ATTACHED_KINDS)
@@ -60,7 +60,10 @@ def _is_of_runtime(link: LinkInfo) -> bool:
 
 
 class Owners:
-    """The given links of a pod, by index. ``cluster`` is the index of ``eth0``."""
+    """Decides which routes of a pod are given.
+
+    ``links`` are the links from the runtime and from Dragoman, by index. ``cluster`` is the index of ``eth0``.
+    """
 
     def __init__(self, inside: Netlink) -> None:
         self._inside = inside
@@ -83,17 +86,17 @@ class Owners:
 
     def given(self, routes: Iterable[Entry]) -> list[Entry]:
         """Return the given ones among the routes of one table, by metric."""
-        found = []
+        given_routes = []
         last_defaults = {}
         for route in sorted(routes, key=entries.metric):
             link = self.links.get(entries.link_of(route))
             if link is None or route["type"] != entries.UNICAST:
                 continue
             if route["proto"] in PROTOCOLS or (_is_of_runtime(link) and route["dst_len"]):
-                found.append(route)
+                given_routes.append(route)
             elif _is_of_runtime(link) and not self._has_lost_defaults(link):
                 last_defaults[link.index, route["family"]] = route
-        return sorted([*found, *last_defaults.values()], key=entries.metric)
+        return sorted([*given_routes, *last_defaults.values()], key=entries.metric)
 
     def _has_lost_defaults(self, link: LinkInfo) -> bool:
         return link.index == self.cluster and bool(self._inside.table(numbers.REMOVED_TABLE))

@@ -1,8 +1,9 @@
-"""Keeps the packets from a link's addresses, which are mostly replies, off the given routes of other links.
+"""*Pins* a link: keeps the packets from its addresses, which are mostly replies, off the given routes of other links.
 
-Nobody has asked for source routing on a pinned link, so it gets detours, and the workload's routes win. These links
-are pinned: both sides of ``keepClusterRoutes``, a link with ``dhcpDefaultRoute`` and those that it displaces, and the
-later links of one subnet.
+A *given* route is one that the workload did not add (``owners``). Nobody has asked for source routing on a pinned link,
+so it gets rules that go round only such routes (``detours``), and the workload's routes win. These links are pinned:
+both sides of ``keepClusterRoutes``, a link with ``dhcpDefaultRoute`` and those that it displaces, and the later links
+of one subnet.
 """
 
 from __future__ import annotations
@@ -27,6 +28,7 @@ def update(inside: Netlink) -> None:
     present: dict[str, list[Entry]] = {}
     for rule in entries.rules_of(inside, numbers.PIN):
         present.setdefault(rule.get("src", ""), []).append(rule)
+
     for source, wanted in _wanted_rules(inside).items():
         old = present.pop(source, [])
         if not detours.are_same(old, wanted):
@@ -43,35 +45,38 @@ def _wanted_rules(inside: Netlink) -> dict[str, list[Entry]]:
             pinned.discard(rule["table"] - numbers.FIRST_LINK_TABLE)
     if not pinned:
         return {}
+
     owners = Owners(inside)
     winners = _winners(owners)
-    found = {}
+    rules_by_source = {}
     for index in sorted(pinned):
         of_link = list(_detours(inside, owners, index, winners))
         for host in map(subnets.host, filter(subnets.is_routable, inside.addresses(index))):
             common = entries.selector("src", host) | {"protocol": numbers.PIN}
             of_family = [detour for detour in of_link if detour.destination.version == host.version]
-            found[common["src"]] = detours.rules(of_family, common)
-    return found
+            rules_by_source[common["src"]] = detours.rules(of_family, common)
+    return rules_by_source
 
 
 def _winners(owners: Owners) -> dict[Subnet, Entry]:
     """Return the best given route to each destination."""
-    found: dict[Subnet, Entry] = {}
+    winners: dict[Subnet, Entry] = {}
     for route in owners.main_table():
         destination = entries.destination(route)
         may_be_of_workload = route["proto"] == numbers.BOOT and route["dst_len"]
         if not may_be_of_workload and not (destination.version == 6 and destination.is_link_local):
-            found.setdefault(destination, route)
-    return found
+            winners.setdefault(destination, route)
+    return winners
 
 
 def _detours(inside: Netlink, owners: Owners, index: int, winners: dict[Subnet, Entry]) -> Iterator[Detour]:
+    """Yield a pinned link's detours round the ``winners`` over other links, where its table covers their destination."""
     table = numbers.table_of(index)
     routes = inside.table(table)
     # A default route with this metric has given way to the workload's.
     reached = [entries.destination(route) for route in routes if entries.metric(route) != numbers.FALLBACK_METRIC]
     is_leased = any(route["proto"] == numbers.LEASED_DEFAULT for route in entries.routes_of(inside, index))
+
     for destination, winner in winners.items():
         other = entries.link_of(winner)
         if other == index:
@@ -82,6 +87,7 @@ def _detours(inside: Netlink, owners: Owners, index: int, winners: dict[Subnet, 
             covering = (network for network in covering if network.prefixlen)
         if any(covering):
             yield Detour(destination, table, Rival(destination.prefixlen, owners.group(other)))
+
     for network in reached:
         if not network.prefixlen and network not in winners and _is_kept_aside(inside, owners, index, network):
             yield Detour(network, table, None)

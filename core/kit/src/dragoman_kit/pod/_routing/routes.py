@@ -38,6 +38,7 @@ def _add_behind(inside: Netlink, index: int, entry: Entry) -> None:
     rivals = {metric(other): other for other in listed if other.get("dst") == entry.get("dst")}
     if any((other.get("oif"), other.get("gateway")) == (index, entry.get("gateway")) for other in rivals.values()):
         return
+
     wanted = metric(entry) or (IPV6_METRIC if entry["family"] == socket.AF_INET6 else 0)
     cluster = inside.link(CLUSTER_LINK)
     # Behind a route of the same link or of the cluster's, it would silently never be used.

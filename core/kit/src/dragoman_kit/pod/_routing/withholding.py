@@ -104,9 +104,9 @@ def _leads_into_tunnel(route: Entry, owners: Owners) -> bool:
 
 def _tunnels(inside: Netlink, owners: Owners) -> set[str]:
     """Return the names of the workload's links that have an IPv4 route beyond their subnet, in any table."""
-    found = set()
+    names = set()
     for link in inside.links():
         routes = [] if link.index in owners.links else entries.routes_of(inside, link.index)
         if any(route["family"] == socket.AF_INET and route["proto"] != numbers.KERNEL for route in routes):
-            found.add(link.name)
-    return found
+            names.add(link.name)
+    return names

@@ -1,4 +1,4 @@
-"""The rules and the VRF that a claim's parameters name."""
+"""Adds and removes the policy rules and the VRF that are written in a claim's parameters."""
 
 from __future__ import annotations
 
@@ -45,10 +45,12 @@ def join_vrf(inside: Netlink, index: int, vrf: Vrf) -> int:
         with contextlib.suppress(FileExistsError):  # Another link of the pod may be attached at the same time.
             inside.add_link(vrf.name, "vrf", vrf_table=table)
         link = inside.link(vrf.name)
+
     if link is None or link.vrf_table is None:
         raise DeviceError(f"the pod has a link {vrf.name} that is not a VRF; choose another vrf.name")
     if vrf.table not in (None, link.vrf_table):
         raise DeviceError(f"VRF {vrf.name} of the pod has table {link.vrf_table}, not {vrf.table}; change vrf.table")
+
     inside.set_link(link.index, up=True)
     inside.set_link(index, master=link.index)
     return link.vrf_table
