@@ -86,10 +86,11 @@ class Manifest:
 
     def place(self, fault: Fault) -> str:
         """Return ``file.yaml:12:7`` for an error in this object, or ``source`` if its line is not known."""
-        if (origin := self._origin) is None or origin.positions is None:
+        origin = self._origin
+        if origin is None or origin.positions is None:
             return self.source
-        found = origin.positions.find(origin.document, f"{origin.items}.{fault.location or fault.path}")
-        return f"{origin.file}:{found[0]}:{found[1]}" if found else self.source
+        position = origin.positions.find(origin.document, f"{origin.items}.{fault.location or fault.path}")
+        return f"{origin.file}:{position[0]}:{position[1]}" if position else self.source
 
 
 @dataclass(frozen=True, slots=True)
@@ -290,7 +291,8 @@ def _check_size(size: int, path: Path) -> None:
 
 
 def _documents(text: bytes, source: str) -> Iterator[tuple[_Origin, Any]]:
-    number, positions = 0, _positions.Positions(text) if len(text) <= _positions.MAX_BYTES else None
+    positions = _positions.Positions(text) if len(text) <= _positions.MAX_BYTES else None
+    number = 0
     try:
         with status_line() as show:
             parsed = documents.parse(text, progress=lambda done: show(f"reading {source}: {done:.0%}"))

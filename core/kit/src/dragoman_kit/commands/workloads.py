@@ -177,7 +177,8 @@ def _job_set(root: _Field) -> Iterator[PodTemplate]:
     dependencies = [dependency for job in jobs for dependency in job["dependsOn"].entries()]
     awaited = {dependency["name"].text() for dependency in dependencies if dependency["status"].text() == "Complete"}
     for job in jobs:
-        (pods,), name = _job(job["template"]), job["name"].text()
+        (pods,) = _job(job["template"])
+        name = job["name"].text()
         yield replace(pods, role=name, count=pods.count * job["replicas"].count(), ends_first=name in awaited)
 
 
@@ -201,7 +202,8 @@ def _ray_cluster(spec: _Field) -> Iterator[PodTemplate]:
 def _ray_job(root: _Field) -> Iterator[PodTemplate]:
     if not root["spec"]["clusterSelector"].value:  # which chooses an existing cluster
         yield from _ray_cluster(root["spec"]["rayClusterSpec"])
-    if (submitter := root["spec"]["submitterPodTemplate"]).value:
+    submitter = root["spec"]["submitterPodTemplate"]
+    if submitter.value:
         yield submitter.template(1, "submitter")
 
 

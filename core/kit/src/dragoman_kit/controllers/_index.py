@@ -40,7 +40,9 @@ class Index(Generic[K, T]):
 
     def update(self, name: str, old: T | None, new: T | None) -> None:
         """Apply a change of the cache. The informer calls this."""
-        before, after = (set(() if each is None else self._keys(name, each)) for each in (old, new))
+        before = set() if old is None else set(self._keys(name, old))
+        after = set() if new is None else set(self._keys(name, new))
+
         with self._lock:
             for key in before:
                 del self._values[key][name]
@@ -49,6 +51,7 @@ class Index(Generic[K, T]):
             if new is not None:
                 for key in after:
                     self._values.setdefault(key, {})[name] = new
+
         for key in before | after:
             for listener in self.listeners:
                 listener(key)

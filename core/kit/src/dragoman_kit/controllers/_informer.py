@@ -121,7 +121,8 @@ class Informer(Generic[T]):
 
         key = "/".join(filter(None, (body["metadata"].get("namespace"), body["metadata"]["name"])))
         items = self._items if self._listing is None else self._listing
-        old, new = items.get(key), None if type_ == "DELETED" else self._transform(body)
+        old = items.get(key)
+        new = None if type_ == "DELETED" else self._transform(body)
         if new is None:
             items.pop(key, None)
         else:

@@ -60,12 +60,16 @@ class Notices(Generic[K]):
         Returns the seconds after which to call it again, or None if no notice will be due.
         """
         now, known = time.monotonic(), self._due.pop(key, {})
-        if not (due := {each: known.get(each, now + self._settle_seconds) for each in notices}):
+        due = {notice: known.get(notice, now + self._settle_seconds) for notice in notices}
+        if not due:
             return None
         self._due[key] = due
-        for each in [each for each in due if due[each] <= now]:
-            self._write(each, (annotations or {}).get(each))
-            due[each] = now + _REPEAT_SECONDS if self._repeats(each) else math.inf
+
+        due_now = [notice for notice in due if due[notice] <= now]
+        for notice in due_now:
+            self._write(notice, (annotations or {}).get(notice))
+            due[notice] = now + _REPEAT_SECONDS if self._repeats(notice) else math.inf
+
         soonest = min(due.values())
         return soonest - now if soonest < math.inf else None
 

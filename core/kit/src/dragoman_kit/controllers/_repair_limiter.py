@@ -70,7 +70,8 @@ class RepairLimiter:
     def apply(self, path: str, body: JsonObject) -> JsonObject:
         """Server-side apply."""
         with self._lock:
-            if (history := self._histories.get(path)) and history.deleted_at is not None:
+            history = self._histories.get(path)
+            if history and history.deleted_at is not None:
                 del self._histories[path]  # the controller itself deleted it, and wants it again
         return self._write("apply", path, body, lambda: self._cluster.apply(path, body))
 
@@ -80,15 +81,18 @@ class RepairLimiter:
 
     def create(self, path: str, body: JsonObject) -> JsonObject:
         """Create an object in a collection."""
-        if not (name := body["metadata"].get("name")) or body.get("kind") == "Event":
+        name = body["metadata"].get("name")
+        if not name or body.get("kind") == "Event":
             return self._cluster.create(path, body)
-        own = api_path(path, name)
+
+        object_path = api_path(path, name)
         with self._lock:
-            if (history := self._histories.get(own)) and history.deleted_at is not None:
+            history = self._histories.get(object_path)
+            if history and history.deleted_at is not None:
                 if self._clock() - history.deleted_at > _REPLACE_SECONDS:
-                    del self._histories[own]  # it is wanted again, and nobody has undone anything
+                    del self._histories[object_path]  # it is wanted again, and nobody has undone anything
                 history.deleted_at = None
-        return self._write("create", own, body, lambda: self._cluster.create(path, body))
+        return self._write("create", object_path, body, lambda: self._cluster.create(path, body))
 
     def delete(self, path: str, *, uid: str | None = None, resource_version: str | None = None) -> None:
         """Delete an object if it exists."""
@@ -130,7 +134,9 @@ class RepairLimiter:
             history = self._histories.get(path, _History())
             if verb not in history.backoffs or not history.backoffs[verb].delay(content, self._clock()):
                 return
-            subject, is_new, history.reported = history.subject, not history.reported, True
+            subject, is_new = history.subject, not history.reported
+            history.reported = True
+
         name = f"{subject['kind']} {subject['name']}" if subject else path
         message = (
             f"another program keeps undoing what the controller writes to {name}, so the repair is delayed; "

@@ -70,13 +70,12 @@ class Schedule(Generic[K]):
         keys = []
         while self._next_first_attempt() <= now:
             keys.append(self._start(heapq.heappop(self._heap)[2]))
-        if (
-            not self._retrying
-            and self._next_retry <= now
-            and (due := [k for k in self._failures if self.due(k) <= now])
-        ):
+
+        may_retry = not self._retrying and self._next_retry <= now
+        due = [failed for failed in self._failures if self.due(failed) <= now] if may_retry else []
+        if due:
             # Fewest failures first: a key that failed by chance must not queue behind those that always do.
-            key = min(due, key=lambda each: (self._failures[each], self._due[each]))
+            key = min(due, key=lambda failed: (self._failures[failed], self._due[failed]))
             self._retrying.add(key)
             keys.append(self._start(key))
         return keys

@@ -176,7 +176,8 @@ def _over(entry: Entry, index: int, former_index: int | None) -> Entry:
 
 def _same_route(wanted: Entry, other: Entry) -> bool:
     keys = ("family", "dst", "dst_len", "table", "tos", "gateway", "via")
-    metric = _IPV6_METRIC if wanted["family"] == _AF_INET6 else 0
-    return all(wanted.get(key, 0) == other.get(key, 0) for key in keys) and (
-        wanted.get("priority") or metric
-    ) == other.get("priority", 0)
+    if not all(wanted.get(key, 0) == other.get(key, 0) for key in keys):
+        return False
+    default_metric = _IPV6_METRIC if wanted["family"] == _AF_INET6 else 0
+    metric: int = wanted.get("priority") or default_metric
+    return bool(metric == other.get("priority", 0))

@@ -166,7 +166,9 @@ def _xdp_link(index: int, program: int) -> int:
 
     The kernel does not say which namespace a BPF link's interface index belongs to, so an ambiguous match is none.
     """
-    found, cursor, info = [], array.array("I", [0, 0, 0]), array.array("I", [0] * 6)
+    matches = []
+    cursor = array.array("I", [0, 0, 0])
+    info = array.array("I", [0] * 6)
     with _ignoring(errno.ENOENT, *_NO_ACCESS):
         while True:
             _call(_LINK_GET_NEXT_ID, cursor)
@@ -176,8 +178,8 @@ def _xdp_link(index: int, program: int) -> int:
                 info[:] = array.array("I", [0] * len(info))
                 bpf(_OBJ_GET_INFO, struct.pack("=IIQ", handle, 4 * len(info), info.buffer_info()[0]))
                 if (info[0], info[2], info[4]) == (_LINK_TYPE_XDP, program, index):
-                    found.append(cursor[0])
-    return found[0] if len(found) == 1 else 0
+                    matches.append(cursor[0])
+    return matches[0] if len(matches) == 1 else 0
 
 
 def _tcx_programs(index: int) -> list[Program]:

@@ -41,7 +41,8 @@ def watch_links(
     with Rtnl(_RTMGRP_LINK | (DEFAULT_ROUTE_GROUPS if default_route else 0)) as socket:
         while not stopped.is_set():
             if time.monotonic() >= poll_at:
-                before, polled, poll_at = polled, poll(), time.monotonic() + _POLL_SECONDS
+                before, polled = polled, poll()
+                poll_at = time.monotonic() + _POLL_SECONDS
                 if polled != before:
                     changed()
             if not (socket.readable(_WAKE_SECONDS) and socket.drain(may_move_default_route)):

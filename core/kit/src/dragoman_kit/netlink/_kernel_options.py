@@ -35,8 +35,10 @@ _ROUTING_RULES = {socket.AF_INET: "IP_MULTIPLE_TABLES", socket.AF_INET6: "IPV6_M
 
 def missing_option(request: Entry, explanation: str) -> str:
     """Return a clause that names the option, or "" if the request was refused for another reason."""
-    if explanation in _BY_EXPLANATION and (found := _BY_EXPLANATION[explanation].get(_kind(request))):
-        return _lacks(*found)
+    if explanation in _BY_EXPLANATION:
+        option_and_module = _BY_EXPLANATION[explanation].get(_kind(request))
+        if option_and_module:
+            return _lacks(*option_and_module)
     if explanation == "Failed to load TC action module" and "TCA_MIRRED_PARMS" in str(request.get("options")):
         return _lacks("NET_ACT_MIRRED", "act_mirred")
     if explanation == "Rule family not supported" and request.get("family") in _ROUTING_RULES:

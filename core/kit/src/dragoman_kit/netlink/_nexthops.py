@@ -22,10 +22,9 @@ def expanded(netlink: Rtnl, routes: Sequence[Entry]) -> list[Entry]:
     """Return the routes with the links and gateways of the nexthops that they name; the others as they are."""
     if all("nh_id" not in route or "oif" in route or "multipath" in route for route in routes):
         return list(routes)
-    nexthops = {
-        entry["id"]: entry
-        for entry in (entry_of(wire.NEXTHOP, message) for message in netlink.dump(wire.NEXTHOP, _RTM_GETNEXTHOP, {}))
-    }
+    messages = netlink.dump(wire.NEXTHOP, _RTM_GETNEXTHOP, {})
+    entries = [entry_of(wire.NEXTHOP, message) for message in messages]
+    nexthops = {entry["id"]: entry for entry in entries}
     return [route if "oif" in route or "multipath" in route else route | _hops(nexthops, route) for route in routes]
 
 

@@ -67,7 +67,8 @@ class Selector:
         else:
             if self._count >= _MAX_SHAPES:
                 self._by_length, self._count = {}, 0
-            self._by_length.setdefault(len(data), []).append(shape := self._compile(data))
+            shape = self._compile(data)
+            self._by_length.setdefault(len(data), []).append(shape)
             self._count += 1
         return shape.types, shape.values.unpack_from(data)
 

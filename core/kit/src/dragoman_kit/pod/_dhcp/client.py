@@ -131,7 +131,10 @@ class Client:
     def renew(self, lease: Lease, seconds: float) -> Lease:
         """Extend a lease with its server, or with any after the rebinding time. Also raises ``LeaseRefused``."""
         now, xid = time.monotonic(), _new_xid()
-        to, mac = (lease.server, bytes.fromhex(lease.server_mac)) if now < lease.rebind_at else (_EVERYONE, BROADCAST)
+        if now < lease.rebind_at:
+            to, mac = lease.server, bytes.fromhex(lease.server_mac)
+        else:
+            to, mac = _EVERYONE, BROADCAST
 
         def request() -> None:
             # Counted from the renewal time, it continues across attempts and across agents.
@@ -177,7 +180,9 @@ class Client:
             timeout = min(deadline - now, schedule.due_at - now, _STOP_SECONDS)
             for _, payload, sender in receive([self.socket], timeout):
                 message = payload[_HEADER_BYTES : int.from_bytes(payload[2:4])]
-                if message[4:8] == xid.to_bytes(4) and (lease := parse_reply(message, expected, sender, began, server)):
+                if message[4:8] != xid.to_bytes(4):
+                    continue
+                if lease := parse_reply(message, expected, sender, began, server):
                     return lease
         raise TimeoutError("no DHCP server answered; check the server and the VLAN")
 

@@ -356,12 +356,8 @@ class Renewal(threading.Thread):
         """Remove the routes that any lease of this link has brought, except those in ``keep``."""
         kept = set(map(_key, keep))
         for entry in inside.routes(self.link.index):
-            ours = (entry["family"], entry["proto"], entry.get("priority")) == (
-                socket.AF_INET,
-                numbers.DHCP,
-                self._metric,
-            )
-            if ours and _key(entry) not in kept:
+            origin = (entry["family"], entry["proto"], entry.get("priority"))
+            if origin == (socket.AF_INET, numbers.DHCP, self._metric) and _key(entry) not in kept:
                 with contextlib.suppress(ProcessLookupError):  # ESRCH: it went with the address meanwhile
                     inside.delete_route(entry | {"flags": entry["flags"] & _ON_LINK})
 

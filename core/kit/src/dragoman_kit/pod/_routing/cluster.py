@@ -53,7 +53,8 @@ def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
     with entries.LOCK:
         removed = _defaults(inside, cluster.index, REMOVED_TABLE)
         best_first = [*removed, *Owners(inside).given(_defaults(inside, cluster.index, MAIN_TABLE))]
-        if not (by_family := {route["family"]: route for route in reversed(best_first)}):
+        by_family = {route["family"]: route for route in reversed(best_first)}
+        if not by_family:
             return
 
         # The metric loses every tie, and names the link with which the route goes.

@@ -44,11 +44,12 @@ def is_source_routed(link_rules: Iterable[Entry]) -> bool:
 
 def with_copies(inside: Netlink) -> set[int]:
     """Return the indexes of the links that have copies in their table."""
-    found = set()
+    indexes = set()
     for route in inside.routes(0, where=_prefilters.is_route_of(DERIVED)):
-        if route["table"] == table_of(index := entries.link_of(route)):
-            found.add(index)
-    return found
+        index = entries.link_of(route)
+        if route["table"] == table_of(index):
+            indexes.add(index)
+    return indexes
 
 
 def given_routes(inside: Netlink, index: int) -> list[Entry]:

@@ -70,7 +70,7 @@ def _winners(owners: Owners) -> dict[Subnet, Entry]:
 
 
 def _detours(inside: Netlink, owners: Owners, index: int, winners: dict[Subnet, Entry]) -> Iterator[Detour]:
-    """Yield a pinned link's detours round the ``winners`` over other links, where its table covers their destination."""
+    """Yield a pinned link's detours round those ``winners`` over other links whose destination its table covers."""
     table = numbers.table_of(index)
     routes = inside.table(table)
     # A default route with this metric has given way to the workload's.
