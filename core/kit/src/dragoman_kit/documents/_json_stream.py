@@ -1,4 +1,4 @@
-"""Strict JSON: one value, JSON Lines or concatenated values."""
+"""Reads strict JSON: one value, JSON Lines or concatenated values."""
 
 from __future__ import annotations
 

@@ -34,8 +34,8 @@ class Positions:
         """Return the line and column, from 1, of as much of a ``Fault.location`` as exists. Documents count from 0."""
         if document >= len(self._documents):
             return None
-        at = _find(self._text, self._documents[document], path)
-        return self._text.count("\n", 0, at) + 1, at - self._text.rfind("\n", 0, at)
+        offset = _find(self._text, self._documents[document], path)
+        return self._text.count("\n", 0, offset) + 1, offset - self._text.rfind("\n", 0, offset)
 
     @cached_property
     def _text(self) -> str:
@@ -43,7 +43,7 @@ class Positions:
 
     @cached_property
     def _documents(self) -> list[Any]:
-        """None for JSON that is not also YAML, such as JSON Lines."""
+        """The root node of each document. Empty for JSON that is not also YAML, such as JSON Lines."""
         try:
             return list(yaml.compose_all(self._text, Loader=getattr(yaml, "CBaseLoader", yaml.BaseLoader)))
         except (yaml.YAMLError, DocumentError, RecursionError):
@@ -52,16 +52,18 @@ class Positions:
 
 def _find(text: str, node: Any, path: str) -> int:
     """Return the offset of the last key or item of ``path`` that exists."""
-    at: int = node.start_mark.index
+    position: int = node.start_mark.index
     while path and (child := next(_children(node, path.removeprefix(".")), None)):
         named, node, path = child
-        at = named.start_mark.index
+        position = named.start_mark.index
     if not path or not isinstance(node, yaml.ScalarNode):
-        return at
+        return position
+
+    # The rest of the path leads into a string: to an offset, or into the JSON that it contains.
     if offset := _OFFSET.fullmatch(path):
         return _in_scalar(text, node, int(offset[1]))
     if (inner := _embedded(node.value)) is None:
-        return at
+        return position
     return _in_scalar(text, node, _find(node.value, inner, path))
 
 
@@ -71,12 +73,14 @@ def _children(node: Any, path: str) -> Iterator[tuple[Any, Any, str]]:
         yield node.value[int(index[1])], node.value[int(index[1])], path[index.end() :]
     if not isinstance(node, yaml.MappingNode):
         return
+
     # A key may contain dots, so the longest wins. Of equal keys, which only JSON in a string can have, the last does.
-    entries = [each for each in reversed(node.value) if isinstance(each[0], yaml.ScalarNode)]
-    for key, value in sorted(entries, key=lambda each: -len(each[0].value)):
+    entries = [entry for entry in reversed(node.value) if isinstance(entry[0], yaml.ScalarNode)]
+    for key, value in sorted(entries, key=lambda entry: -len(entry[0].value)):
         for spelling in (key.value, f'["{key.value}"]'):
             if path.startswith(spelling) and path[len(spelling) :][:1] in ("", ".", "[", "@"):
                 yield key, value, path[len(spelling) :]
+
     for value in (value for key, value in entries if key.value == "<<"):
         for source in value.value if isinstance(value, yaml.SequenceNode) else (value,):
             yield from _children(source, path)
@@ -97,14 +101,14 @@ def _in_scalar(text: str, node: Any, offset: int) -> int:
 
     Indentation and folding change only blanks, so the nth other character of the value is the nth of its source.
     """
-    wanted = sum(each not in _BLANK for each in node.value[:offset])
+    wanted = sum(char not in _BLANK for char in node.value[:offset])
     is_gap = node.value[offset : offset + 1] in _BLANK
-    at: int = node.start_mark.index
+    position: int = node.start_mark.index
     for count, character in enumerate(_visible(text, node)):
         if count == wanted:
-            return at if is_gap and count else character.start()
-        at = character.end()
-    return at
+            return position if is_gap and count else character.start()
+        position = character.end()
+    return position
 
 
 def _visible(text: str, node: Any) -> Iterator[re.Match[str]]:
@@ -115,9 +119,10 @@ def _visible(text: str, node: Any) -> Iterator[re.Match[str]]:
         start = text.find("\n", start, end) + 1 or end
     elif node.style:
         start, end = start + 1, end - 1
-    for each in _CHARACTER.get(node.style, _ANY).finditer(text, start, end):
-        source = each[0]
+
+    for character in _CHARACTER.get(node.style, _ANY).finditer(text, start, end):
+        source = character[0]
         if source.startswith("\\") and len(source) > 2:
             source = chr(int(source[2:], 16))
         if source not in _BLANK and source[1:] not in _BLANK_ESCAPES:
-            yield each
+            yield character

@@ -1,4 +1,4 @@
-"""The JSON value of a YAML scalar.
+"""Converts a YAML scalar to its JSON value.
 
 PyYAML's own rules would read the PCI address ``0000:03:00.1`` as a base-60 number and ``2026-01-01`` as a date.
 """

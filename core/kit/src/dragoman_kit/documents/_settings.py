@@ -39,22 +39,24 @@ def parse_settings(data: bytes, *, toml: bool = False) -> list[Any]:
     if not text.isascii():
         _refuse_misplaced_characters(text)
     try:
-        return [_toml(text)] if toml else [each for each in parse(text, json_scalars=True) if each is not None]
+        return (
+            [_toml(text)] if toml else [document for document in parse(text, json_scalars=True) if document is not None]
+        )
     except DocumentError:
         # The parser often stops at a later line, for a reason that does not help.
         for pattern, advice in _FOREIGN_LINES.items():
-            if found := re.search(pattern, text, re.MULTILINE):
-                raise DocumentError(advice, _line(text, found.start())) from None
+            if match := re.search(pattern, text, re.MULTILINE):
+                raise DocumentError(advice, _line(text, match.start())) from None
         raise
 
 
 def _refuse_misplaced_characters(text: str) -> None:
-    for found in _MISPLACED.finditer(text):
-        if character := found["character"]:
-            column = found.start() - text.rfind("\n", 0, found.start())
+    for match in _MISPLACED.finditer(text):
+        if character := match["character"]:
+            column = match.start() - text.rfind("\n", 0, match.start())
             name = f"{unicodedata.name(character).lower()} (U+{ord(character):04X})"
             advice = "replace it with an ordinary space" if character.isspace() else "delete it"
-            raise DocumentError(f"{name} in column {column}; {advice}", _line(text, found.start()))
+            raise DocumentError(f"{name} in column {column}; {advice}", _line(text, match.start()))
 
 
 def _toml(text: str) -> dict[str, Any]:
@@ -65,8 +67,8 @@ def _toml(text: str) -> dict[str, Any]:
     except RecursionError:
         raise DocumentError("it is nested too deeply") from None
     except ValueError as error:
-        if found := _TOML_ERROR.fullmatch(str(error)):
-            raise DocumentError(f"invalid TOML: {found['problem']} ({found['column']})", int(found["line"])) from None
+        if parts := _TOML_ERROR.fullmatch(str(error)):
+            raise DocumentError(f"invalid TOML: {parts['problem']} ({parts['column']})", int(parts["line"])) from None
         last = _line(text, len(text.rstrip())) if isinstance(error, tomllib.TOMLDecodeError) else None
         raise DocumentError(f"invalid TOML: {error}", last) from None
 

@@ -60,6 +60,7 @@ def _yaml(text: str, schema: _scalars.Schema, progress: Callable[[float], None] 
 
 
 def _json_or_yaml(text: str, schema: _scalars.Schema) -> list[Any]:
+    """Read text that starts like JSON: as JSON, or as YAML if its syntax is not JSON's."""
     try:
         return list(_json_stream.documents(text))
     except _json_stream.NotJson as error:

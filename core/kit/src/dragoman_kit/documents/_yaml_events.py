@@ -53,11 +53,13 @@ def _syntax_error(error: yaml.MarkedYAMLError, data: bytes) -> DocumentError:
     problem = _QUOTED_INPUT.sub("", " ".join(filter(None, (error.problem, error.context))))
     if error.problem_mark is None:
         return DocumentError(problem)
+
     # At the end of the input, libyaml points past the last line.
     number, line = 0, b""
     for number, line in enumerate(BytesIO(data)):  # noqa: B007 - the last line read is used below
         if number == error.problem_mark.line:
             break
+
     if line.lstrip(b" ").startswith(b"\t"):
         problem = "a tab is used for indentation; YAML allows only spaces"
     elif line.startswith(b"```"):
@@ -83,6 +85,8 @@ class _Input(BytesIO):
 
 
 class _Builder:
+    """Builds the value of one document after another from a parser's events, and enforces the limits."""
+
     def __init__(self, next_event: Callable[[], Any], schema: _scalars.Schema, max_aliased: int) -> None:
         self._next = next_event
         # The cache also makes equal strings share memory; a dump repeats most of them.
@@ -155,6 +159,7 @@ class _Builder:
         value = self._anchors[anchor]
         if value is _UNFINISHED:
             raise ValueError("an alias refers to a value that contains it")
+
         count, height = self._measure(value)
         self._aliased += count
         if self._aliased > self._max_aliased:

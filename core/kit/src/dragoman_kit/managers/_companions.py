@@ -1,4 +1,4 @@
-"""Finds, moves and verifies what goes into a pod together with a host link, above all its RDMA devices."""
+"""Finds, moves and verifies a host link's *companions*: what goes into a pod with it, above all its RDMA devices."""
 
 from __future__ import annotations
 
@@ -48,9 +48,9 @@ class Mover(Protocol):
 
 
 class Companions:
-    """RDMA devices are looked up by their hardware each time; other companions keep the names that were prepared.
+    """Handles the companions of one manager's links through its movers. All methods may raise ``DeviceError``.
 
-    All methods may raise ``DeviceError``.
+    RDMA devices are looked up by their hardware each time; other companions keep the names that were prepared.
     """
 
     def __init__(self, host: HostPaths, movers: Sequence[Mover]) -> None:
@@ -62,13 +62,15 @@ class Companions:
         """Return the target with the companions of its link, and what the prepared state needs to find them again."""
         if not self._movers:
             return target, {}
-        found = tuple(Companion(kind=mover.kind, name=name) for mover in self._movers for name in mover.find(link))
-        names = {each.name for each in found if self._rdma and each.kind == self._rdma.kind}
+        companions = tuple(Companion(kind=mover.kind, name=name) for mover in self._movers for name in mover.find(link))
+        names = {companion.name for companion in companions if self._rdma and companion.kind == self._rdma.kind}
         if self._rdma and not names and device.attributes.get("rdma") is True:
             raise DeviceError(_no_rdma_device(link.name))
-        own = [each for each in rdma.instances(self._host.sys) if each.name in names] if names else []
-        implied = all(each.parent == hardware.name_of(target.identity, None) for each in own)
-        return replace(target, companions=found), {} if implied else rdma.to_state(own)
+
+        # Nothing needs to be stored if the link's identity already names the hardware of its RDMA devices.
+        instances = [instance for instance in rdma.instances(self._host.sys) if instance.name in names] if names else []
+        implied = all(instance.parent == hardware.name_of(target.identity, None) for instance in instances)
+        return replace(target, companions=companions), {} if implied else rdma.to_state(instances)
 
     def before_move_in(self, record: Record, snapshot: LinkSnapshot, netns: Netns) -> LinkSnapshot:
         """Move an RDMA device that recreates its link when it moves, and return the snapshot for the link."""
@@ -78,6 +80,7 @@ class Companions:
             raise LinkMissing(_no_rdma_device(snapshot["name"]))
         if not self._rdma.recreates_link(dict(snapshot)):
             return snapshot
+
         if staying := list(filter(self._rdma.is_on_host, names)):
             self._check_recreatable(snapshot)
             with step(f"take link {snapshot['name']} out of the host's routes"), Netlink() as netlink:
@@ -110,6 +113,7 @@ class Companions:
         if recreating and netns:
             with contextlib.suppress(DeviceError):  # The call below meets the same errors, and must be reached.
                 move_link(_in_passing(snapshot))
+
         for mover, name in reversed(self._current(record)):
             with self._keeping_settings(mover, name):
                 mover.move_back(name, netns)
@@ -152,6 +156,7 @@ class Companions:
         return self._rdma.current(record) if self._rdma else []
 
     def _current(self, record: Record) -> list[tuple[Mover, str]]:
+        """Return the present name of each of the record's companions, after its mover."""
         target = record.prepared and record.prepared.target
         prepared = target.companions if isinstance(target, Link) else ()
         return [
@@ -173,12 +178,15 @@ class Companions:
 
 
 def _recreated(snapshot: LinkSnapshot) -> LinkSnapshot:
-    """An IPoIB address contains the number of a queue pair, and the driver refuses that of an earlier link."""
+    """Return the snapshot for a recreated link, which keeps its new address.
+
+    An IPoIB address contains the number of a queue pair, and the driver refuses that of an earlier link.
+    """
     return snapshot | {"mac": None}
 
 
 def _in_passing(snapshot: LinkSnapshot) -> LinkSnapshot:
-    """A link that is about to leave the host or to be recreated must not take part in the host's routing."""
+    """Return the snapshot for a link that is about to leave the host or to be recreated: down, and without routing."""
     return snapshot | {
         "up": False,
         "addresses": [],

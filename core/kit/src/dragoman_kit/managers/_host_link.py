@@ -1,4 +1,4 @@
-"""What a reboot or a rebind can change about a link that ``NetdevManager`` takes from the host."""
+"""Prepares a link that ``NetdevManager`` takes from the host, and follows what a reboot or a rebind changes."""
 
 from __future__ import annotations
 
@@ -35,13 +35,15 @@ def changed_attributes(record: Record) -> dict[str, AttributeValue]:
     device, prepared = record.allocation.device, record.prepared
     if prepared is None or not isinstance(prepared.target, Link):
         return {}
+
     # The snapshot and the attached state are from the last attach or verification, so they are the newer ones.
     in_pod = rdma.from_state(record.attached.state) if record.attached else []
-    rdma_devices = [each.name for each in in_pod] or rdma.prepared_names(record)
+    rdma_devices = [instance.name for instance in in_pod] or rdma.prepared_names(record)
     name, mac = prepared.target.name, prepared.state.get(_MAC)
     if record.snapshot:
         snapshot = as_snapshot(record.snapshot)
         name, mac = snapshot["name"], snapshot["mac"]
+
     current = {"mac": mac, "rdmaDevice": min(rdma_devices, default=None)}
     current |= {key: name for key in ("ifName", "kernelIfName") if device.attributes.get(key) == device.link}
     return {key: value for key, value in current.items() if value and device.attributes.get(key, value) != value}

@@ -131,6 +131,7 @@ class InPodManager(Generic[S]):
         """Check the common parameters, and that the claim has a link for each port."""
         if faults := check_parameters(request.allocation.parameters):
             return InvalidConfig(faults)
+
         ports: list[Port] = []
         for name in self.port_requests(request.allocation):
             if not (found := [each for each in request.siblings if _is_of(name, each)]):
@@ -160,12 +161,13 @@ class InPodManager(Generic[S]):
             if pod is None:
                 raise DeviceError(f"link {link.name} cannot be created: the pod's network namespace has ended")
             ports = self.__ports(pod.netlink.links(), record, target)
-            if absent := next((each.allocation for each in ports if each.link is None), None):
+            if absent := next((port.allocation for port in ports if port.link is None), None):
                 raise AttachPending(f"it waits for its port, device {absent.device.name} of request {absent.request}")
+
             configured = self.__configured.get(link.identity) == target
             if not (configured or self.__leases.pending(link.identity, target)):
                 pod.create(link, parameters, lambda netlink, name: self.make_link(netlink, name, allocation, ports))
-            self.__join(pod, pod.require(link), [each.link for each in ports if each.link])
+            self.__join(pod, pod.require(link), [port.link for port in ports if port.link])
             if configured:
                 attached = _links.describe(pod.netlink, pod.require(link))
             else:
@@ -204,13 +206,14 @@ class InPodManager(Generic[S]):
         return [self.__verify(record) for record in request.records]
 
     def __complete(self, link: Link, allocation: Allocation) -> Link:
+        """Return the link with the fields that mark it as created in the pod, and name its redundant ports."""
         redundant = tuple(self.port_requests(allocation)) if self.redundant else ()
         return replace(link, created_in_pod=True, redundant_ports=redundant)
 
     def __ports(self, links: Sequence[LinkInfo], record: Record, target: Netns) -> list[Port]:
         names = self.port_requests(record.allocation)
-        members = (each for name in names for each in record.siblings if _is_of(name, each.allocation))
-        return [Port(each.allocation, _find_port(links, each, target)) for each in members]
+        members = (sibling for name in names for sibling in record.siblings if _is_of(name, sibling.allocation))
+        return [Port(member.allocation, _find_port(links, member, target)) for member in members]
 
     def __join(self, pod: OpenPod, link: LinkInfo, ports: Sequence[LinkInfo]) -> None:
         for port in ports:
@@ -232,7 +235,7 @@ class InPodManager(Generic[S]):
                 if link := identity.find(links, _prepared(record)[1].identity):
                     ports = self.__ports(links, record, record.netns)
                     seen = leased or record.attached
-                    if any(each.link and each.link.mac == link.mac for each in ports):  # Else the pod has set it.
+                    if any(port.link and port.link.mac == link.mac for port in ports):  # Else the pod has set it.
                         seen = replace(seen, mac=link.mac)
                     return Verified(
                         attached=None if seen == record.attached else seen,
@@ -250,6 +253,7 @@ class InPodManager(Generic[S]):
                         self.__rejoin(pod, record)
             except DeviceError as error:  # The link still works, and the next verification reports the port.
                 self.context.logger.warning("%s", error)
+
         # An agent of release 0.1.1 writes the record again without the fields that it does not know.
         if (complete := self.__complete(link, record.allocation)) == link:
             return Recovered(outcome=Recovery.INTACT)
@@ -266,11 +270,14 @@ class InPodManager(Generic[S]):
 
 def _loose(ports: Sequence[Port]) -> list[LinkInfo]:
     """Return the ports that are in the pod without a master. One that the pod has put elsewhere stays there."""
-    return [each.link for each in ports if each.link and each.link.master is None]
+    return [port.link for port in ports if port.link and port.link.master is None]
 
 
 def _has_link(allocation: Allocation) -> bool:
-    """For a PCI function, the parameter ``driver`` counts more than the driver that it has now."""
+    """Return whether the device brings a link into the pod.
+
+    For a PCI function, the parameter ``driver`` counts more than the driver that it has now.
+    """
     if driver := getattr(allocation.parameters.own, "driver", None):
         return not is_vfio(str(driver))
     return allocation.device.effective_link_source is not LinkSource.NONE
@@ -291,9 +298,10 @@ def _find_port(links: Sequence[LinkInfo], member: Record, target: Netns) -> Link
         raise DeviceError(_no_link(member.allocation.request))
     if member.attached is None or member.netns != target:
         return None
-    named = next((each for each in links if each.name == member.attached.interface), None)
-    masters = {each.master for each in links}  # They have the MAC of a port, possibly of one that has left.
-    return named or identity.find((each for each in links if each.index not in masters), link.identity)
+
+    named = next((candidate for candidate in links if candidate.name == member.attached.interface), None)
+    masters = {candidate.master for candidate in links}  # They have the MAC of a port, possibly of one that has left.
+    return named or identity.find((candidate for candidate in links if candidate.index not in masters), link.identity)
 
 
 def _prepared(record: Record) -> tuple[Prepared, Link]:

@@ -73,6 +73,7 @@ class NetdevManager(Generic[S]):
         self.settings = settings
         self._owner = tags.owner(context.driver_name, self.type)
         self._set_up: set[str] = set()
+        """The tags of the created links that are in use, and so must not be pruned."""
         self.__recorded: set[str] = set()
         """The tags that a recovery has named. The others in ``_set_up`` may be too new to have a record."""
         self.__movers = movers
@@ -148,6 +149,7 @@ class NetdevManager(Generic[S]):
         host, companions = self.context.host, Companions(self.context.host, self.__movers)
         snapshot = as_snapshot(record.snapshot or take_snapshot(prepared.target, host))
         snapshot = companions.before_move_in(record, snapshot, request.netns)
+
         parameters, gateways = record.allocation.parameters, record.addresses.gateways if record.addresses else ()
         attached = move_in(
             snapshot,
@@ -167,6 +169,7 @@ class NetdevManager(Generic[S]):
         state = {key: value for key, value in _prepared(record).state.items() if key != "gone"}
         if record.snapshot is None:
             return state
+
         move_link = partial(
             move_back,
             target=request.netns,
@@ -174,10 +177,10 @@ class NetdevManager(Generic[S]):
             parameters=record.allocation.parameters,
             leases=self.__leases,
         )
-        found = Companions(host, self.__movers).move_back(
+        is_back = Companions(host, self.__movers).move_back(
             record, as_snapshot(record.snapshot), request.netns, move_link
         )
-        return state if found else {**state, "gone": True}
+        return state if is_back else {**state, "gone": True}
 
     @hookimpl
     def free_device(self, request: FreeDevice) -> None:
@@ -192,6 +195,7 @@ class NetdevManager(Generic[S]):
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
         """Resume DHCP leases and recreate missing links. With complete records, also delete leftover links."""
         self.__leases.resume()
+
         named = {tags.tag(self._owner, record.allocation) for record in request.records}
         self.__recorded |= named
         if request.complete:
@@ -202,6 +206,7 @@ class NetdevManager(Generic[S]):
             # Pass the live set, not a copy: a concurrent setup adds to it before it creates its link.
             for name in created_links.prune(self._owner, self._set_up):
                 self.context.logger.warning("link %s of a claim that is no longer known was deleted", name)
+
         if not request.records:
             return []
         with step(f"look for the links of {self.type} devices"), Netlink() as netlink:
@@ -230,6 +235,7 @@ class NetdevManager(Generic[S]):
             return Prepared(), False
         if device.effective_link_source is LinkSource.HOST:
             return _host_link.prepare(device, Companions(self.context.host, self.__movers)), False
+
         plan = plan or self.plan_device(PlanDevice(allocation=allocation))
         name, tag = plan["name"], plan["tag"]
         self._set_up.add(tag)
@@ -244,6 +250,7 @@ class NetdevManager(Generic[S]):
         device, there = record.allocation.device, _is_there(record, present)
         if away or device.effective_link_source is LinkSource.NONE or (there and _is_created(device)):
             return Recovered(outcome=Recovery.INTACT)
+
         try:
             if record.prepared and there:
                 companions = Companions(self.context.host, self.__movers)
@@ -252,11 +259,13 @@ class NetdevManager(Generic[S]):
                 prepared, was_created = self._prepare(record.allocation, record.plan)
         except DeviceError as error:
             return Recovered(outcome=Recovery.LOST, message=str(error))
+
         if was_created or prepared != record.prepared:
             return Recovered(outcome=Recovery.RESTORED, prepared=prepared)
         return Recovered(outcome=Recovery.INTACT)
 
     def _is_blocked(self, taken: Mapping[str, LinkInfo], device: Device) -> bool:
+        """Return whether a foreign link has the name that the device's link needs, and log that."""
         if not _is_created(device) or device.allow_multiple_allocations:
             return False
         link = taken.get(self.host_name(device))

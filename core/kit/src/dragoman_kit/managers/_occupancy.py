@@ -1,4 +1,4 @@
-"""Which devices cannot work on one parent at the same time.
+"""Finds macvlan, ipvlan and vlan devices that cannot work on one parent at the same time.
 
 A link, or a VLAN of it, carries macvlan links, or ipvlan links of one mode, or is itself handed out as a vlan link.
 The kernel refuses the other combinations, except that a new ipvlan link silently changes the mode of its siblings.
@@ -18,14 +18,16 @@ _UNTAGGED = frozenset({0})
 
 
 class _Use(NamedTuple):
-    """Uses with the same ``kind`` go together."""
+    """How a device uses its parent."""
 
     kind: str
+    """In words, such as ``macvlan links``. Uses of the same kind go together."""
     vlans: frozenset[int]
+    """The VLANs that it occupies; 0 is the untagged parent."""
 
 
 class Occupancy:
-    """The parents and VLANs that some devices use. Devices of other managers than the three are ignored."""
+    """The parents and VLANs that some devices use. Only devices of the managers macvlan, ipvlan and vlan count."""
 
     def __init__(self) -> None:
         self._users: dict[str, dict[_Use, str]] = {}

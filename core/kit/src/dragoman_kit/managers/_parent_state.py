@@ -1,4 +1,7 @@
-"""What a prepared link has from its parent and a reboot or rebind can change: attributes and RDMA device nodes."""
+"""Reads and stores what a prepared link has from its parent: attributes and RDMA device nodes.
+
+A reboot or a rebind can change both, so ``StackedManager`` reads them again when it recovers or verifies a device.
+"""
 
 from __future__ import annotations
 
@@ -34,10 +37,12 @@ class StackedParameters:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ParentState:
-    """``attributes`` override the published ones in the metadata. ``rdma_nodes`` are paths of character devices."""
+    """What a prepared link has from its parent."""
 
     attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
+    """Attributes that override the published ones in the metadata."""
     rdma_nodes: tuple[str, ...] = ()
+    """The paths of the RDMA character devices."""
 
     @classmethod
     def of(cls, prepared: Prepared | None) -> ParentState:
@@ -53,7 +58,7 @@ class ParentState:
 
 
 class ParentReader:
-    """One reading of the host, for any number of allocations."""
+    """Reads the state of parents from the host, each only once for any number of allocations."""
 
     def __init__(self, sys: Path) -> None:
         self._sys = sys
@@ -65,13 +70,14 @@ class ParentReader:
         if name not in self._states:
             with step(f"read the parent of device {allocation.device.name}"):
                 self._states[name] = self._read(name)
-        found = self._states[name]
-        changed = {key: value for key, value in found.attributes.items() if published.get(key, value) != value}
+
+        current = self._states[name]
+        changed = {key: value for key, value in current.attributes.items() if published.get(key, value) != value}
         if not wants_rdma(allocation):
             return ParentState(attributes=changed)
-        if not found.rdma_nodes:
+        if not current.rdma_nodes:
             raise DeviceError(f"device {allocation.device.name} cannot have parentRdma: {self._why_no_rdma(name)}")
-        return replace(found, attributes=changed | {"rdmaDevice": found.attributes["rdmaDevice"]})
+        return replace(current, attributes=changed | {"rdmaDevice": current.attributes["rdmaDevice"]})
 
     @cached_property
     def _links(self) -> list[LinkInfo]:

@@ -1,4 +1,4 @@
-"""The device that all VLAN networks of a bridge or trunk share.
+"""Recognizes and guards the device that all of Multus's VLAN networks on one bridge or trunk share.
 
 It offers every VLAN only so that its entry need not change with the networks. No administrator has granted them, so it
 reserves none against other devices, and a class that merely happens to select it gets none. The mark is in the entry's
@@ -12,7 +12,7 @@ from dragoman_kit import entries
 
 
 def has_shared_vlans(device: Device) -> bool:
-    """Return whether it is such a device."""
+    """Return whether it is such a device: its entry has the marked name, and it offers every VLAN."""
     is_marked = str(device.attributes.get(entries.ATTRIBUTE, "")).startswith(entries.SHARED_VLANS)
     return is_marked and list(device.private.get("vlans", ())) == ["1-4094"]
 

@@ -132,19 +132,21 @@ class StackedManager(NetdevManager[Settings[P]]):
         ifaces = self.settings.ifaces
         if not any(iface.link_count for iface in ifaces):
             return Inventory(devices=())
+
         with step(f"look for the parents of {self.type} links"), Netlink() as netlink:
             links = host_links(netlink)
             self._kernel_support = self._kernel_support or _kernel_supports(self.type)
-            found = self.__resolver.resolve(netlink, links)
-            by_index = {chosen.link.index: chosen.link for chosen in found.chosen}
+            resolution = self.__resolver.resolve(netlink, links)
+            by_index = {chosen.link.index: chosen.link for chosen in resolution.chosen}
             inherited = {index: _inherited(self.context, parent, links) for index, parent in by_index.items()}
             devices = [
                 device
-                for chosen in found.chosen
+                for chosen in resolution.chosen
                 for device in self.__devices_on(chosen, links, inherited[chosen.link.index])
             ]
+
         causes = []
-        for index, why in found.problems.items():
+        for index, why in resolution.problems.items():
             iface = ifaces[index]
             if iface.link_count and not (isinstance(iface, NamedParent) and iface.optional):
                 headline = f"{self.type} devices on {parents.label(index, iface.choice)} are not offered"
@@ -171,10 +173,12 @@ class StackedManager(NetdevManager[Settings[P]]):
             yield _on_selected(placed, chosen) if iface.selectors else placed
 
     def _problem(self, iface: P, parent: LinkInfo, links: Sequence[LinkInfo]) -> str:
+        """Return why no link of this type can be created on the parent, or ""."""
         if not self._kernel_support:
             return f"this kernel has no {self.type} links; install its module on the node"
         if not _neighbours.is_ethernet(parent):
             return f"parent {parent.name} is not an Ethernet link"
+
         handler = _RECEIVE_HANDLERS.get(self.type)
         for link in links:
             # A vlan link gets its frames before a bridge sees them.
@@ -274,7 +278,7 @@ class StackedManager(NetdevManager[Settings[P]]):
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
         """Recreate missing links with their VLANs, delete those that no record needs, and read the parents anew."""
         allocations = (record.allocation for record in request.records)
-        users = {self._tag(each): key for each in allocations if (key := self.lower_vlan(each))}
+        users = {self._tag(allocation): key for allocation in allocations if (key := self.lower_vlan(allocation))}
         self._vlans.recover(users, complete=request.complete)
         outcomes, reader = super().recover_devices(request), ParentReader(self.context.host.sys)
         return [_refreshed(reader, *pair) for pair in zip(request.records, outcomes, strict=True)]
@@ -301,12 +305,16 @@ class StackedManager(NetdevManager[Settings[P]]):
 
 
 def _inherited(context: Context, parent: LinkInfo, links: Sequence[LinkInfo]) -> dict[str, AttributeValue]:
+    """Return the attributes that devices take over from their parent."""
     sys = context.host.sys
     return parents.locality(sys, parent, links) | ({"rdma": True} if usable_rdma_devices(sys, parent) else {})
 
 
 def _for_one_parent(iface: P, chosen: parents.Chosen) -> P:
-    """Selectors can match several links, so the parent becomes part of the names of the devices."""
+    """Return the entry as if it named this parent, whose name thus becomes part of the names of the devices.
+
+    That keeps the names apart where selectors match several links.
+    """
     if not iface.selectors:
         return iface
     named: dict[str, Any] = {"name": f"{entry_name(iface)}-{chosen.name}"} if entry_name(iface) else {}
@@ -342,6 +350,7 @@ def _find_parent(context: Context, netlink: Netlink, allocation: Allocation) -> 
 
 
 def _refreshed(reader: ParentReader, record: Record, recovered: Recovered) -> Recovered:
+    """Return the outcome of a recovery, updated with the parent's present state."""
     prepared = recovered.prepared or record.prepared
     if recovered.outcome is Recovery.LOST or prepared is None:
         return recovered
@@ -353,6 +362,7 @@ def _refreshed(reader: ParentReader, record: Record, recovered: Recovered) -> Re
 
 
 def _verified(reader: ParentReader, record: Record, result: Verified) -> Verified:
+    """Return the result of a verification, with what has changed about the parent's RDMA device."""
     if result.lost or not wants_rdma(record.allocation):
         return result
     try:
@@ -362,6 +372,7 @@ def _verified(reader: ParentReader, record: Record, result: Verified) -> Verifie
     if current.rdma_nodes != stored.rdma_nodes:
         now, before = (", ".join(state.rdma_nodes) for state in (current, stored))
         return replace(result, lost=f"the RDMA device nodes of its parent are now {now}, not {before}")
+
     # udev renames an RDMA device shortly after it appears. That concerns only the metadata.
     drift = [
         f"{key} is now {value}" for key, value in current.attributes.items() if stored.attributes.get(key) != value
@@ -380,7 +391,10 @@ def _within_reservation(record: Record) -> Record:
 
 
 def _kernel_supports(kind: str) -> bool:
-    """Ask for a link without a parent. That always fails, but only after the kernel has loaded the kind's module."""
+    """Return whether the kernel has this kind of link.
+
+    It asks for a link without a parent. That always fails, but only after the kernel has loaded the kind's module.
+    """
     try:
         created_links.probe_kind(kind)
     except OSError as error:

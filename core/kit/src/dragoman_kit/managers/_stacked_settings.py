@@ -1,4 +1,4 @@
-"""The settings that every parent interface has."""
+"""The settings that the managers of macvlan, ipvlan and vlan links have in common for each parent interface."""
 
 from __future__ import annotations
 
@@ -55,12 +55,14 @@ class Parent:
 
     def capacity(self) -> dict[str, Capacity]:
         """Return the capacities of the shared device. ``link_count`` must not be 0."""
-        found = {LINKS: Capacity(value=str(self.link_count), policy=RequestPolicy(default="1", valid_values=("1",)))}
+        capacities = {
+            LINKS: Capacity(value=str(self.link_count), policy=RequestPolicy(default="1", valid_values=("1",)))
+        }
         if self.bandwidth:
             share = f"{max(bits_per_second(self.bandwidth) // self.link_count // _MIN_RATE, 1)}M"
             policy = RequestPolicy(default=self.default_bandwidth or share, minimum="1M")
-            found[BANDWIDTH] = Capacity(value=self.bandwidth, policy=policy)
-        return found
+            capacities[BANDWIDTH] = Capacity(value=self.bandwidth, policy=policy)
+        return capacities
 
     def _faults(self) -> Iterator[Fault]:
         yield from choice_faults("parentIfName", self.parent_if_name, self.selectors)

@@ -46,7 +46,9 @@ class OnDemandVlans:
         self._recorded: set[str] = set()
         """The users that a recovery has named. The others may be too new to have a record."""
         self._created: set[str] = set()
+        """The tags of the VLANs that this object has created."""
         self._all_known = False
+        """Whether a complete recovery has named all users."""
 
     def acquire(self, netlink: Netlink, parent: LinkInfo, key: VlanKey, user: str) -> LinkInfo:
         """Return the VLAN's link, creating it if necessary. An administrator's link is used as it is."""
@@ -55,6 +57,7 @@ class OnDemandVlans:
             link = find_vlan(host_links(netlink), parent, key.id)
             if link is None or link.name == tags.staging_name(self._tag(key)):
                 link = self._create(netlink, parent, key)
+
             if created_links.is_of(self._owner, link):
                 if not link.up:
                     self._bring_up(netlink, link)
@@ -99,7 +102,7 @@ class OnDemandVlans:
                 link.index: identity.tag_of(link) or "" for link in links if created_links.is_of(self._owner, link)
             }
             uppers = _uppers.elsewhere(netlink, ours=True) if vlans else ()
-        return {vlans[each.lower] for each in uppers if each.lower in vlans}
+        return {vlans[upper.lower] for upper in uppers if upper.lower in vlans}
 
     def _tag(self, key: VlanKey) -> str:
         return f"{self._owner}/{key.parent}/{key.id}"
@@ -110,14 +113,16 @@ class OnDemandVlans:
         A link keeps the tag of its first user, who may have known the parent by another name: the settings can change
         between a name, an alternative name and selectors.
         """
-        found = {self._tag(key) for key in keys}
+        possible = {self._tag(key) for key in keys}
         if keys:
             with step("look for the VLAN links in use"), Netlink() as netlink:
                 links = host_links(netlink)
                 by_name = {name: parents.find(self._sys, links, name) for name in {key.parent for key in keys}}
             vlans = (find_vlan(links, parent, key.id) for key in keys if (parent := by_name[key.parent]))
-            found |= {identity.tag_of(link) or "" for link in vlans if link and created_links.is_of(self._owner, link)}
-        return found
+            possible |= {
+                identity.tag_of(link) or "" for link in vlans if link and created_links.is_of(self._owner, link)
+            }
+        return possible
 
     def _create(self, netlink: Netlink, parent: LinkInfo, key: VlanKey) -> LinkInfo:
         def add(netlink: Netlink, name: str) -> None:

@@ -43,7 +43,7 @@ def annotations_at(hint: Any, path: Sequence[Segment] = ()) -> list[Any]:
 
 def types_at(hint: Any, path: Sequence[Segment] = ()) -> list[Any]:
     """Return ``annotations_at`` without the metadata of ``Annotated``."""
-    return [_bare(each) for each in annotations_at(hint, path)]
+    return [_bare(annotation) for annotation in annotations_at(hint, path)]
 
 
 def keys(hint: Any, path: Sequence[Segment] = ()) -> list[str]:

@@ -51,12 +51,12 @@ class _Mismatch(NamedTuple):
 
 def from_errors(hint: Any, data: object, errors: Iterable[Mapping[str, Any]]) -> list[Fault]:
     """Turn the errors of pydantic into faults; those of several union members at one path become one."""
-    found: dict[str, list[Fault | _Mismatch]] = {}
+    by_path: dict[str, list[Fault | _Mismatch]] = {}
     for error in errors:
         path = _real_path(data, error)
         for fault in _faults(hint, path, error):
-            found.setdefault(fault.path, []).append(fault)
-    return [_merge(path, faults) for path, faults in found.items()]
+            by_path.setdefault(fault.path, []).append(fault)
+    return [_merge(path, faults) for path, faults in by_path.items()]
 
 
 def shown(value: object, path: Sequence[Segment] = ()) -> str:
@@ -107,10 +107,10 @@ def _fault(hint: Any, path: Sequence[Segment], error: Mapping[str, Any]) -> Faul
     if kind in ("value_error", "assertion_error"):
         cause = error["ctx"]["error"]
         return Fault(place, str(cause) or f"is refused ({type(cause).__name__})")
-    found = shown(error["input"], path)
+    actual = shown(error["input"], path)
     if expected := _expected(error):
-        return _Mismatch(place, expected, found, _ADVICE[kind](error["input"]) if kind in _ADVICE else "")
-    return Fault(place, f"{error['msg'].replace('Input should', 'must')}, not {found}")
+        return _Mismatch(place, expected, actual, _ADVICE[kind](error["input"]) if kind in _ADVICE else "")
+    return Fault(place, f"{error['msg'].replace('Input should', 'must')}, not {actual}")
 
 
 def _expected(error: Mapping[str, Any]) -> str:
@@ -123,9 +123,9 @@ def _expected(error: Mapping[str, Any]) -> str:
 def _merge(path: str, faults: Sequence[Fault | _Mismatch]) -> Fault:
     """Join alternatives: ``must be text, not 1.5`` and ``must be null, not 1.5``."""
     distinct = list(dict.fromkeys(faults))
-    mismatches = [each for each in distinct if isinstance(each, _Mismatch)]
-    if len(mismatches) == len(distinct) > 1 and len({each.found for each in mismatches}) == 1:
+    mismatches = [fault for fault in distinct if isinstance(fault, _Mismatch)]
+    if len(mismatches) == len(distinct) > 1 and len({mismatch.found for mismatch in mismatches}) == 1:
         # Without advice: that for one alternative may be wrong for another.
-        expected = " or ".join(each.expected for each in mismatches)
+        expected = " or ".join(mismatch.expected for mismatch in mismatches)
         return Fault(path, _Mismatch(path, expected, mismatches[0].found).message)
-    return Fault(path, "; ".join(each.message for each in distinct))
+    return Fault(path, "; ".join(fault.message for fault in distinct))

@@ -29,7 +29,7 @@ def format_of(hint: Any) -> values.Format[Any] | None:
         return _format_of_type(hint)
     base, *metadata = get_args(hint)
     # A plugin's own pydantic validator gets the value as it was typed.
-    validators = [each for each in metadata if hasattr(each, "__get_pydantic_core_schema__")]
+    validators = [marker for marker in metadata if hasattr(marker, "__get_pydantic_core_schema__")]
     if not validators:
         return _format_of_type(base)
     return validators[-1] if isinstance(validators[-1], values.Format) else None
@@ -38,7 +38,7 @@ def format_of(hint: Any) -> values.Format[Any] | None:
 def _format_of_type(hint: Any) -> values.Format[Any] | None:
     if isinstance(hint, enum.EnumType):
         members: list[enum.Enum] = list(hint)
-        return _format_of_choices(*(each.value for each in members))
+        return _format_of_choices(*(member.value for member in members))
     if get_origin(hint) is Literal:
         return _format_of_choices(*get_args(hint))
     return _BY_TYPE.get(hint) if isinstance(hint, type) else None
@@ -59,18 +59,20 @@ def _normalise(hints: Sequence[Any], data: Any, known: _Parts) -> Any:
         return {key: _normalise(_below(hints, key, known), item, known) for key, item in data.items()}
     if isinstance(data, list):
         return [_normalise(_below(hints, index, known), item, known) for index, item in enumerate(data)]
+
     formats = [format_of(hint) for hint in hints if hint is not NoneType]
     if data is None or None in formats:  # such as "4" for int | str
         return data
     readings: dict[str, Any] = {}  # by repr, because True == 1
-    for each in filter(None, formats):
+    for value_format in filter(None, formats):
         with contextlib.suppress(ValueError):
-            reading = each.parse(data)
+            reading = value_format.parse(data)
             readings[repr(reading)] = reading
     return next(iter(readings.values())) if len(readings) == 1 else data
 
 
 def _below(hints: Sequence[Any], segment: Segment, known: _Parts) -> list[Any]:
+    """Return the types that one key or index of these types can have. ``known`` caches them."""
     for hint in hints:
         if (id(hint), segment) not in known:
             known[id(hint), segment] = annotations_at(hint, (segment,))

@@ -1,4 +1,4 @@
-"""Validation by pydantic. Each type's validator is built once."""
+"""Decodes and validates data with pydantic. Each type's validator is built once."""
 
 from __future__ import annotations
 
@@ -50,6 +50,7 @@ def decode(cls: type[_T], data: object, path: str = "") -> _T:
             raise UnusableSchema(f"a check of {cls.__name__} broke: {broke}") from None
         else:
             return instance
+
     # A plugin's own checks may quote any value.
     secrets = list(secrets_in(data))
     raise InvalidConfig(redact_fault(Fault(below(path, fault.path), fault.message), secrets) for fault in faults)
