@@ -44,7 +44,10 @@ class Layout:
         """The class that encodes and decodes it."""
         if self.fallback:
             return getattr(wire, self.fallback)
-        order, names, fields = self._header[:1].strip("xbBhHiIlLqQ0123456789"), iter(self._fields.split()), []
+
+        order = self._header[:1].strip("xbBhHiIlLqQ0123456789")
+        names = iter(self._fields.split())
+        fields = []
         for count, code in re.findall(r"(\d*)([a-zA-Z])", self._header):
             fields += [("__pad" if code == "x" else next(names), order + code) for _ in range(int(count or 1))]
         return wire.load().header_only(tuple(fields))

@@ -69,8 +69,10 @@ def _find(text: str, node: Any, path: str) -> int:
 
 def _children(node: Any, path: str) -> Iterator[tuple[Any, Any, str]]:
     """Yield the key or item with which the path starts, its value, and the rest of the path."""
-    if isinstance(node, yaml.SequenceNode) and (index := _INDEX.match(path)) and int(index[1]) < len(node.value):
-        yield node.value[int(index[1])], node.value[int(index[1])], path[index.end() :]
+    index = _INDEX.match(path) if isinstance(node, yaml.SequenceNode) else None
+    if index and int(index[1]) < len(node.value):
+        item = node.value[int(index[1])]
+        yield item, item, path[index.end() :]
     if not isinstance(node, yaml.MappingNode):
         return
 
@@ -81,7 +83,8 @@ def _children(node: Any, path: str) -> Iterator[tuple[Any, Any, str]]:
             if path.startswith(spelling) and path[len(spelling) :][:1] in ("", ".", "[", "@"):
                 yield key, value, path[len(spelling) :]
 
-    for value in (value for key, value in entries if key.value == "<<"):
+    merged = [value for key, value in entries if key.value == "<<"]
+    for value in merged:
         for source in value.value if isinstance(value, yaml.SequenceNode) else (value,):
             yield from _children(source, path)
 
@@ -114,7 +117,8 @@ def _in_scalar(text: str, node: Any, offset: int) -> int:
 def _visible(text: str, node: Any) -> Iterator[re.Match[str]]:
     """Yield the source of each character of a scalar that is not blank."""
     properties = _PROPERTIES.match(text, node.start_mark.index)
-    start, end = properties.end() if properties else node.start_mark.index, node.end_mark.index
+    start = properties.end() if properties else node.start_mark.index
+    end = node.end_mark.index
     if node.style in ("|", ">"):
         start = text.find("\n", start, end) + 1 or end
     elif node.style:

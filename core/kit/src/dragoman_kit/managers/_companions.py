@@ -159,15 +159,15 @@ class Companions:
         """Return the present name of each of the record's companions, after its mover."""
         target = record.prepared and record.prepared.target
         prepared = target.companions if isinstance(target, Link) else ()
-        return [
-            (mover, name)
-            for mover in self._movers
-            for name in (
-                self._rdma_names(record)
-                if mover is self._rdma
-                else [each.name for each in prepared if each.kind == mover.kind]
-            )
-        ]
+
+        current: list[tuple[Mover, str]] = []
+        for mover in self._movers:
+            if mover is self._rdma:
+                names = self._rdma_names(record)
+            else:
+                names = [companion.name for companion in prepared if companion.kind == mover.kind]
+            current += [(mover, name) for name in names]
+        return current
 
     def _check_recreatable(self, snapshot: LinkSnapshot) -> None:
         what = f"moving the RDMA device of link {snapshot['name']} recreates the link"

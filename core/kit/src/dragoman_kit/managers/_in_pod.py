@@ -134,11 +134,12 @@ class InPodManager(Generic[S]):
 
         ports: list[Port] = []
         for name in self.port_requests(request.allocation):
-            if not (found := [each for each in request.siblings if _is_of(name, each)]):
+            members = [sibling for sibling in request.siblings if _is_of(name, sibling)]
+            if not members:
                 return InvalidConfig.at("", f"port {name} must be another request of this claim and driver; add it")
-            if not all(map(_has_link, found)):
+            if not all(map(_has_link, members)):
                 return InvalidConfig.at("", _no_link(name))
-            ports += map(Port, found)
+            ports += map(Port, members)
         faults = list(self.check_ports(request.allocation, ports))
         return InvalidConfig(faults) if faults else None
 
@@ -174,14 +175,17 @@ class InPodManager(Generic[S]):
                 gateways = record.addresses.gateways if record.addresses else ()
                 attached = pod.configure(link, parameters, self.context.host, self.__leases, gateways, request.pod_name)
             self.__configured[link.identity] = target
-            if reason := self.waits_for(ready := pod.require(link)):
+
+            ready = pod.require(link)
+            if reason := self.waits_for(ready):
                 raise AttachPending(reason)
         return replace(attached, mac=ready.mac, state=prepared.state)
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
         """Release the DHCP lease, delete the link, and undo what its parameters changed in the pod."""
-        (prepared, link), parameters = _prepared(request.record), request.record.allocation.parameters
+        prepared, link = _prepared(request.record)
+        parameters = request.record.allocation.parameters
         self.__configured.pop(link.identity, None)
         if parameters.dhcp:
             with step(f"release the lease of link {link.name}"):
@@ -255,7 +259,8 @@ class InPodManager(Generic[S]):
                 self.context.logger.warning("%s", error)
 
         # An agent of release 0.1.1 writes the record again without the fields that it does not know.
-        if (complete := self.__complete(link, record.allocation)) == link:
+        complete = self.__complete(link, record.allocation)
+        if complete == link:
             return Recovered(outcome=Recovery.INTACT)
         return Recovered(outcome=Recovery.RESTORED, prepared=replace(prepared, target=complete))
 

@@ -150,7 +150,8 @@ class NetdevManager(Generic[S]):
         snapshot = as_snapshot(record.snapshot or take_snapshot(prepared.target, host))
         snapshot = companions.before_move_in(record, snapshot, request.netns)
 
-        parameters, gateways = record.allocation.parameters, record.addresses.gateways if record.addresses else ()
+        parameters = record.allocation.parameters
+        gateways = record.addresses.gateways if record.addresses else ()
         attached = move_in(
             snapshot,
             parameters,

@@ -280,14 +280,16 @@ class StackedManager(NetdevManager[Settings[P]]):
         allocations = (record.allocation for record in request.records)
         users = {self._tag(allocation): key for allocation in allocations if (key := self.lower_vlan(allocation))}
         self._vlans.recover(users, complete=request.complete)
-        outcomes, reader = super().recover_devices(request), ParentReader(self.context.host.sys)
-        return [_refreshed(reader, *pair) for pair in zip(request.records, outcomes, strict=True)]
+        outcomes = super().recover_devices(request)
+        reader = ParentReader(self.context.host.sys)
+        return [_refreshed(reader, record, outcome) for record, outcome in zip(request.records, outcomes, strict=True)]
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
         """Also check that a parent's RDMA device still has the nodes that the containers were given."""
-        results, reader = super().verify_devices(request), ParentReader(self.context.host.sys)
-        return [_verified(reader, *pair) for pair in zip(request.records, results, strict=True)]
+        results = super().verify_devices(request)
+        reader = ParentReader(self.context.host.sys)
+        return [_verified(reader, record, result) for record, result in zip(request.records, results, strict=True)]
 
     @hookimpl
     def device_metadata(self, request: DescribeDevice) -> Metadata:

@@ -21,7 +21,8 @@ def field_types(cls: type) -> Mapping[str, Any]:
 
 def _members(hint: Any) -> Iterator[Any]:
     """Take unions apart. Each member keeps the metadata of the union."""
-    if get_origin(base := _bare(hint)) in {Union, types.UnionType}:
+    base = _bare(hint)
+    if get_origin(base) in {Union, types.UnionType}:
         metadata = get_args(hint)[1:] if base is not hint else ()
         for member in get_args(base):
             yield from _members(Annotated[member, *metadata] if metadata and member is not types.NoneType else member)
@@ -37,7 +38,8 @@ def annotations_at(hint: Any, path: Sequence[Segment] = ()) -> list[Any]:
     """Return the types that a value at this path can have, with unions taken apart; none for an unknown path."""
     hints = list(_members(hint))
     for segment in path:
-        hints = [each for parent in hints for child in _children(_bare(parent), segment) for each in _members(child)]
+        children = [child for parent in hints for child in _children(_bare(parent), segment)]
+        hints = [member for child in children for member in _members(child)]
     return hints
 
 

@@ -46,7 +46,9 @@ def _format_of_type(hint: Any) -> values.Format[Any] | None:
 
 def _format_of_choices(*choices: Any) -> values.Format[Any] | None:
     types = set(map(type, choices))
-    return _one_of(*choices) if types == {str} else _BY_TYPE.get(types.pop()) if len(types) == 1 else None
+    if types == {str}:
+        return _one_of(*choices)
+    return _BY_TYPE.get(types.pop()) if len(types) == 1 else None
 
 
 _one_of = functools.cache(values.one_of)
