@@ -53,6 +53,7 @@ def record(netlink: Netlink, link: LinkInfo) -> JsonObject:
     for name, setting in _SETTINGS.items():
         with contextlib.suppress(OSError):
             state[name] = setting.read(ioctl)
+
     # The family exists since Linux 5.6, and lists RSS contexts since 6.12.
     with contextlib.suppress(OSError), GenericNetlink("ethtool") as family:
         for name in _messages().GROUPS:
@@ -82,6 +83,7 @@ def restore(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot, *, last_at
     """
     failures: list[str] = []
     ioctl, state = Ioctl(netlink, link.name), snapshot.get("driver", {})
+
     # What would keep channels and features from being restored. It is tried again, and reported, below.
     for name, clear in (("ntuple rules", _steering.delete_other_rules), ("RSS", _steering.reset_rss_table)):
         if name in state:
@@ -90,6 +92,7 @@ def restore(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot, *, last_at
     steps = dict(_steps(ioctl, link.index, state))
     with contextlib.suppress(OSError):
         steps.get(_CONTEXTS, lambda: None)()
+
     for group, values in snapshot.get("ethtool", {}).items():
         with noting(failures, f"restore its ethtool {group}"):
             _ethtool.Driver(netlink, link.name).restore(group, values)

@@ -117,6 +117,8 @@ class Driver:
                 masks[name] &= ~exact
             bits = _with_bits(bits, masks[name], on=on)
         self._set("features", [bits >> 32 * block & _U32 for block in range(len(requested))])
+
+        # The kernel may ignore a request without an error, so read back what is active.
         changeable, _, active = map(_join, self._features())
         for name, on in features.items():
             # Fixed features of a group such as "tx" count only if the group has no other.
@@ -130,8 +132,9 @@ class Driver:
                 )
 
     def _mask(self, name: str, names: Sequence[str]) -> int:
+        """Return the bits of the features that a name or alias stands for. Raises ``DeviceError`` if there are none."""
         matching = fnmatch.filter(names, _ALIASES[name]) if name in _ALIASES else [name]
-        if mask := sum(1 << bit for bit, each in enumerate(names) if each in matching):
+        if mask := sum(1 << bit for bit, feature in enumerate(names) if feature in matching):
             return mask
         close = similar_names(name, [*names, *_ALIASES], cutoff=0.6)
         advice = f"did you mean {close[0]}?" if close else "ethtool -k lists them"

@@ -21,7 +21,7 @@ def connect() -> Rtnl:
 
 
 def index_of(socket: Rtnl, name: str) -> int | None:
-    """Return None if the socket's namespace has no such device."""
+    """Return the index of an RDMA device, or None if the socket's namespace has no such device."""
     kind = messages().RdmaDevice
     listed = (wire.decode(kind, reply) for reply in socket.dump(kind, _GET, {}))
     return next((device.get_attr("RDMA_INDEX") for device in listed if device.get_attr("RDMA_NAME") == name), None)
@@ -40,7 +40,7 @@ def port_links(socket: Rtnl, name: str) -> set[str] | None:
 
 
 def move(socket: Rtnl, name: str, destination: int) -> bool:
-    """Return False if the socket's namespace has no such device."""
+    """Move a device to the namespace with the descriptor ``destination``. Return False if the socket's lacks it."""
     index = index_of(socket, name)
     if index is None:
         return False

@@ -14,7 +14,10 @@ from dragoman_kit.netlink import Rtnl
 
 
 class SriovKernel(Protocol):
-    """Thread-safe. ``pf`` is the index of the PF's link, which a rename does not change. Methods raise ``OSError``."""
+    """The kernel's interface to SR-IOV cards: sysfs, and the settings and counters of VFs.
+
+    Thread-safe. ``pf`` is the index of the PF's link, which a rename does not change. Methods raise ``OSError``.
+    """
 
     @property
     def sys(self) -> Path:

@@ -80,4 +80,4 @@ def is_netvsc(link: LinkInfo) -> bool:
 def with_lower_links(sys: Path, name: str) -> set[str]:
     """Return the name of a host link, and those of all links that it is stacked on or has as ports."""
     lower = (link.name.removeprefix("lower_") for link in (sys / "class/net" / name).glob("lower_*"))
-    return {name}.union(*(with_lower_links(sys, each) for each in lower))
+    return {name}.union(*(with_lower_links(sys, lower_name) for lower_name in lower))

@@ -1,4 +1,4 @@
-"""The kernel's two settings for the traffic class of an RDMA device. One that comes with a link has one port.
+"""Reads, writes and preserves the two settings for the traffic class of an RDMA device with one port, as a link's has.
 
 ``tos`` is rdma_cm's default, in configfs. ``trafficClass`` is a file of NVIDIA's own driver, which can also hold rules
 for single addresses. Nodes usually set them once, at boot. But binding a driver creates a device that has neither, and
@@ -44,14 +44,14 @@ class TrafficClasses:
     def snapshot(self, parent: str) -> JsonObject:
         """Return what the node has set on the device of some hardware, such as a PCI address. Usually that is empty."""
         while device := self._device_of(parent):
-            found: JsonObject = {}
+            settings: JsonObject = {}
             for key, unset in _UNSET.items():
                 if not self.is_read_only(device, key) and (value := self.read(device, key)) not in (None, unset):
-                    found[key] = value
+                    settings[key] = value
             if rules := self._rules(device):
-                found[_RULES] = rules
+                settings[_RULES] = rules
             if device == self._device_of(parent):  # Otherwise udev has renamed it meanwhile.
-                return found
+                return settings
         return {}
 
     def restore(self, parent: str, snapshot: JsonObject) -> None:
@@ -92,10 +92,12 @@ class TrafficClasses:
         """Return False if the device or one of its files is not there yet, or udev has renamed it meanwhile."""
         if (device := self._device_of(parent)) is None:
             return False
+
         current = {key: self.read(device, key) for key in _UNSET if key in snapshot}
         for key, value in current.items():
             if value == _UNSET[key]:
                 self.write(device, key, snapshot[key])
+
         with _unless_missing():
             present = set(map(_addresses_of, self._rules(device)))
             for rule in snapshot.get(_RULES, ()):

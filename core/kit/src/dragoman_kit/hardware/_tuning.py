@@ -26,14 +26,14 @@ _UNKNOWN_SPEEDS = frozenset({0, 0xFFFF, 0xFFFFFFFF})
 
 @dataclass(frozen=True, slots=True)
 class Structure:
-    """A structure that ``command`` reads and the next command writes. ``request`` is what follows the command.
-
-    ``settable`` are the positions to keep. The other words are limits, negotiated state or a password.
-    """
+    """An ethtool setting that is one structure of 32-bit words."""
 
     command: int
+    """The command that reads it. The next one writes it."""
     request: Sequence[int]
+    """The words that follow the command."""
     settable: Sequence[int]
+    """The positions to keep. The other words are limits, negotiated state or a password."""
 
     def read(self, link: Ioctl) -> list[int]:
         """Return the settable words."""
@@ -143,6 +143,7 @@ def write_link_modes(link: Ioctl, wanted: JsonObject) -> None:
         certain = ["autoneg", "mdix"]
     if all(present[key] == wanted[key] for key in certain):
         return
+
     fields, supported, advertised = _link_settings(link)
     if len(wanted["advertised"]) == len(advertised):  # The length depends on the kernel.
         advertised = wanted["advertised"]

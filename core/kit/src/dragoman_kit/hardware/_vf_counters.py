@@ -42,11 +42,11 @@ def read(netlink: Rtnl, pf: int) -> dict[int, VfCounters]:
 def decode(message: bytes) -> dict[int, VfCounters]:
     """Return the counters in a link's message by VF number."""
     listing = next((value for type_, value in nlattr.split(message, _ATTRIBUTES_OFFSET) if type_ == _VFINFO_LIST), b"")
-    found = {}
+    counters = {}
     for _, item in nlattr.split(listing):
         info = dict(nlattr.split(item))
         if _VF_STATS in info:  # a list of more than 64 KiB is cut off
             stats = dict(nlattr.split(info[_VF_STATS]))
             values = {name: int.from_bytes(stats.get(type_, b""), sys.byteorder) for type_, name in _FIELDS.items()}
-            found[int.from_bytes(info[_VF_MAC][:4], sys.byteorder)] = VfCounters(**values)
-    return found
+            counters[int.from_bytes(info[_VF_MAC][:4], sys.byteorder)] = VfCounters(**values)
+    return counters

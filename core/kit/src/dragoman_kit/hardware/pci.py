@@ -39,20 +39,21 @@ _ROOT = re.compile(r"pci[0-9a-f]{4,8}:[0-9a-f]{2}")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PciDevice:
-    """One PCI function. A fact that the kernel does not report is None.
-
-    ``vendor``, ``device``: IDs as sysfs prints them, such as ``0x8086``. ``pcie_root``: the root complex, such as
-    ``pci0000:00``. ``iommu_group`` may differ after a reboot. ``physical_function``: the address of a VF's PF.
-    """
+    """One PCI function. A fact that the kernel does not report is None."""
 
     address: str
     vendor: str
+    """The vendor ID as sysfs prints it, such as ``0x8086``."""
     device: str
+    """The device ID, in the same form."""
     driver: str | None = None
     numa_node: int | None = None
     pcie_root: str | None = None
+    """The root complex, such as ``pci0000:00``."""
     iommu_group: int | None = None
+    """It may differ after a reboot."""
     physical_function: str | None = None
+    """The address of a VF's PF."""
 
     def standard_attributes(self) -> dict[str, AttributeValue]:
         """Return the ``resource.kubernetes.io`` attributes, which ``matchAttribute`` compares across drivers."""
@@ -119,9 +120,9 @@ def link_attributes(sysfs: Path, address: str, *files: str) -> dict[str, tuple[s
     """
     folder, names = f"{_folder(sysfs, address)}/net", link_names(sysfs, address)
     while True:
-        found = {name: tuple(_optional(f"{folder}/{name}/{file}") for file in files) for name in names}
-        if (names := link_names(sysfs, address)) == list(found):
-            return found
+        contents = {name: tuple(_optional(f"{folder}/{name}/{file}") for file in files) for name in names}
+        if (names := link_names(sysfs, address)) == list(contents):
+            return contents
 
 
 def _link_names(path: str) -> list[str]:

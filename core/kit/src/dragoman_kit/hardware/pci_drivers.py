@@ -121,14 +121,18 @@ def vfio_group_node(sysfs: Path, address: str) -> str:
 
 
 def _driver_without_autoprobe(sysfs: Path, address: str) -> str | None:
-    """With ``sriov_drivers_autoprobe=0`` the kernel binds a VF only to the driver that its override names."""
+    """Return the driver that a VF's override must name, or None if the kernel chooses one by itself.
+
+    With ``sriov_drivers_autoprobe=0`` the kernel binds a VF only to the driver that its override names.
+    """
     pf = pci.device_path(sysfs, address) / "physfn"
     switch = pf / "sriov_drivers_autoprobe"
     if not switch.exists() or switch.read_text().strip() != "0":
         return None
+
     known = _VF_DRIVERS.get(pci.driver(sysfs, pf.readlink().name) or "")
     of_siblings = (pci.driver(sysfs, link.readlink().name) for link in sorted(pf.glob("virtfn*")))
-    if driver := known or next((each for each in of_siblings if each and not _is_passthrough(each)), None):
+    if driver := known or next((name for name in of_siblings if name and not _is_passthrough(name)), None):
         require_driver(sysfs, driver)
         return driver
     raise DeviceError(

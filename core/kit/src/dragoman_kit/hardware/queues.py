@@ -28,19 +28,22 @@ _ANY_ID = -1
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lease:
-    """The holder of a queue: interface index, the queue's id there, and ``netns_id`` (None in the NIC's namespace)."""
+    """The interface that holds a leased queue."""
 
     index: int
     queue: int
+    """The queue's id on that interface."""
     netns_id: int | None
+    """The id of the interface's namespace. None if it is the NIC's."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RxQueue:
-    """A NIC's queue. ``busy``: it is leased, or bound to AF_XDP, io_uring or a dma-buf."""
+    """A NIC's receive queue."""
 
     lease: Lease | None = None
     busy: bool = False
+    """Whether it is leased, or bound to AF_XDP, io_uring or a dma-buf."""
 
 
 @functools.cache

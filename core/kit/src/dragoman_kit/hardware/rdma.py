@@ -46,18 +46,16 @@ _SHARED_NODES_KEY = "rdmaNodes"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RdmaDevice:
-    """An RDMA device on the host, such as ``mlx5_0``.
-
-    ``parent`` is the sysfs name of its hardware (a PCI address). ``links`` names the
-    Ethernet interfaces of its ports and is empty on InfiniBand. They may be in a pod: ``host_links`` are those
-    on the host, or None if that is not known.
-    """
+    """An RDMA device on the host, such as ``mlx5_0``."""
 
     name: str
     parent: str
+    """The sysfs name of its hardware (a PCI address)."""
     links: frozenset[str]
+    """The Ethernet interfaces of its ports, which may be in a pod. Empty on InfiniBand."""
     ports: int
     host_links: frozenset[str] | None = None
+    """Those of ``links`` that are on the host, or None if that is not known."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,13 +69,12 @@ class Instance:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Access:
-    """The current names of the RDMA devices that a prepared device gives to a pod.
-
-    ``shared``: they are those of a link's parent, which the node and other claims use too.
-    """
+    """The RDMA devices that a prepared device gives to a pod."""
 
     names: tuple[str, ...] = ()
+    """Their current names."""
     shared: bool = False
+    """Whether they are those of a link's parent, which the node and other claims use too."""
 
 
 def devices(sys: Path) -> list[RdmaDevice]:
@@ -88,9 +85,9 @@ def devices(sys: Path) -> list[RdmaDevice]:
     while True:
         folders = _folders(sys)
         # Old kernels give rxe the hardware of its link, but only rxe has "parent".
-        found = [_read(sys, folder) for folder in folders if _parent(folder) and not (folder / "parent").exists()]
+        listed = [_read(sys, folder) for folder in folders if _parent(folder) and not (folder / "parent").exists()]
         if folders == _folders(sys):  # Otherwise one was renamed while it was read.
-            return found
+            return listed
 
 
 def instances(sys: Path) -> list[Instance]:
@@ -105,7 +102,7 @@ def instances(sys: Path) -> list[Instance]:
 
 def names_of(sys: Path, parent: str) -> list[str]:
     """Return the current names of the RDMA devices of some hardware, such as a PCI address, in any namespace."""
-    return [each.name for each in instances(sys) if each.parent == parent]
+    return [instance.name for instance in instances(sys) if instance.parent == parent]
 
 
 def is_exclusive(sys: Path) -> bool:
@@ -150,14 +147,14 @@ def device_nodes(sys: Path, names: Iterable[str]) -> tuple[DeviceNode, ...]:
 
 def to_state(found: Iterable[Instance]) -> JsonObject:
     """Return the part of a device's state that records its RDMA devices; nothing if it has none."""
-    stored = [{"name": each.name, "parent": each.parent, "nodes": list(each.nodes)} for each in found]
+    stored = [{"name": instance.name, "parent": instance.parent, "nodes": list(instance.nodes)} for instance in found]
     return {STATE_KEY: stored} if stored else {}
 
 
 def from_state(state: JsonObject) -> list[Instance]:
     """Return the RDMA devices as they were when ``to_state`` recorded them."""
     stored = state.get(STATE_KEY, ())
-    return [Instance(name=each["name"], parent=each["parent"], nodes=tuple(each["nodes"])) for each in stored]
+    return [Instance(name=entry["name"], parent=entry["parent"], nodes=tuple(entry["nodes"])) for entry in stored]
 
 
 def prepared_names(record: Record) -> list[str]:
@@ -170,33 +167,40 @@ def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
     """Return the RDMA devices of a prepared link, out of ``instances``."""
     if not record.prepared or not isinstance(record.prepared.target, Link):
         return []
+
     names = prepared_names(record)
     parents: Collection[str | None]
     if stored := from_state((record.attached or record.prepared).state):
-        names, parents = [each.name for each in stored], {each.parent for each in stored}
+        names, parents = [instance.name for instance in stored], {instance.parent for instance in stored}
     else:
         parents = {_sysfs.name_of(record.prepared.target.identity, record.snapshot)}
-    found = [each for each in known if each.parent in parents or None in parents]
+
+    candidates = [instance for instance in known if instance.parent in parents or None in parents]
     # The name decides only if the hardware is unknown, or has further devices for its other links.
-    return [each for each in found if each.name in names] if None in parents or len(found) > len(names) else found
+    return (
+        [instance for instance in candidates if instance.name in names]
+        if None in parents or len(candidates) > len(names)
+        else candidates
+    )
 
 
 def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
     """Return the RDMA devices of each record, with or without a link. Reads nothing for a record that has none."""
     known = functools.cache(lambda: instances(sys))
     name_of = functools.cache(lambda node: read_attribute(sys / "class/infiniband_verbs" / Path(node).name / "ibdev"))
-    found = []
+
+    accesses = []
     for record in records:
         state = record.prepared.state if record.prepared else {}
         if nodes := state.get(_SHARED_NODES_KEY):
-            found.append(Access(names=tuple(sorted(filter(None, map(name_of, nodes)))), shared=True))
+            accesses.append(Access(names=tuple(sorted(filter(None, map(name_of, nodes)))), shared=True))
         elif prepared_names(record):
-            found.append(Access(names=tuple(each.name for each in of_record(known(), record))))
-        elif parents := {each.parent for each in from_state(state)}:
-            found.append(Access(names=tuple(each.name for each in known() if each.parent in parents)))
+            accesses.append(Access(names=tuple(instance.name for instance in of_record(known(), record))))
+        elif parents := {instance.parent for instance in from_state(state)}:
+            accesses.append(Access(names=tuple(instance.name for instance in known() if instance.parent in parents)))
         else:
-            found.append(Access())
-    return found
+            accesses.append(Access())
+    return accesses
 
 
 class RdmaMover:
@@ -213,14 +217,14 @@ class RdmaMover:
         if not known:
             return []
         links = _sysfs.with_lower_links(self._sys, link.name) if _sysfs.is_netvsc(link) else {link.name}
-        found: set[str] = set()
+        rdma_names: set[str] = set()
         for name in links:
-            found.update(of_link(known, name, pci.address_of_link(self._sys, name)))
-        return sorted(found)
+            rdma_names.update(of_link(known, name, pci.address_of_link(self._sys, name)))
+        return sorted(rdma_names)
 
     def current(self, record: Record) -> list[str]:
         """Return the names that the RDMA devices of a prepared link have now, on the host or in the pod."""
-        return [each.name for each in of_record(instances(self._sys), record)] if prepared_names(record) else []
+        return [instance.name for instance in of_record(instances(self._sys), record)] if prepared_names(record) else []
 
     def device_nodes(self, names: Iterable[str]) -> tuple[DeviceNode, ...]:
         """Return the character devices of these RDMA devices, each once, for ``ContainerEdits``."""
@@ -256,7 +260,8 @@ class RdmaMover:
     def problem(self, before: Sequence[Instance], now: Sequence[Instance], *, attached: bool) -> str:
         """Return why a pod can no longer use the devices that it was given, or "". A new name does no harm."""
         if not now:
-            return " ".join(["RDMA device", *(each.name for each in before), "no longer exists"])
+            return " ".join(["RDMA device", *(instance.name for instance in before), "no longer exists"])
+
         # The other nodes come and go with their kernel modules, which does not disturb a running program.
         old, new = _verbs_nodes(before), _verbs_nodes(now)
         if old - new:
@@ -271,6 +276,7 @@ class RdmaMover:
             if not self.is_on_host(name):
                 raise missing
             return
+
         if not any("uverbs" in node for node in character_devices(self._sys, name)):
             raise DeviceError(f"RDMA device {name} has no uverbs node; run `modprobe ib_uverbs` on the node")
         with (

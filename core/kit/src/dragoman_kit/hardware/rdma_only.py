@@ -30,17 +30,17 @@ _HINTS = {"INIT": "no subnet manager has configured it", "DOWN": "check the cabl
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Facts:
-    """An RDMA device on the host. Of several ports, the first active one counts.
-
-    ``link_layer`` is ``InfiniBand``, ``Ethernet`` or, for EFA, ``Unknown``. ``state`` is a word such as ``ACTIVE``.
-    ``guid`` is the node GUID as ``ibv_devinfo`` prints it, and None if it is zero. ``speed`` is in Mbit/s.
-    """
+    """What sysfs shows of an RDMA device on the host. Of several ports, the first active one counts."""
 
     name: str
     link_layer: str | None
+    """``InfiniBand``, ``Ethernet`` or, for EFA, ``Unknown``."""
     state: str | None
+    """A word such as ``ACTIVE``."""
     guid: str | None
+    """The node GUID as ``ibv_devinfo`` prints it. None if it is zero."""
     speed: int | None
+    """In Mbit/s."""
 
     @classmethod
     def read(cls, sys: Path, name: str) -> Facts:
@@ -74,7 +74,7 @@ class Facts:
 
 
 class RdmaOnly:
-    """Implements the hooks for such devices. All methods may raise ``DeviceError``.
+    """Implements a manager's hooks for RDMA devices without a link. All methods may raise ``DeviceError``.
 
     In shared mode nothing is attached, so a claim can serve several pods and ``hostNetwork``. In exclusive mode the
     device moves into one pod.
@@ -86,15 +86,16 @@ class RdmaOnly:
 
     def prepare(self, address: str) -> Prepared:
         """Find the RDMA devices of a PCI function. Changes nothing, so it also serves recovery."""
-        found = [each for each in rdma.instances(self._sys) if each.parent == address]
-        if not found:
+        instances = [instance for instance in rdma.instances(self._sys) if instance.parent == address]
+        if not instances:
             raise DeviceError(f"{address} has no RDMA device; check `rdma dev` and that its RDMA driver is loaded")
-        for each in found:
-            if not any("uverbs" in node for node in each.nodes):
-                raise DeviceError(f"RDMA device {each.name} has no uverbs node; run `modprobe ib_uverbs` on the node")
-            if not self._mover.is_on_host(each.name):
-                raise DeviceError(f"RDMA device {each.name} of {address} is in another network namespace")
-        state = rdma.to_state(found) | {"guid": Facts.read(self._sys, found[0].name).guid}
+        for device in instances:
+            if not any("uverbs" in node for node in device.nodes):
+                raise DeviceError(f"RDMA device {device.name} has no uverbs node; run `modprobe ib_uverbs` on the node")
+            if not self._mover.is_on_host(device.name):
+                raise DeviceError(f"RDMA device {device.name} of {address} is in another network namespace")
+
+        state = rdma.to_state(instances) | {"guid": Facts.read(self._sys, instances[0].name).guid}
         return Prepared(state=state, target=InPlace() if rdma.is_exclusive(self._sys) else None)
 
     def current(self, record: Record, known: Sequence[Instance] | None = None) -> list[Instance]:
@@ -133,6 +134,7 @@ class RdmaOnly:
         before, now = rdma.from_state((attached or prepared).state), self.current(record, known)
         if problem := self._mover.problem(before, now, attached=attached is not None):
             return Verified(lost=problem)
+
         if rdma.is_exclusive(self._sys) != (prepared.target is not None):
             return Verified(lost="the node's RDMA namespace mode has changed")
         if now == before:
@@ -147,6 +149,6 @@ class RdmaOnly:
         They come from the record, which ``verify`` and recovery keep up to date.
         """
         state = holder.state if (holder := record.attached or record.prepared) else {}
-        name = min((each.name for each in rdma.from_state(state)), default=None)
+        name = min((instance.name for instance in rdma.from_state(state)), default=None)
         values = {"rdmaDevice": name, "guid": state.get("guid")}
         return {key: value for key, value in values.items() if value}

@@ -34,20 +34,23 @@ _RESET_SECONDS = 5.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VfSettings:
-    """None means "not supported" when read and "leave as it is" when written.
+    """The settings of one VF. None means "not supported" when read and "leave as it is" when written.
 
-    ``vlan`` 0 is untagged. A ``mac`` of zeros lets the VF choose. Rates are in Mbit/s, and 0 is no limit.
     An InfiniBand VF has only ``link_state`` and the GUIDs, such as ``02:00:00:00:00:00:00:01``.
     """
 
     mac: str | None = None
+    """All zeros lets the VF choose."""
     vlan: int | None = None
+    """0 is untagged."""
     vlan_qos: int | None = None
     vlan_protocol: VlanProtocol | None = None
     spoof_check: bool | None = None
     trust: bool | None = None
     min_tx_rate: int | None = None
+    """In Mbit/s; 0 is no limit."""
     max_tx_rate: int | None = None
+    """In Mbit/s; 0 is no limit."""
     link_state: LinkState | None = None
     node_guid: str | None = None
     port_guid: str | None = None
@@ -133,6 +136,7 @@ def _decode(item: bytes) -> tuple[int, VfSettings]:
         # The other attributes hold zeros, and the MAC is the start of the PF's own address.
         node, port = (info.get(key)["guid"].to_bytes(8).hex(":") for key in ("ib_node_guid", "ib_port_guid"))
         return index, VfSettings(link_state=link_state, node_guid=node, port_guid=port)
+
     vlan, rate = info.get("vlan_list").get_attr("IFLA_VF_VLAN_INFO"), info.get("rate")
     return index, VfSettings(
         mac=info.get("mac")["mac"],
@@ -170,6 +174,7 @@ def _groups(settings: VfSettings) -> Iterator[tuple[str, VfSettings]]:
 
 
 def _encode(index: int, settings: VfSettings) -> Iterator[tuple[str, Any]]:
+    """Yield the name and value of the netlink attribute for each setting that is not None."""
     vf = {"vf": index}
     if settings.vlan is not None:
         vlan = vf | {"vlan": settings.vlan, "qos": settings.vlan_qos or 0}

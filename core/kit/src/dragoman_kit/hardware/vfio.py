@@ -35,18 +35,18 @@ _RESOURCE_NAME = re.compile(r"([A-Za-z0-9.-]{1,253}/)?[A-Za-z0-9_.-]{1,63}")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Function:
-    """A PCI function as a claim holds it.
-
-    ``resource_name`` names its variables; the default is ``<driver name>/<request>``. ``group_node`` is set under vfio.
-    ``rdma_devices`` are current names. ``vhost_net`` adds the nodes that DPDK needs for a virtio-user port.
-    """
+    """A PCI function as a claim holds it."""
 
     allocation: Allocation
     address: str
     resource_name: str | None = None
+    """Names its variables. The default is ``<driver name>/<request>``."""
     group_node: str | None = None
+    """The device node of its IOMMU group, under vfio."""
     rdma_devices: tuple[str, ...] = ()
+    """The current names of its RDMA devices."""
     vhost_net: bool = False
+    """Whether to add the nodes that DPDK needs for a virtio-user port."""
 
 
 def container_edits(context: Context, function: Function, others: Iterable[Function] = ()) -> ContainerEdits:
@@ -54,12 +54,16 @@ def container_edits(context: Context, function: Function, others: Iterable[Funct
 
     CDI does not merge variables, so each also lists those ``others`` of the same claim that have the same variable.
     """
-    claim = [each for each in (*others, function) if each.allocation.claim_uid == function.allocation.claim_uid]
-    claim.sort(key=lambda each: (each.allocation.request, each.address))
+    claim = [member for member in (*others, function) if member.allocation.claim_uid == function.allocation.claim_uid]
+    claim.sort(key=lambda member: (member.allocation.request, member.address))
+
     env: dict[str, str] = {}
     for name in _variables(context, function):
-        info = {each.address: _info(context.host.sys, each) for each in claim if name in _variables(context, each)}
+        info = {
+            member.address: _info(context.host.sys, member) for member in claim if name in _variables(context, member)
+        }
         env |= {name: ",".join(info), f"{name}_INFO": json.dumps(info, separators=(",", ":"))}
+
     nodes = list(rdma.device_nodes(context.host.sys, function.rdma_devices))
     if host_path := function.group_node:
         path = _in_container(host_path)
@@ -108,7 +112,10 @@ def resource_name_faults(resource_name: str | None) -> Iterator[Fault]:
 
 
 def _variables(context: Context, function: Function) -> set[str]:
-    """The device plugin keeps hyphens. A shell cannot read such a variable, so it is also set with underscores."""
+    """Return the names of a function's ``PCIDEVICE_…`` variables.
+
+    The device plugin keeps hyphens. A shell cannot read such a variable, so it is also set with underscores.
+    """
     resource = function.resource_name or f"{context.driver_name}/{function.allocation.request.partition('/')[0]}"
     return {"PCIDEVICE_" + re.sub(other, "_", resource.upper()) for other in ("[^A-Z0-9]", "[^A-Z0-9-]")}
 
@@ -127,7 +134,7 @@ def _info(sysfs: Path, function: Function) -> dict[str, dict[str, str]]:
 
 
 def _in_container(host_path: str) -> str:
-    """Programs look for a group under its number, which is where the device plugin puts it in either mode."""
+    """Return a group node's path in the container: under its number, where the device plugin puts it in either mode."""
     return host_path.replace(_NO_IOMMU, "")
 
 

@@ -27,6 +27,7 @@ def record(
     """Fill in ``routes`` and ``rules`` of a new snapshot, and ``nexthops``, ``dead_hops`` and ``order`` if needed."""
     if not link.up and identity.tag_of(link) is not None:
         return
+
     table = (master and master.vrf_table) or _MAIN_TABLE
     listed = netlink.routes(link.index, where=_prefilters.is_not_local_route)
     routes = [_as_recorded(entry) for entry in listed if not _is_automatic(entry, addresses, table)]
@@ -37,6 +38,7 @@ def record(
     # A link that is down keeps only its hops in IPv4 multipath routes.
     elif dead_hops := [entry for entry in routes if "multipath" in entry]:
         snapshot["dead_hops"] = dead_hops
+
     if order := _route_order.record(netlink, link.index, listed):
         snapshot["order"] = order
     snapshot["rules"] = _rules(netlink, link, snapshot["routes"], addresses)
@@ -65,11 +67,13 @@ def _is_automatic(route: Entry, addresses: Sequence[Entry], table: int) -> bool:
         return False
     if route["type"] != _TYPE_UNICAST or route["table"] == _LOCAL_TABLE:
         return True
+
     owners = [address for address in addresses if _configure.is_subnet_route(route, address)]
     for address in owners:
         place = (table, address.get("rt_priority") or _SUBNET_METRIC[address["family"]])
         if not address["flags"] & _IFA_F_NOPREFIXROUTE and (route["table"], route.get("priority", 0)) == place:
             return True
+
     advertised = route["proto"] == _PROTO_RA or "expires" in _configure.as_request(route)
     return advertised and not any(address["flags"] & _IFA_F_NOPREFIXROUTE for address in owners)
 
@@ -107,6 +111,7 @@ def restore(netlink: Netlink, index: int, snapshot: LinkSnapshot, failures: list
     for entry in direct:
         with noting(failures, f"add route {_configure.describe_route(entry)}"):
             _add(netlink, index, snapshot["ifindex"], entry)
+
     objects: set[int] = set()
     with noting(failures, "restore its nexthop objects"):
         objects = _nexthop_objects.restore(netlink, index, snapshot.get("nexthops", ()))
@@ -116,6 +121,7 @@ def restore(netlink: Netlink, index: int, snapshot: LinkSnapshot, failures: list
                 _nexthop_objects.add_route(netlink, entry)
             elif not _nexthop_objects.is_routed(netlink, entry):
                 _add(netlink, index, snapshot["ifindex"], {key: entry[key] for key in entry if key != "nexthop"})
+
     with noting(failures, "put its routes ahead of those of other links"):
         _route_order.restore(netlink, index, snapshot.get("order", ()))
     for entry in snapshot["rules"]:

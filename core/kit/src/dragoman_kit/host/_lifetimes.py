@@ -1,4 +1,4 @@
-"""The addresses and routes of a snapshot that expire: those from DHCP, DHCPv6 and router advertisements.
+"""Handles the addresses and routes of a link's snapshot that expire: from DHCP, DHCPv6 and router advertisements.
 
 A daemon on the host renews them, and cannot while the link is in a pod. So a pod does not inherit them, and the host
 gets back only what is left of their lifetimes.
@@ -92,6 +92,7 @@ def aged(snapshot: LinkSnapshot) -> LinkSnapshot:
     """Return a snapshot with the lifetimes that are left now, and without what has expired or depends on that."""
     if not _has_lifetimes(snapshot):
         return snapshot
+
     age = _age(snapshot)
     addresses, lost = _age_addresses(snapshot["addresses"], age)
     routes, ended = _age_routes(snapshot["routes"], age, lost, addresses)
@@ -149,6 +150,7 @@ def _age(snapshot: LinkSnapshot) -> int:
     if taken := snapshot.get("taken"):
         same_boot = taken["boot_id"] == _BOOT_ID.read_text().strip()
         return math.ceil(_since_boot() - taken["seconds"]) if same_boot else _FOREVER
+
     # Older snapshots have no time, but cannot be older than the kernel's last update of one of their addresses.
     now = (time.monotonic() + _STAMP_SKEW) * _STAMPS_PER_SECOND
     ages = [
@@ -208,7 +210,7 @@ class _Gateways:
         if not gateway or hop["flags"] & _ON_LINK:
             return True
         ip = ipaddress.ip_address(gateway)
-        return any(ip in each for each in self.reachable) or not any(ip in each for each in self.gone)
+        return any(ip in network for network in self.reachable) or not any(ip in network for network in self.gone)
 
 
 def _gateway_of(nexthop: Entry) -> bytes:

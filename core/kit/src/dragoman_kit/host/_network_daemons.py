@@ -57,6 +57,7 @@ def hand_over(netlink: Netlink, index: int, snapshot: LinkSnapshot) -> LinkSnaps
         time.sleep(_POLL_SECONDS)
     if not ((link := netlink.link_at(index)) and link.up):
         return None
+
     rest = _unknown_to_daemon(snapshot)
     since = _waiting_since.pop(snapshot["identity"], time.monotonic())
     if not active and (rest["addresses"] or rest["routes"]) and time.monotonic() - since < _ACTIVATION_SECONDS:
@@ -71,19 +72,28 @@ def hand_over(netlink: Netlink, index: int, snapshot: LinkSnapshot) -> LinkSnaps
 
 
 def _unknown_to_daemon(snapshot: LinkSnapshot) -> LinkSnapshot:
-    addresses = [each for each in snapshot["addresses"] if not _its_addresses([each]) and not _lifetimes.expires(each)]
+    """Return the snapshot with only the addresses and routes that the daemon will not add itself."""
+    addresses = [
+        entry for entry in snapshot["addresses"] if not _its_addresses([entry]) and not _lifetimes.expires(entry)
+    ]
     routes = [
-        each for each in snapshot["routes"] if each["proto"] == _PROTO_BOOT or each.keys() & {"multipath", "nexthop"}
+        route
+        for route in snapshot["routes"]
+        if route["proto"] == _PROTO_BOOT or route.keys() & {"multipath", "nexthop"}
     ]
     return snapshot | {"addresses": addresses, "routes": routes, "rules": []}
 
 
 def _its_addresses(addresses: list[Entry]) -> list[Entry]:
+    """Return the addresses that look like a daemon's."""
     return [entry for entry in addresses if entry["flags"] & _IFA_F_NOPREFIXROUTE or "rt_priority" in entry]
 
 
 def _kinds(addresses: list[Entry]) -> set[tuple[int, bool]]:
-    """The addresses themselves can change with a new lease or an edited profile."""
+    """Return the family of each address, and whether it is link-local.
+
+    The addresses themselves can change with a new lease or an edited profile.
+    """
     return {(entry["family"], _is_local(entry)) for entry in addresses}
 
 

@@ -38,6 +38,7 @@ def record(netlink: Netlink, index: int) -> list[Entry]:
         if error.errno == errno.EOPNOTSUPP:  # Before Linux 5.3.
             return []
         raise
+
     objects = _objects(netlink).values()
     own = {entry["id"]: entry for entry in objects if entry.get("oif") == index}
     return [*own.values(), *(entry for entry in objects if own.keys() & _members(entry).keys())]
@@ -54,6 +55,7 @@ def restore(netlink: Netlink, index: int, recorded: Sequence[Entry]) -> set[int]
     if not _wait_for_carrier(netlink, index):
         _log.warning("link %d has no carrier, so its nexthop objects are not restored; add them again", index)
         return set()
+
     restored: set[int] = set()
     with _lock:
         present = _objects(netlink)
@@ -74,9 +76,11 @@ def restore(netlink: Netlink, index: int, recorded: Sequence[Entry]) -> set[int]
 
 
 def _join(netlink: Netlink, recorded: Entry, present: Entry | None, own: set[int]) -> bool:
+    """Add the link's ``own`` nexthops to a recorded group. Return False if it has none of them, or its id was reused."""
     known = _members(recorded)
     if not own & known.keys() or (present and ("group" not in present or present["protocol"] != recorded["protocol"])):
         return False
+
     members = _members(present or {})
     if missing := own & known.keys() - members.keys():
         members |= {id_: known[id_] for id_ in missing}
@@ -117,7 +121,7 @@ def _write(netlink: Netlink, entry: Entry, flags: int) -> None:
     request = entry | {key: bytes.fromhex(entry[key]) for key in ("group", "gateway", "encap") if key in entry}
     request |= {"scope": 0, "flags": entry["flags"] & _ONLINK}
     if "res_group" in entry:
-        request["res_group"] = {"attrs": [each for each in entry["res_group"]["attrs"] if each[0] != "UNKNOWN"]}
+        request["res_group"] = {"attrs": [pair for pair in entry["res_group"]["attrs"] if pair[0] != "UNKNOWN"]}
     netlink.request(wire.NEXTHOP, _RTM_NEWNEXTHOP, request, _rtnl.NLM_F_CREATE | flags)
 
 

@@ -25,30 +25,31 @@ def record(netlink: Netlink, index: int, routes: Iterable[Entry]) -> list[RouteO
     own = [route for route in routes if _is_plain(route)]
     if not own or _view.of(netlink).routes.links_to(netlink, own) <= {index}:
         return []
-    found: list[RouteOrder] = []
+
+    orders: list[RouteOrder] = []
     for route, rivals in zip(own, _with_same_key(netlink, own), strict=True):
         if not rivals or rivals[0].get("oif") != index:
             continue
         later = {rival.get("oif") or index for rival in rivals} - {index}
         if names := sorted(link.name for oif in later if (link := netlink.link_at(oif))):
-            found.append({"route": _configure.as_request(route), "before": names})
-    return found
+            orders.append({"route": _configure.as_request(route), "before": names})
+    return orders
 
 
 def restore(netlink: Netlink, index: int, recorded: Sequence[RouteOrder]) -> None:
     """Move each route to the front if one that it preceded is there now. Idempotent. Raises ``OSError``."""
-    for each, rivals in zip(recorded, _with_same_key(netlink, [each["route"] for each in recorded]), strict=True):
+    for order, rivals in zip(recorded, _with_same_key(netlink, [order["route"] for order in recorded]), strict=True):
         first = netlink.link_at(rivals[0]["oif"]) if rivals and "oif" in rivals[0] else None
-        overtaken = first is not None and first.name in each["before"]
+        overtaken = first is not None and first.name in order["before"]
         present = next((route for route in rivals if route.get("oif") == index), None)
         if present is not None and overtaken:
             route = _configure.as_request(present) | {"flags": present["flags"] & _ONLINK}
             netlink.delete_route(route)
             _prepend(netlink, route)
-        elif present is None and each["route"]["proto"] == _PROTO_KERNEL:
+        elif present is None and order["route"]["proto"] == _PROTO_KERNEL:
             # An interrupted call may have deleted it, and nothing else adds it again. Its address may have expired.
             with contextlib.suppress(OSError):
-                _prepend(netlink, each["route"] | {"oif": index, "flags": 0})
+                _prepend(netlink, order["route"] | {"oif": index, "flags": 0})
 
 
 def _is_plain(route: Entry) -> bool:
@@ -60,12 +61,12 @@ def _with_same_key(netlink: Netlink, routes: Sequence[Entry]) -> list[list[Entry
     """Return for each route all that compete with it, in the kernel's order."""
     request = {"family": socket.AF_INET, "type": _TYPE_UNICAST}
     messages = list(netlink.dump(wire.ROUTE, _RTM_GETROUTE, request)) if routes else []
-    found = []
+    competitors = []
     for route in routes:
         likely = filter(_prefilters.may_share_destination(route), messages)
         entries = (wire.entry_of(wire.ROUTE, message) for message in likely)
-        found.append([entry for entry in entries if all(entry.get(key) == route.get(key) for key in _KEY)])
-    return found
+        competitors.append([entry for entry in entries if all(entry.get(key) == route.get(key) for key in _KEY)])
+    return competitors
 
 
 def _prepend(netlink: Netlink, route: Entry) -> None:

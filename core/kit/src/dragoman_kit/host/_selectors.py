@@ -82,7 +82,7 @@ class Selector:
         return is_own and any(mac in (link.mac, link.permanent_mac) for mac in map(MAC.parse, self.macs))
 
     def _faults(self) -> Iterator[Fault]:
-        if not any(getattr(self, each.name) for each in fields(Selector)):
+        if not any(getattr(self, field.name) for field in fields(Selector)):
             yield Fault(
                 "", "needs at least one of ifNames, drivers, vendorIDs, deviceIDs, pciAddrs, macs and defaultRoute"
             )
@@ -99,17 +99,16 @@ class Selector:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Selected:
-    """A link that a selector matches.
-
-    ``device`` is its hardware as ``hardware.device_of`` returns it. A virtual link has none, and its kind as
-    ``driver``. ``by_name``: a matching selector spells out its name or PCI address.
-    """
+    """A link that a selector matches."""
 
     link: LinkInfo
     driver: str | None
+    """The driver of its hardware, or the kind of a virtual link."""
     device: str | None = None
+    """Its hardware as ``hardware.device_of`` returns it. A virtual link has none."""
     function: pci.PciDevice | None = None
     by_name: bool = False
+    """Whether a matching selector spells out its name or PCI address."""
 
 
 def select(
@@ -121,15 +120,16 @@ def select(
     links that Dragoman created never match.
     """
     candidates = [
-        each
-        for each in selectors
-        if each.matches_name(link) and (not each.default_route or link.index in default_route)
+        selector
+        for selector in selectors
+        if selector.matches_name(link) and (not selector.default_route or link.index in default_route)
     ]
     if not candidates or identity.tag_of(link) is not None or tags.is_staging_name(link.name):
         return None
+
     device, driver, function = hardware.device_of(sys, link), link.kind, None
     if device is None:
-        candidates = [each for each in candidates if each.asks_for_virtual(link)]
+        candidates = [selector for selector in candidates if selector.asks_for_virtual(link)]
     elif is_representor(sys, link.name):
         return None
     else:
@@ -138,7 +138,7 @@ def select(
         function = pci.read(sys, address) if address else None
     if not (candidates := [each for each in candidates if each.matches_hardware(driver, function)]):
         return None
-    by_name = any(each.names_exactly(link, function) for each in candidates)
+    by_name = any(selector.names_exactly(link, function) for selector in candidates)
     return Selected(link=link, driver=driver, device=device, function=function, by_name=by_name)
 
 

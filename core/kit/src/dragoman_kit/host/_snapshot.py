@@ -21,14 +21,15 @@ _AF_INET6 = 10
 def take_snapshot(link: Link, host: HostPaths) -> LinkSnapshot:
     """Read the state of a link in the calling thread's namespace. Raises as ``pod.snapshot`` does."""
     with step(f"read link {link.name} on the host"), Netlink() as netlink:
-        found = identity.require(netlink, link.identity, link.name)
-        master, addresses = _master(netlink, found), netlink.addresses(found.index)
-        snapshot = link_attributes(link, found, master)
-        _record_settings(snapshot, netlink, found, host)
-        _host_routes.record(snapshot, netlink, found, master, addresses)
+        info = identity.require(netlink, link.identity, link.name)
+        master, addresses = _master(netlink, info), netlink.addresses(info.index)
+
+        snapshot = link_attributes(link, info, master)
+        _record_settings(snapshot, netlink, info, host)
+        _host_routes.record(snapshot, netlink, info, master, addresses)
         snapshot["addresses"] = [entry for entry in addresses if _is_own_address(entry)]
-        snapshot["neighbours"] = netlink.neighbours(found.index, where=_prefilters.is_permanent_neighbour)
-        if found.up and (proxies := netlink.proxy_neighbours(found.index)):
+        snapshot["neighbours"] = netlink.neighbours(info.index, where=_prefilters.is_permanent_neighbour)
+        if info.up and (proxies := netlink.proxy_neighbours(info.index)):
             snapshot["proxies"] = proxies
         return _lifetimes.stamped(snapshot)
 
@@ -92,6 +93,7 @@ def _record_settings(snapshot: LinkSnapshot, netlink: Netlink, link: LinkInfo, h
         # Nobody on the host has tuned a link that Dragoman created, but it can serve a second sandbox.
         snapshot["ethtool"] = driver.features()
         return
+
     device = hardware.device_of(host.sys, link)
     fingerprint = (netns.own().cookie, netlink.sysctl_fingerprint(link.index))
     snapshot["sysctls"] = sysctl.differing(host.proc, link.name, fingerprint)

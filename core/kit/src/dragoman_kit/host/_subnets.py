@@ -1,4 +1,4 @@
-"""What the host already has in a subnet, found without decoding all of its addresses and routes."""
+"""Finds what the host already has in a subnet, without decoding all of its addresses and routes."""
 
 from __future__ import annotations
 
@@ -17,15 +17,12 @@ _DST_LEN, _TYPE = 17, 23
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SubnetUse:
-    """Entries from the kernel that may concern a new address. There can be others among them.
-
-    ``addresses`` has those whose subnet overlaps its subnet, except IPv6 link-local ones, and the node's primary
-    addresses in it. ``routes`` has the unicast routes of all tables that lead to the address, except unused default
-    routes, and one route for each router in its subnet.
-    """
+    """Entries from the kernel that may concern a new address. There can be others among them."""
 
     addresses: tuple[Entry, ...]
+    """Those whose subnet overlaps its subnet, except IPv6 link-local ones, and the node's primary addresses in it."""
     routes: tuple[Entry, ...]
+    """The unicast routes of all tables that lead to it, except unused default routes; and one per router in its subnet."""
 
 
 def subnet_use(netlink: Netlink, address: IPv4Interface | IPv6Interface) -> SubnetUse:
@@ -34,15 +31,18 @@ def subnet_use(netlink: Netlink, address: IPv4Interface | IPv6Interface) -> Subn
     holders = view.addresses.links_in(netlink, address.network)
     for primary in _uplinks.node_endpoints().addresses:
         holders.update(_uplinks.holders(netlink, primary) if ip_address(primary) in address.network else ())
+
     routes = _routes(netlink, view.routes.links_around(netlink, address), address)
     # The kernel's own choice counts whatever the view says.
     if (used := _uplinks.route_to(netlink, str(address.ip))) and used["type"] == _UNICAST:
         routes.append(used)
+
     addresses = (entry for index in sorted(holders) if netlink.link_at(index) for entry in netlink.addresses(index))
     return SubnetUse(addresses=tuple(addresses), routes=tuple(routes))
 
 
 def _routes(netlink: Netlink, links: Collection[int], address: IPv4Interface | IPv6Interface) -> list[Entry]:
+    """List the routes over these links that lead to the address, and one route for each distinct next hop."""
     seen: set[Hops] = set()
     packed, number = address.packed, int(address.ip)
 

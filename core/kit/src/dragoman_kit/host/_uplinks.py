@@ -1,4 +1,4 @@
-"""Which links the host uses, and which of them the node depends on.
+"""Finds the links that the host uses or depends on, such as its uplink, so that no manager gives them to a pod.
 
 All functions look at the calling thread's namespace, and raise ``OSError`` or ``DumpInterrupted``: no answer is not an
 empty one.
@@ -32,13 +32,12 @@ _UNROUTED = ("192.0.0.8", "100:0:0:1::1")
 
 @dataclass(frozen=True, slots=True)
 class HostUse:
-    """``reason`` is a sentence that names the link.
-
-    No device may take an ``essential`` link. Any other goes only to a device with ``selected_by_name``.
-    """
+    """How the host uses one of its links."""
 
     reason: str
+    """A sentence that names the link."""
     essential: bool
+    """No device may take an essential link. Any other goes only to a device with ``selected_by_name``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,11 +74,11 @@ def host_use(netlink: Netlink, links: Sequence[LinkInfo], *, other_namespaces: b
     by_index = {link.index: link for link in links}
     defaults = _default_routes(netlink)
     below = _below(links)
-    found: dict[str, HostUse] = {}
+    by_name: dict[str, HostUse] = {}
 
     def add(index: int, what: str, *, essential: bool) -> None:
         if link := by_index.get(index):
-            found.setdefault(link.name, HostUse(f"link {link.name} {what}", essential))
+            by_name.setdefault(link.name, HostUse(f"link {link.name} {what}", essential))
 
     def add_with_lower(uses: Sequence[tuple[int, str]], *, essential: bool) -> None:
         for index, what in uses:
@@ -88,16 +87,19 @@ def host_use(netlink: Netlink, links: Sequence[LinkInfo], *, other_namespaces: b
             for lower in _with_lower([index], below) if index in by_index else ():
                 add(lower, f"is part of {by_index[index].name}, which {what}", essential=essential)
 
+    # The first use that is added for a link counts, so the essential ones come first.
     add_with_lower(list(_node_links(netlink, defaults, _endpoints)), essential=True)
     for upper in (*_uppers.here(links), *(_uppers.elsewhere(netlink) if other_namespaces else ())):
         where = f"in network namespace {upper.namespace}" if upper.namespace else "of the host"
         add(upper.lower, f"carries {_described(upper.link)} {where}", essential=True)
+
     ports = [(link.index, by_index[link.master]) for link in links if link.master in by_index]
     for index, master in ports:
         add(index, f"is a port of {_described(master)} of the host", essential=master.kind != "vrf")
+
     others = [(index, _default_route(route)) for route in defaults for index in outgoing(route)]
     add_with_lower(others, essential=False)
-    return found
+    return by_name
 
 
 def default_link(netlink: Netlink, links: Sequence[LinkInfo]) -> LinkInfo | None:
@@ -166,10 +168,11 @@ def _in_use(defaults: Sequence[Entry]) -> list[Entry]:
 
 
 def _node_links(netlink: Netlink, defaults: Sequence[Entry], endpoints: NodeEndpoints) -> Iterator[tuple[int, str]]:
+    """Yield the index of each link that the node needs to reach the cluster, with the reason."""
     of_endpoints = list(_endpoint_links(netlink, endpoints))
     needed_anyway = {index for index, _ in of_endpoints}
     families = _needed_families(defaults, endpoints)
-    for route in (each for each in _in_use(defaults) if each["family"] in families):
+    for route in (default for default in _in_use(defaults) if default["family"] in families):
         what = f"carries a default route of the host ({_origin(route)}), and {families[route['family']]}"
         for index in outgoing(route):
             yield index, what if index in needed_anyway else f"{what}; {_way_out(route)}"
@@ -180,14 +183,15 @@ def _needed_families(defaults: Sequence[Entry], endpoints: NodeEndpoints) -> dic
     """Return the IP families whose best default route the node may depend on, each with the evidence."""
     servers = [server for server, _ in endpoints.api_servers]
     # The name of a local proxy resolves in both families, whichever the cluster has.
-    remote = [each for each in servers if not ipaddress.ip_address(each).is_loopback]
-    found = {_family(each): f"the API server is at {each}" for each in remote or servers}
-    found |= {_family(each): f"the node's address is {each}" for each in endpoints.addresses}
-    has_uplink = any(route["family"] in found for route in _best(defaults))
+    remote = [server for server in servers if not ipaddress.ip_address(server).is_loopback]
+    evidence = {_family(server): f"the API server is at {server}" for server in remote or servers}
+    evidence |= {_family(address): f"the node's address is {address}" for address in endpoints.addresses}
+
+    has_uplink = any(route["family"] in evidence for route in _best(defaults))
     if not (servers and (endpoints.addresses or has_uplink)):
         for family in (socket.AF_INET, socket.AF_INET6):
-            found.setdefault(family, "it is not known whether the cluster uses that IP family")
-    return found
+            evidence.setdefault(family, "it is not known whether the cluster uses that IP family")
+    return evidence
 
 
 def _origin(route: Entry) -> str:
@@ -196,6 +200,7 @@ def _origin(route: Entry) -> str:
 
 
 def _way_out(route: Entry) -> str:
+    """Return the advice on how to free a link that this default route makes essential."""
     change = "give it a higher metric than the uplink's"
     if route["proto"] == _PROTO_RA:
         change += " or turn off accept_ra_defrtr for the link"
@@ -218,7 +223,9 @@ def _best(defaults: Iterable[Entry]) -> list[Entry]:
 
     main = [route for route in defaults if route["table"] == _TABLE_MAIN and not (route["src_len"] or route["tos"])]
     return [
-        route for route in main if rank(route) == min(rank(each) for each in main if each["family"] == route["family"])
+        route
+        for route in main
+        if rank(route) == min(rank(other) for other in main if other["family"] == route["family"])
     ]
 
 
@@ -245,7 +252,7 @@ def holders(netlink: Netlink, address: str) -> list[int]:
 
 
 def _routes_to(netlink: Netlink, server: str, port: int, node_addresses: Sequence[str]) -> Iterator[Entry]:
-    """Ask the kernel, so that policy rules apply.
+    """Yield the routes of connections to an API server. The kernel is asked, so that policy rules apply.
 
     A connection is routed once to choose its source address, and again with that. The kubelet's replies come from the
     node's address.
@@ -275,6 +282,7 @@ def _described(link: LinkInfo) -> str:
 
 
 def _below(links: Iterable[LinkInfo]) -> dict[int, set[int]]:
+    """Return by index what each link is built on: its ports, and the link that it is stacked on."""
     below: dict[int, set[int]] = {}
     for link in links:
         if link.master is not None:
@@ -285,11 +293,12 @@ def _below(links: Iterable[LinkInfo]) -> dict[int, set[int]]:
 
 
 def _with_lower(uplinks: Iterable[int], below: Mapping[int, set[int]]) -> set[int]:
-    found: set[int] = set()
+    """Return these links with everything that they are built on."""
+    reached: set[int] = set()
     todo = list(uplinks)
     while todo:
         index = todo.pop()
-        if index not in found:
-            found.add(index)
+        if index not in reached:
+            reached.add(index)
             todo += below.get(index, ())
-    return found
+    return reached

@@ -1,4 +1,4 @@
-"""Creates and deletes tagged links. A link without the tag is never deleted.
+"""Creates and deletes Dragoman's own links, each marked by a tag (see ``tags``). No other link is ever deleted.
 
 A link is created under a staging name derived from its tag, then tagged and renamed in one step. After a crash in
 between, the next attempt recognises it by that name.
@@ -91,6 +91,7 @@ def _make(
         raise DeviceError(f"link {name} was not created: make_link must create a link named {staging}")
     if link.passthru:
         _refuse_uplink(netlink, link, name)
+
     try:
         netlink.set_link(link.index, ifalias=identity.alias_of(tag), ifname=name)
     except OSError:
@@ -102,7 +103,7 @@ def _make(
 def _refuse_uplink(netlink: Netlink, link: LinkInfo, name: str) -> None:
     """Protect the node from a manager that does not declare ``takes_over``: a passthru link gets all traffic."""
     links = netlink.links()
-    parent = next((each.name for each in links if each.index == link.lower), "")
+    parent = next((candidate.name for candidate in links if candidate.index == link.lower), "")
     use = _uplinks.host_use(netlink, links, other_namespaces=False).get(parent)
     if use and use.essential:
         netlink.delete_link(link.index)

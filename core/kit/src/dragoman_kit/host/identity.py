@@ -68,17 +68,20 @@ def find(links: Iterable[LinkInfo], identity: str, mac: str | None = None) -> Li
 
     Raises ``ForeignLink`` when several claim it.
     """
-    found = [link for link in links if matches(identity, link)]
+    matching = [link for link in links if matches(identity, link)]
+
     # Stacked links inherit the hardware's MAC, but only the hardware has it as its permanent MAC. A pod with NET_ADMIN
     # can also copy our tag to another link.
-    found = [link for link in found if link.permanent_mac] or found
-    found = [link for link in found if tag_of(link) is None] or found  # A bridge or bond of ours has a port's MAC.
-    found = [link for link in found if hardware.is_netvsc(link)] or found  # A VF can join it at any time.
-    found = [link for link in found if link.mac == mac] or found
-    if len(found) > 1:
-        names = ", ".join(link.name for link in found)
+    matching = [link for link in matching if link.permanent_mac] or matching
+    # A bridge or bond of ours has a port's MAC.
+    matching = [link for link in matching if tag_of(link) is None] or matching
+    matching = [link for link in matching if hardware.is_netvsc(link)] or matching  # A VF can join it at any time.
+    matching = [link for link in matching if link.mac == mac] or matching
+
+    if len(matching) > 1:
+        names = ", ".join(link.name for link in matching)
         raise ForeignLink(f"identity {identity} belongs to several links ({names}); none of them is touched")
-    return found[0] if found else None
+    return matching[0] if matching else None
 
 
 def candidates(netlink: Netlink, identity: str) -> list[LinkInfo]:

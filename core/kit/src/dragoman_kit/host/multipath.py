@@ -74,6 +74,7 @@ def rejoin(netlink: Netlink, index: int, former_index: int, recorded: Entry) -> 
         if all(_among(hop, current) for hop in own):
             _delete_leftovers(netlink, recorded, current)
             return
+
         merged = _hops_of_other_links(present, index, known) + own
         if orphans := _orphaned_hops(netlink, known, merged, route_exists=present is not None):
             try:
@@ -95,7 +96,7 @@ def _hops_of_other_links(present: Entry | None, index: int, known: Sequence[Entr
     if "multipath" not in route:
         # A plain route without a mark has lost its weight, which only the snapshot knows.
         (only,) = hops
-        hops = [only | {"hops": each["hops"]} for each in known if _among(only, [each])] or [only]
+        hops = [only | {"hops": recorded["hops"]} for recorded in known if _among(only, [recorded])] or [only]
     return [hop for hop in hops if hop["oif"] != index and not hop["flags"] & _DEAD]
 
 
@@ -114,19 +115,21 @@ def _orphaned_hops(
 
 
 def _delete_leftovers(netlink: Netlink, recorded: Entry, hops: Sequence[Entry]) -> None:
-    """A daemon may have added its whole route again, behind the one hop that ``withdraw`` had left."""
+    """Delete the one hop that ``withdraw`` had left, if a daemon has added the whole route again behind it."""
     for route in _with_key(netlink, recorded) if len(hops) > 1 else ():
         if _mark(route) and "multipath" not in route and _among(_hops(route)[0], hops):
             netlink.delete_route(_configure.as_request(route) | {"flags": 0})
 
 
 def _merge(netlink: Netlink, present: Entry | None, recorded: Entry, hops: list[Entry], own: list[Entry]) -> None:
+    """Give the host's route these ``hops``, of which ``own`` are the returning link's. Add the route if it is gone."""
     route = with_weights(_configure.as_request(present)) if present else recorded
     if "prefsrc" in recorded and "prefsrc" not in route:
         route = route | {"prefsrc": recorded["prefsrc"]}
     if "prefsrc" in route and route["prefsrc"] not in _addresses(netlink, 0):
         # It belongs to a link that is still away, and returns with that link's snapshot.
         route = {key: value for key, value in route.items() if key != "prefsrc"}
+
     if present is None:
         with contextlib.suppress(FileExistsError):
             netlink.add_route(_with_hops(route, hops), append=True)
@@ -167,6 +170,7 @@ def _hops(route: Entry) -> list[Entry]:
 
 
 def _with_hops(route: Entry, hops: Sequence[Entry], *, mark: bool = True) -> Entry:
+    """Return the route with these hops. With ``mark``, a single hop's weight is kept in the ``cwnd`` metric."""
     result = {key: value for key, value in route.items() if key not in ("oif", *_HOP_ATTRIBUTES)}
     result |= {"flags": 0, "multipath": [hop | {"flags": hop["flags"] & _ONLINK} for hop in hops]}
     needed = len(hops) == 1 and (route["family"] == socket.AF_INET or hops[0]["hops"])
@@ -182,7 +186,7 @@ def _among(hop: Entry, hops: Iterable[Entry]) -> bool:
 def _in_order(hops: Sequence[Entry], known: Sequence[Entry]) -> list[Entry]:
     """Order hops as the snapshot does. If it was taken while some were away, their order is lost: sort by gateway."""
     if all(_among(hop, known) for hop in hops):
-        return sorted(hops, key=lambda hop: [_among(hop, [each]) for each in known].index(True))
+        return sorted(hops, key=lambda hop: [_among(hop, [recorded]) for recorded in known].index(True))
     return sorted(hops, key=lambda hop: (ipaddress.ip_address(gateway_of(hop) or 0).packed, hop["oif"]))
 
 

@@ -56,7 +56,7 @@ def through_gateway_port(bridge: str, mac: str) -> Exemption:
 
     They pass the node's chains again when they are routed, and only the first pass that is tracked gets NAT.
     """
-    ends = (_nft_rules.has_mac(mac, as_source=each) for each in (True, False))
+    ends = (_nft_rules.has_mac(mac, as_source=as_source) for as_source in (True, False))
     rules = tuple(_nft_rules.enters_by(bridge) + end + _nft_rules.skip_tracking() for end in ends)
     return Exemption(f"gateway {mac} on bridge {bridge}", _BEFORE_TRACKING, rules)
 
@@ -136,7 +136,7 @@ class NatExemptions:
 
 
 def _check_kernel() -> None:
-    """An older kernel accepts the rules, but applies them to routed packets too."""
+    """Raise ``OSError`` before Linux 5.5, which accepts the rules but applies them to routed packets too."""
     major, minor = map(int, re.findall(r"\d+", os.uname().release)[:2])
     if (major, minor) < (5, 5):
         raise OSError(errno.EOPNOTSUPP, "this kernel is older")

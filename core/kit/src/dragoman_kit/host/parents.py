@@ -1,4 +1,4 @@
-"""The host links that stay on the node while a manager builds on them: parents, PFs, NICs that lease queues.
+"""Finds the host links that stay on the node while a manager builds on them: parents, PFs, NICs that lease queues.
 
 An entry of the setting ``ifaces`` chooses them by one name or by selectors.
 """
@@ -43,23 +43,25 @@ _HARDWARE_NAME = re.compile(r"[0-9a-f]{4,}-[0-9a-f]{2}-[0-9a-f]{2}-[0-7]|[0-9a-f
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Chosen:
-    """A link of the entry with index ``entry``. ``name`` is the name in the settings, or else its ``stable_name``.
-
-    ``by_name``: the entry spells out the link's name or PCI address.
-    """
+    """A host link that an entry of ``ifaces`` has chosen."""
 
     entry: int
+    """The index of the entry."""
     link: LinkInfo
     name: str
+    """The name in the settings, or else the link's ``stable_name``."""
     by_name: bool
+    """Whether the entry spells out the link's name or PCI address."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Resolution:
-    """The chosen links in the order of the entries, and by index why an entry has none."""
+    """What the entries of ``ifaces`` choose on this host."""
 
     chosen: tuple[Chosen, ...]
+    """The links, in the order of the entries."""
     problems: Mapping[int, str]
+    """Why an entry has no link, by its index."""
 
 
 class DefaultRoute:
@@ -69,28 +71,32 @@ class DefaultRoute:
     """
 
     def __init__(self, sys: Path, choices: Sequence[Choice], *, physical: bool = False) -> None:
-        self.is_used = any(each.default_route for choice in choices if not isinstance(choice, str) for each in choice)
+        self.is_used = any(
+            selector.default_route for choice in choices if not isinstance(choice, str) for selector in choice
+        )
         self._sys = sys
         self._physical = physical
         self._index: int | None = None
 
     def indexes(self, netlink: Netlink, links: Sequence[LinkInfo]) -> set[int]:
-        """Look among all ``links`` of the host. Raises ``OSError`` if the routes cannot be read."""
+        """Return their indexes, given all ``links`` of the host. Raises ``OSError`` if the routes cannot be read."""
         if not self.is_used:
             return set()
+
         # The route disappears while a lease is renewed or the card resets. Its last link stands in until it is back.
         link = _uplinks.default_link(netlink, links) or next(
-            (each for each in links if each.index == self._index), None
+            (candidate for candidate in links if candidate.index == self._index), None
         )
         self._index = link.index if link else None
         if link is None:
             return set()
-        nics = [each for each in below(link, links) if hardware.device_of(self._sys, each)] if self._physical else []
-        return {each.index for each in nics or [link]}
+
+        nics = [lower for lower in below(link, links) if hardware.device_of(self._sys, lower)] if self._physical else []
+        return {nic.index for nic in nics or [link]}
 
     def problem(self, selectors: Sequence[Selector]) -> str:
-        """Return a message if these selectors need a default route and the last look found none, else ""."""
-        needed = any(each.default_route for each in selectors)
+        """Return a message if these selectors need a default route and the last lookup found none, else ""."""
+        needed = any(selector.default_route for selector in selectors)
         return "the node has no default route" if needed and self._index is None else ""
 
 
@@ -124,9 +130,9 @@ class Resolver:
             if not isinstance(choice, str):
                 if choice not in matching:
                     matching[choice] = list(self._matches(entry, choice, links, default_route))
-                own = matches = [replace(each, entry=entry) for each in matching[choice]]
+                own = matches = [replace(match, entry=entry) for match in matching[choice]]
                 if entry not in self._sharing:
-                    own = [each for each in matches if owners.setdefault(each.link.index, entry) == entry]
+                    own = [match for match in matches if owners.setdefault(match.link.index, entry) == entry]
                 chosen += own
                 if matches and not own:
                     link = matches[0].link
@@ -142,14 +148,14 @@ class Resolver:
     def _matches(
         self, entry: int, selectors: Sequence[Selector], links: Sequence[LinkInfo], default_route: set[int]
     ) -> Iterator[Chosen]:
-        routed = [each for each in selectors if each.default_route]
+        routed = [selector for selector in selectors if selector.default_route]
         for link in links:
             try:
-                found = select(self._sys, selectors, link, default_route)
-                if found and found.function and found.function.physical_function and not found.by_name:
-                    found = select(self._sys, routed, link, default_route)
-                if found:
-                    yield Chosen(entry=entry, link=link, name=stable_name(self._sys, link), by_name=found.by_name)
+                match = select(self._sys, selectors, link, default_route)
+                if match and match.function and match.function.physical_function and not match.by_name:
+                    match = select(self._sys, routed, link, default_route)
+                if match:
+                    yield Chosen(entry=entry, link=link, name=stable_name(self._sys, link), by_name=match.by_name)
             except OSError:  # The card is being unplugged, and its link event follows.
                 continue
 
@@ -180,11 +186,13 @@ def find(sys: Path, links: Sequence[LinkInfo], name: str) -> LinkInfo | None:
 
 def below(link: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:
     """Return a link, its ports and the link that it is stacked on, and so on down to the hardware."""
-    found = [link]
-    for upper in found:
+    stack = [link]
+    for upper in stack:
         lower = None if upper.kind in _PAIRS else upper.lower
-        found += [each for each in links if (each.master == upper.index or each.index == lower) and each not in found]
-    return found
+        stack += [
+            other for other in links if (other.master == upper.index or other.index == lower) and other not in stack
+        ]
+    return stack
 
 
 def locality(sys: Path, parent: LinkInfo, links: Sequence[LinkInfo]) -> dict[str, AttributeValue]:

@@ -1,4 +1,8 @@
-"""Tags and names of the links that Dragoman creates."""
+"""Builds the tags and names of the links that Dragoman creates.
+
+A *tag* says which manager created a link, and for which allocation. It is stored in the link's alias, so Dragoman can
+tell its own links from all others, whatever their names and namespaces.
+"""
 
 from __future__ import annotations
 

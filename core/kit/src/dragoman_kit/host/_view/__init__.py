@@ -1,4 +1,6 @@
-"""One view of the host for the agent and all plugins, so that a pod's cost does not grow with the node.
+"""A shared cache of the host's links, addresses and routes, so that the cost of a pod does not grow with the node.
+
+The agent opens this *view* for itself and all plugins, and the kernel's events keep it current.
 
 A read first applies the queued events. The kernel queues an event before it acknowledges the change, so a caller sees
 its own changes. Each part has its own socket and is loaded at its first use, and again after it has lost events.

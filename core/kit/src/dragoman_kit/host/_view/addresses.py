@@ -1,5 +1,6 @@
-"""The host's addresses. kube-proxy's IPVS mode adds one for every Service, which is too many for pyroute2's decoder.
+"""The part of the host view that has the addresses. It decodes them itself.
 
+kube-proxy's IPVS mode adds an address for every Service, which is too many for pyroute2's decoder.
 The kernel reports every removal, but an IPv6 address that it configures itself only after duplicate address detection.
 """
 
@@ -19,7 +20,7 @@ _IFA_ADDRESS, _IFA_LOCAL = 1, 2
 
 
 class _Assignment(NamedTuple):
-    """A link can have one IPv4 address several times, with different prefixes or peers."""
+    """One occurrence of an address. A link can have an IPv4 address several times, with different prefixes or peers."""
 
     link: int
     prefix_length: int
@@ -40,16 +41,16 @@ class Addresses(Part):
     def holders(self, netlink: Netlink, address: str) -> set[int]:
         """Return the links that have an address."""
         with self._current(netlink):
-            return {each.link for each in self._assignments.get(_text(ip_address(address).packed), ())}
+            return {assignment.link for assignment in self._assignments.get(_text(ip_address(address).packed), ())}
 
     def links_in(self, netlink: Netlink, network: IPv4Network | IPv6Network) -> set[int]:
         """Return the links with a subnet that overlaps the network. Single and IPv6 link-local addresses have none."""
         with self._current(netlink):
             return {
-                each.link
+                assignment.link
                 for address in self._with_subnet
-                for each in self._assignments[address]
-                if ip_network((address, each.prefix_length), strict=False).overlaps(network)
+                for assignment in self._assignments[address]
+                if ip_network((address, assignment.prefix_length), strict=False).overlaps(network)
             }
 
     def _subscribe(self) -> Subscription:
@@ -68,7 +69,10 @@ class Addresses(Part):
         assignments = tuple(each for each in self._assignments.pop(address, ()) if each != changed)
         if assignments := (*assignments, changed) if event.type == NEWADDR else assignments:
             self._assignments[address] = assignments
-        if any(each.prefix_length < 8 * len(local) for each in assignments) and not address.startswith("fe80:"):
+
+        if any(assignment.prefix_length < 8 * len(local) for assignment in assignments) and not address.startswith(
+            "fe80:"
+        ):
             self._with_subnet.add(address)
         else:
             self._with_subnet.discard(address)

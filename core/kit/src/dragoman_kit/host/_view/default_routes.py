@@ -1,4 +1,4 @@
-"""The host's default routes. The kernel cannot dump them without all the others.
+"""The part of the host view that has the default routes, which the kernel cannot dump without all the others.
 
 An IPv4 route disappears without an event when its link goes down, or its source address or nexthop object is deleted.
 Its flags follow the carrier just as silently. So an event that may have such an effect causes a new dump.

@@ -1,7 +1,8 @@
-"""The host's links. Only the ends of the pods' veth pairs are remembered, because only they come by the hundred.
+"""The part of the host view that has the links.
 
-The kernel reports a lost carrier late, and many changes of a link that is down not at all. So for every other link
-the view only knows that it exists, and each read asks the kernel about it.
+Only the ends of the pods' veth pairs are remembered, because only they come by the hundred. The kernel reports a lost
+carrier late, and many changes of a link that is down not at all. So for every other link the view only knows that it
+exists, and each read asks the kernel about it.
 """
 
 from __future__ import annotations
@@ -19,7 +20,9 @@ class Links(Part):
     """All links of the namespace."""
 
     _remembered: dict[int, LinkInfo]
+    """The links to pods that have had no event since they were read."""
     _to_ask: set[int]
+    """The indexes of all other links."""
 
     def read(self, netlink: Netlink) -> list[LinkInfo]:
         """Return the links in the order of their indexes."""

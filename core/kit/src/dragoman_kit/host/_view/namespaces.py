@@ -1,4 +1,4 @@
-"""The links that are stacked on the host's links from other network namespaces.
+"""The part of the host view that has the links that are stacked on the host's from other network namespaces.
 
 A namespace is entered when it is first seen, and again after one of its links has changed. ``IFLA_TARGET_NETNSID``
 would save entering, but it gives the host an id in its own namespace, after which Open vSwitch and our own listener
@@ -31,11 +31,13 @@ _Mount = tuple[bytes, bytes]
 
 
 class Upper(NamedTuple):
-    """``link`` is stacked on the host's link with index ``lower``. ``namespace`` is a path, or "" for the host."""
+    """A link that is stacked on one of the host's."""
 
     lower: int
+    """The index of the host's link."""
     link: LinkInfo
     namespace: str = ""
+    """The path of the namespace that has ``link``, or "" for the host."""
 
 
 class Namespaces(Part):
@@ -47,20 +49,21 @@ class Namespaces(Part):
 
     def uppers(self, netlink: Netlink) -> list[Upper]:
         """Return the upper links in all of them."""
-        found: list[Upper] = []
+        uppers: list[Upper] = []
         with self._current(netlink), netns.opened(netns.own()) as host:
             paths = dict(_NETNS_MOUNT.findall(Path("/proc/thread-self/mountinfo").read_bytes()))
             paths.pop(b"%d" % os.fstat(host).st_ino, None)
             for mount in paths.items():
                 if mount in self._uppers:
-                    found += self._uppers[mount]
+                    uppers += self._uppers[mount]
                     continue
                 # A pod may have stopped, or keep changing its links. One that cannot be read must not block the node.
                 with contextlib.suppress(OSError, DumpInterrupted):
-                    found += self._enter(netlink, host, mount)
-        return found
+                    uppers += self._enter(netlink, host, mount)
+        return uppers
 
     def _enter(self, netlink: Netlink, host: int, mount: _Mount) -> list[Upper]:
+        """Read the upper links in one namespace, and remember them if events will report their changes."""
         path = os.fsdecode(re.sub(rb"\\([0-7]{3})", lambda match: bytes([int(match[1], 8)]), mount[1]))
         with netns.opened(path) as handle, Netlink.inside(handle) as inside:
             own_id = _id_of(netlink, handle)
@@ -71,6 +74,7 @@ class Namespaces(Part):
             ]
             host_id = _id_of(inside, host) if stacked else None
         uppers = [Upper(index, link, path) for (namespace, index), link in stacked if namespace == host_id]
+
         # A namespace without an id sends no events here. A link that is down, or whose parent is, changes without any.
         if own_id >= 0 and all(link.carrier for _, link in stacked):
             self._forget(own_id)

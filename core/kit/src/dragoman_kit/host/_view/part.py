@@ -1,4 +1,4 @@
-"""What all parts of the view share: a subscription, a lock, and the reload after lost events."""
+"""The base class of the host view's parts: a subscription to events, a lock, and the reload after lost events."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which links to ask for the routes that concern an address, on a node that may have a whole BGP table.
+"""The part of the host view that knows which links to ask for the routes to an address, even among a full BGP table.
 
 The index names too many links rather than too few, and the routes themselves always come from the kernel. So it need
 not notice removals, which the kernel does not always report, and it keeps only the first bits of a destination.
@@ -53,14 +53,15 @@ class RouteIndex(Part):
             return {ANY_LINK}
         wanted = {_key(address.packed, length) for length in range(1, address.max_prefixlen + 1)}
         with self._current(netlink):
-            found = self._with_destination(wanted)
-            samples = [(index, message) for index, each in self._routers.items() for message in each.values()]
+            indexes = self._with_destination(wanted)
+            samples = [(index, message) for index, by_hops in self._routers.items() for message in by_hops.values()]
+
         routes = _nexthops.expanded(netlink, [wire.entry_of(wire.ROUTE, message) for _, message in samples])
         for (index, _), route in zip(samples, routes, strict=True):
             routers = filter(None, map(gateway_of, route.get("multipath") or [route]))
             if any(ip_address(router) in address.network for router in routers):
-                found.add(index)
-        return found
+                indexes.add(index)
+        return indexes
 
     def may_have_hop(self, netlink: Netlink, index: int) -> bool:
         """Return whether a link may be one of several hops that a route lists."""
@@ -112,6 +113,7 @@ def destination_and_hops(message: bytes) -> tuple[bytes, Hops]:
 
 
 def _key(destination: bytes, length: int) -> int:
+    """Return one number for the family and the first bits of a destination. It is negative for IPv6."""
     bits = min(length, _KEPT_BITS[len(destination)])
     prefix = int.from_bytes(destination) >> (8 * len(destination) - bits)
     return (1 << bits | prefix) * (1 if len(destination) == 4 else -1)
