@@ -1,4 +1,4 @@
-"""Reads, writes and preserves the two settings for the traffic class of an RDMA device with one port, as a link's has.
+"""Reads, writes and preserves the two settings for an RDMA device's traffic class. A link's device has one port.
 
 ``tos`` is rdma_cm's default, in configfs. ``trafficClass`` is a file of NVIDIA's own driver, which can also hold rules
 for single addresses. Nodes usually set them once, at boot. But binding a driver creates a device that has neither, and

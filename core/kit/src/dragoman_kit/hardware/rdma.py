@@ -160,7 +160,9 @@ def from_state(state: JsonObject) -> list[Instance]:
 def prepared_names(record: Record) -> list[str]:
     """Return the names that a link's RDMA devices had when it was prepared or last recovered."""
     target = record.prepared and record.prepared.target
-    return [each.name for each in target.companions if each.kind == RdmaMover.kind] if isinstance(target, Link) else []
+    if not isinstance(target, Link):
+        return []
+    return [companion.name for companion in target.companions if companion.kind == RdmaMover.kind]
 
 
 def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
@@ -177,11 +179,9 @@ def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
 
     candidates = [instance for instance in known if instance.parent in parents or None in parents]
     # The name decides only if the hardware is unknown, or has further devices for its other links.
-    return (
-        [instance for instance in candidates if instance.name in names]
-        if None in parents or len(candidates) > len(names)
-        else candidates
-    )
+    if None in parents or len(candidates) > len(names):
+        return [instance for instance in candidates if instance.name in names]
+    return candidates
 
 
 def access_of(sys: Path, records: Iterable[Record]) -> list[Access]:
@@ -266,7 +266,9 @@ class RdmaMover:
         old, new = _verbs_nodes(before), _verbs_nodes(now)
         if old - new:
             return f"RDMA device {now[0].name} is now {', '.join(sorted(new)) or 'without a uverbs node'}"
-        left = [each.name for each in now if self.is_on_host(each.name)] if attached and is_exclusive(self._sys) else []
+
+        must_be_in_pod = attached and is_exclusive(self._sys)
+        left = [instance.name for instance in now if self.is_on_host(instance.name)] if must_be_in_pod else []
         return f"RDMA device {left[0]} has left the pod" if left else ""
 
     def move_in(self, name: str, netns: Netns) -> None:

@@ -100,31 +100,36 @@ class RdmaOnly:
 
     def current(self, record: Record, known: Sequence[Instance] | None = None) -> list[Instance]:
         """Return a prepared function's RDMA devices as they are now. ``known`` is the result of ``rdma.instances``."""
-        parents = {each.parent for each in rdma.from_state(record.prepared.state)} if record.prepared else set()
-        return [each for each in (rdma.instances(self._sys) if known is None else known) if each.parent in parents]
+        stored = rdma.from_state(record.prepared.state) if record.prepared else []
+        parents = {instance.parent for instance in stored}
+        instances = rdma.instances(self._sys) if known is None else known
+        return [instance for instance in instances if instance.parent in parents]
 
     def attach(self, record: Record, netns: Netns) -> Attached:
         """Move the devices into the pod."""
         assert record.prepared is not None
-        for each in (found := self.current(record)):
-            if _sysfs.link_count(self._sys, f"bus/pci/devices/{each.parent}"):
+        instances = self.current(record)
+        for instance in instances:
+            if _sysfs.link_count(self._sys, f"bus/pci/devices/{instance.parent}"):
                 raise DeviceError(
-                    f"RDMA device {each.name} now has a link, which a move would delete; recreate the pod"
+                    f"RDMA device {instance.name} now has a link, which a move would delete; recreate the pod"
                 )
-            self._mover.move_in(each.name, netns)
-        if not found:
-            raise DeviceError(self._mover.problem(rdma.from_state(record.prepared.state), found, attached=False))
+            self._mover.move_in(instance.name, netns)
+        if not instances:
+            raise DeviceError(self._mover.problem(rdma.from_state(record.prepared.state), instances, attached=False))
         return Attached(interface="", state=record.prepared.state | rdma.to_state(self.current(record)))
 
     def detach(self, record: Record, netns: Netns | None) -> JsonObject:
         """Return the devices to the host, and return the new prepared state."""
         assert record.prepared is not None
-        for each in self.current(record):
-            self._mover.move_back(each.name, netns)
-        for each in (found := self.current(record)):
-            if not self._mover.is_on_host(each.name):
-                raise DeviceError(f"RDMA device {each.name} is not back on the host yet; will retry")
-        return record.prepared.state | rdma.to_state(found)
+        for instance in self.current(record):
+            self._mover.move_back(instance.name, netns)
+
+        returned = self.current(record)
+        for instance in returned:
+            if not self._mover.is_on_host(instance.name):
+                raise DeviceError(f"RDMA device {instance.name} is not back on the host yet; will retry")
+        return record.prepared.state | rdma.to_state(returned)
 
     def verify(self, record: Record, known: Sequence[Instance]) -> Verified:
         """Compare a record with the result of ``rdma.instances``."""
@@ -148,7 +153,8 @@ class RdmaOnly:
 
         They come from the record, which ``verify`` and recovery keep up to date.
         """
-        state = holder.state if (holder := record.attached or record.prepared) else {}
+        holder = record.attached or record.prepared
+        state = holder.state if holder else {}
         name = min((instance.name for instance in rdma.from_state(state)), default=None)
         values = {"rdmaDevice": name, "guid": state.get("guid")}
         return {key: value for key, value in values.items() if value}

@@ -98,11 +98,11 @@ def require_usable(sysfs: Path, address: str) -> None:
 def parameter_faults(parameters: Parameters, usable: Container[str], message: str) -> Iterator[Fault]:
     """Yield an error for each common parameter that is set although its field name is not in ``usable``."""
     defaults = Parameters()
-    for name in (
-        each.name for each in fields(parameters) if each.name not in ("own", "report_as") and each.name not in usable
-    ):
-        if getattr(parameters, name) != getattr(defaults, name):
-            yield Fault(json_key(name), message)
+    for field in fields(parameters):
+        if field.name in ("own", "report_as") or field.name in usable:
+            continue
+        if getattr(parameters, field.name) != getattr(defaults, field.name):
+            yield Fault(json_key(field.name), message)
 
 
 def resource_name_faults(resource_name: str | None) -> Iterator[Fault]:
@@ -126,7 +126,8 @@ def _info(sysfs: Path, function: Function) -> dict[str, dict[str, str]]:
     if function.group_node:
         info["vfio"] = {"mount": pci_drivers.VFIO_CONTAINER, "dev-mount": _in_container(function.group_node)}
     if function.rdma_devices:
-        paths = rdma.character_devices(sysfs, name := min(function.rdma_devices))
+        name = min(function.rdma_devices)
+        paths = rdma.character_devices(sysfs, name)
         info["rdma"] = {PurePosixPath(path).name.rstrip("0123456789"): path for path in paths} | {"rdma_dev": name}
     if function.vhost_net:
         info["vhost"] = {"net-mount": VHOST_NET, "tun-mount": TUN}

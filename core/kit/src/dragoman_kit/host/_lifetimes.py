@@ -49,7 +49,8 @@ def ip_of(entry: Entry) -> str:
 
 def leased_ip(snapshot: LinkSnapshot) -> str | None:
     """Return the IPv4 address that the host had from DHCP, if any."""
-    return next((ip_of(e) for e in snapshot["addresses"] if e["family"] == socket.AF_INET and expires(e)), None)
+    ipv4 = (entry for entry in snapshot["addresses"] if entry["family"] == socket.AF_INET)
+    return next((ip_of(entry) for entry in ipv4 if expires(entry)), None)
 
 
 def inherited(snapshot: LinkSnapshot, parameters: Parameters, what: Inheritable) -> list[Entry]:
@@ -60,23 +61,24 @@ def inherited(snapshot: LinkSnapshot, parameters: Parameters, what: Inheritable)
 def check_inherit(snapshot: LinkSnapshot, parameters: Parameters) -> None:
     """Raise ``DeviceError`` if something to inherit expires, unless the parameters say what takes its place."""
     listed = {ipaddress.ip_interface(address).ip for address in parameters.addresses}
-    expiring = [
-        (entry["family"], f"address {ip_of(entry)}/{entry['prefixlen']}")
-        for entry in (snapshot["addresses"] if "addresses" in parameters.inherit else ())
-        if expires(entry) and ipaddress.ip_address(ip_of(entry)) not in listed
-    ] + [
-        (entry["family"], f"route {_configure.describe_route(entry)}")
-        for entry in (snapshot["routes"] if "routes" in parameters.inherit else ())
-        if expires(entry)
-    ]
-    problems = [
-        f"{', '.join(names)} would expire in the pod, where the node's {client} cannot renew it; {advice}"
-        for family, replaced, client, advice in (
-            (socket.AF_INET, parameters.dhcp, "DHCP client", _USE_DHCP),
-            (socket.AF_INET6, "accept_ra" in parameters.interface_sysctl_ipv6, "SLAAC or DHCPv6 client", _USE_AUTOCONF),
-        )
-        if not replaced and (names := [name for each, name in expiring if each == family])
-    ]
+    expiring: list[tuple[int, str]] = []
+    for entry in snapshot["addresses"] if "addresses" in parameters.inherit else ():
+        if expires(entry) and ipaddress.ip_address(ip_of(entry)) not in listed:
+            expiring.append((entry["family"], f"address {ip_of(entry)}/{entry['prefixlen']}"))
+    for entry in snapshot["routes"] if "routes" in parameters.inherit else ():
+        if expires(entry):
+            expiring.append((entry["family"], f"route {_configure.describe_route(entry)}"))
+
+    problems = []
+    for family, replaced, client, advice in (
+        (socket.AF_INET, parameters.dhcp, "DHCP client", _USE_DHCP),
+        (socket.AF_INET6, "accept_ra" in parameters.interface_sysctl_ipv6, "SLAAC or DHCPv6 client", _USE_AUTOCONF),
+    ):
+        names = [name for entry_family, name in expiring if entry_family == family]
+        if names and not replaced:
+            problems.append(
+                f"{', '.join(names)} would expire in the pod, where the node's {client} cannot renew it; {advice}"
+            )
     if problems:
         raise DeviceError(f"cannot inherit from link {snapshot['name']}: {'. Also, '.join(problems)}")
 
@@ -179,7 +181,8 @@ def _destination(route: Entry) -> Network | None:
 
 def _came_with(route: Entry, lost: Sequence[Entry], kept: Sequence[Entry]) -> bool:
     """Return whether a route has a lost address as its source, is its subnet's, or is from the same lease."""
-    lost, kept = ([entry for entry in entries if entry["family"] == route["family"]] for entries in (lost, kept))
+    lost = [entry for entry in lost if entry["family"] == route["family"]]
+    kept = [entry for entry in kept if entry["family"] == route["family"]]
     return bool(lost) and (
         route.get("prefsrc") in set(map(ip_of, lost))
         or _destination(route) in set(map(_subnet, lost)) - set(map(_subnet, kept))

@@ -55,7 +55,8 @@ def hand_over(netlink: Netlink, index: int, snapshot: LinkSnapshot) -> LinkSnaps
     deadline = time.monotonic() + _WAIT_SECONDS
     while not (active := wanted <= _kinds(netlink.addresses(index))) and time.monotonic() < deadline:
         time.sleep(_POLL_SECONDS)
-    if not ((link := netlink.link_at(index)) and link.up):
+    link = netlink.link_at(index)
+    if not (link and link.up):
         return None
 
     rest = _unknown_to_daemon(snapshot)

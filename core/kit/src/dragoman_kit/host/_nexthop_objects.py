@@ -76,7 +76,7 @@ def restore(netlink: Netlink, index: int, recorded: Sequence[Entry]) -> set[int]
 
 
 def _join(netlink: Netlink, recorded: Entry, present: Entry | None, own: set[int]) -> bool:
-    """Add the link's ``own`` nexthops to a recorded group. Return False if it has none of them, or its id was reused."""
+    """Add the link's ``own`` nexthops to a recorded group. Return False if it had none, or its id was reused."""
     known = _members(recorded)
     if not own & known.keys() or (present and ("group" not in present or present["protocol"] != recorded["protocol"])):
         return False

@@ -136,7 +136,9 @@ def select(
         bound, address = sys / device / "driver", pci.address_of_link(sys, link.name)
         driver = bound.readlink().name if bound.is_symlink() else None
         function = pci.read(sys, address) if address else None
-    if not (candidates := [each for each in candidates if each.matches_hardware(driver, function)]):
+
+    candidates = [selector for selector in candidates if selector.matches_hardware(driver, function)]
+    if not candidates:
         return None
     by_name = any(selector.names_exactly(link, function) for selector in candidates)
     return Selected(link=link, driver=driver, device=device, function=function, by_name=by_name)

@@ -22,7 +22,10 @@ class SubnetUse:
     addresses: tuple[Entry, ...]
     """Those whose subnet overlaps its subnet, except IPv6 link-local ones, and the node's primary addresses in it."""
     routes: tuple[Entry, ...]
-    """The unicast routes of all tables that lead to it, except unused default routes; and one per router in its subnet."""
+    """The unicast routes of all tables that lead to the address, except unused default routes.
+
+    There is also one route for each router in its subnet.
+    """
 
 
 def subnet_use(netlink: Netlink, address: IPv4Interface | IPv6Interface) -> SubnetUse:
@@ -34,7 +37,8 @@ def subnet_use(netlink: Netlink, address: IPv4Interface | IPv6Interface) -> Subn
 
     routes = _routes(netlink, view.routes.links_around(netlink, address), address)
     # The kernel's own choice counts whatever the view says.
-    if (used := _uplinks.route_to(netlink, str(address.ip))) and used["type"] == _UNICAST:
+    used = _uplinks.route_to(netlink, str(address.ip))
+    if used and used["type"] == _UNICAST:
         routes.append(used)
 
     addresses = (entry for index in sorted(holders) if netlink.link_at(index) for entry in netlink.addresses(index))

@@ -245,10 +245,11 @@ def _family(address: str) -> int:
 
 def holders(netlink: Netlink, address: str) -> list[int]:
     """Return the links that have an address: those that the view knows, and that of the kernel's local route."""
-    found, route = _view.of(netlink).addresses.holders(netlink, address), route_to(netlink, address)
+    indexes = _view.of(netlink).addresses.holders(netlink, address)
+    route = route_to(netlink, address)
     if route and route["type"] == _TYPE_LOCAL and route["dst_len"] == ipaddress.ip_address(address).max_prefixlen:
-        found.update(outgoing(route))
-    return sorted(found)
+        indexes.update(outgoing(route))
+    return sorted(indexes)
 
 
 def _routes_to(netlink: Netlink, server: str, port: int, node_addresses: Sequence[str]) -> Iterator[Entry]:

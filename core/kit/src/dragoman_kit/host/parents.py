@@ -125,7 +125,10 @@ class Resolver:
             if isinstance(name, str) and name in by_name
         }
         owners = {link.index: entry for entry, link in named.items() if entry not in self._sharing}
-        chosen, problems, matching = list[Chosen](), dict[int, str](), dict[Choice, list[Chosen]]()
+
+        chosen: list[Chosen] = []
+        problems: dict[int, str] = {}
+        matching: dict[Choice, list[Chosen]] = {}
         for entry, choice in enumerate(self._choices):
             if not isinstance(choice, str):
                 if choice not in matching:
@@ -225,13 +228,15 @@ def choice_faults(key: str, name: str, selectors: Sequence[Selector]) -> Iterato
 
 def check_choices(key: str, choices: Sequence[Choice]) -> None:
     """Raise ``InvalidConfig`` if two entries have the same name, whose JSON key is ``key``, or the same selectors."""
-    faults = [
-        Fault(f"ifaces[{entry}].{key}", f"{choice} is listed twice")
-        if isinstance(choice, str)
-        else Fault(f"ifaces[{entry}].selectors", f"are the same as those of ifaces[{choices.index(choice)}]")
-        for entry, choice in enumerate(choices)
-        if choice and choice in choices[:entry]
-    ]
+    faults = []
+    for entry, choice in enumerate(choices):
+        if not choice or choice not in choices[:entry]:
+            continue
+        if isinstance(choice, str):
+            faults.append(Fault(f"ifaces[{entry}].{key}", f"{choice} is listed twice"))
+        else:
+            first = choices.index(choice)
+            faults.append(Fault(f"ifaces[{entry}].selectors", f"are the same as those of ifaces[{first}]"))
     if faults:
         raise InvalidConfig(faults)
 

@@ -80,8 +80,11 @@ class HostView:
 def of(netlink: Netlink) -> Parts:
     """Return the open view if both the handle and the calling thread are in its namespace, or else an empty one."""
     with contextlib.suppress(OSError):
-        if _open and (parts := _open.get(own := netns.own().cookie)) and _namespace_of(netlink) == own:
-            return parts
+        if _open:
+            cookie = netns.own().cookie
+            parts = _open.get(cookie)
+            if parts and _namespace_of(netlink) == cookie:
+                return parts
     return Parts(follows=False)
 
 

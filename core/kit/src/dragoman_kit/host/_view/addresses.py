@@ -66,8 +66,11 @@ class Addresses(Part):
         local, peer = local_and_peer(message)
         peer = peer if message[_FAMILY] == socket.AF_INET and peer != local else b""
         address, changed = _text(local), _Assignment(link_index(message), message[_PREFIX_LENGTH], peer)
-        assignments = tuple(each for each in self._assignments.pop(address, ()) if each != changed)
-        if assignments := (*assignments, changed) if event.type == NEWADDR else assignments:
+
+        assignments = tuple(assignment for assignment in self._assignments.pop(address, ()) if assignment != changed)
+        if event.type == NEWADDR:
+            assignments = (*assignments, changed)
+        if assignments:
             self._assignments[address] = assignments
 
         if any(assignment.prefix_length < 8 * len(local) for assignment in assignments) and not address.startswith(

@@ -54,7 +54,8 @@ class Part(ABC):
                 with contextlib.suppress(PermissionError):  # every read then loads
                     self._events = self._subscribe()
             self._apply_pending()
-            if stale := not self._valid:
+            stale = not self._valid
+            if stale:
                 self._reload(netlink)
             yield stale
 

@@ -1,4 +1,4 @@
-"""The part of the host view that knows which links to ask for the routes to an address, even among a full BGP table.
+"""The part of the host view that knows which links have routes that concern an address, even in a full BGP table.
 
 The index names too many links rather than too few, and the routes themselves always come from the kernel. So it need
 not notice removals, which the kernel does not always report, and it keeps only the first bits of a destination.
@@ -100,9 +100,11 @@ class RouteIndex(Part):
         link, *routers, nexthop = hops
         index = int.from_bytes(link, sys.byteorder) if link and not nexthop else ANY_LINK
         self._destinations.setdefault(index, set()).add(_key(destination, message[_DST_LEN]))
-        if (nexthop or any(routers)) and hops not in (known := self._routers.setdefault(index, {})):
-            known[hops] = message
-            self._new_hops += 1
+        if nexthop or any(routers):
+            known = self._routers.setdefault(index, {})
+            if hops not in known:
+                known[hops] = message
+                self._new_hops += 1
 
 
 def destination_and_hops(message: bytes) -> tuple[bytes, Hops]:

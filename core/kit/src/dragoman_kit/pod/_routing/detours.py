@@ -1,4 +1,4 @@
-"""Builds *detours*: rules that take packets round one given route of a pod's main table, and round none of its own.
+"""Builds *detours*: rules that take packets round one given route of a pod, and round no route of its workload.
 
 A *given* route came from the container runtime or from Dragoman, and not from the workload (``owners``).
 
