@@ -14,7 +14,7 @@ from dragoman.model.devices.pools import PoolConfig
 from dragoman_hookspecs import Fault, InvalidConfig, json_key, rules
 
 Finding = tuple[str, str | None]
-"""A path and what is wrong there, or None."""
+"""The path of a setting and its error message, which is None if the value is valid."""
 
 _UID = re.compile(r"[A-Za-z0-9][-A-Za-z0-9]{0,62}")
 
@@ -90,19 +90,21 @@ def pools(entries: Sequence[PoolConfig], driver: str) -> Iterator[Finding]:
 
     A duplicate within one pool is refused too, because it is probably a typo for another name.
     """
-    names: dict[str, int] = {}
-    if_names: dict[str, str] = {}
+    first_index_by_name: dict[str, int] = {}
+    first_path_by_if_name: dict[str, str] = {}
     for index, pool in enumerate(entries):
         path = f"pools[{index}]"
         yield f"{path}.name", _pool_name(pool.name)
-        if (first := names.setdefault(pool.name, index)) != index:
-            yield f"{path}.name", f"{pool.name!r} is the name of pools[{first}] already"
+        if (first_index := first_index_by_name.setdefault(pool.name, index)) != index:
+            yield f"{path}.name", f"{pool.name!r} is the name of pools[{first_index}] already"
+
         yield from _empty_values(path, pool)
         yield from ((f"{path}.{fault.path}", fault.message) for fault in name_faults(pool.attributes, driver))
-        for at, if_name in enumerate(pool.filter.if_names if pool.filter else ()):
-            here = f"{path}.filter.ifNames[{at}]"
-            if (there := if_names.setdefault(if_name, here)) != here:
-                yield here, f"{if_name!r} is already listed in {there}; an interface belongs to one pool"
+
+        for position, if_name in enumerate(pool.filter.if_names if pool.filter else ()):
+            item_path = f"{path}.filter.ifNames[{position}]"
+            if (first_path := first_path_by_if_name.setdefault(if_name, item_path)) != item_path:
+                yield item_path, f"{if_name!r} is already listed in {first_path}; an interface belongs to one pool"
 
 
 def _pool_name(name: str) -> str | None:
@@ -113,7 +115,7 @@ def _pool_name(name: str) -> str | None:
 
 
 def _empty_values(path: str, pool: PoolConfig) -> Iterator[Finding]:
-    for each in fields(pool.filter) if pool.filter else ():
-        for at, value in enumerate(getattr(pool.filter, each.name)):
+    for field in fields(pool.filter) if pool.filter else ():
+        for position, value in enumerate(getattr(pool.filter, field.name)):
             if not value:
-                yield f"{path}.filter.{json_key(each.name)}[{at}]", "must not be empty"
+                yield f"{path}.filter.{json_key(field.name)}[{position}]", "must not be empty"

@@ -1,4 +1,4 @@
-"""The spec of a ClusterConfig, around the settings that it carries."""
+"""The spec of a ClusterConfig: a node selector, and the settings for the nodes that it selects."""
 
 from __future__ import annotations
 

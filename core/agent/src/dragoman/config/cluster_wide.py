@@ -1,4 +1,8 @@
-"""The settings of a process that serves no node. It shares the agents' files, and ignores errors in their parts."""
+"""Loads the settings for a process that serves no node, such as the controller.
+
+Such a process reads the same files as the agents, but uses only a few keys. An error in a part that only agents use
+must not stop it, so that part is ignored with a warning.
+"""
 
 from __future__ import annotations
 
@@ -26,9 +30,12 @@ def load(source: Source) -> Settings:
         return source.load().settings
     except SettingsError as error:
         ignored = error
+
     files = source.read_files()
     environ = {name: value for name, value in source.environ.items() if _keeps_variable(source, name)}
     stack = replace(source, environ=environ).stack(files)
+
+    # The needed keys stay in their own layers, so that an error in one is raised with the name of its file.
     needed = []
     for layer in stack.layers:
         needed.append(replace(layer, data={key: value for key, value in layer.data.items() if _is_needed(key)}))
@@ -38,11 +45,12 @@ def load(source: Source) -> Settings:
 
 
 def _is_needed(key: object) -> bool:
-    """A misspelt key counts as the one that was meant."""
+    """Return whether a top-level key is one of ``_NEEDED``, or a misspelling of one."""
     return key in _NEEDED or near_miss(str(key), keys(Settings)) in _NEEDED
 
 
 def _keeps_variable(source: Source, name: str) -> bool:
+    """Return whether a variable is valid, or sets a needed key so that its error must not be ignored."""
     try:
         replace(source, environ={name: source.environ[name]}).stack(Files(()))
     except SettingsError:
@@ -51,6 +59,7 @@ def _keeps_variable(source: Source, name: str) -> bool:
 
 
 def _parts(raw: dict[str, Any]) -> Iterator[Layer]:
+    """Yield each optional setting or section as a layer of its own, which can be checked and dropped separately."""
     for key in raw.keys() & {"paths", "pluginConfigs", "logging"}:
         if isinstance(raw[key], dict):
             yield from (Layer(key, {key: {name: value}}) for name, value in raw[key].items())

@@ -1,4 +1,8 @@
-"""Checks settings away from their node, for ``dragoman config check`` and the cluster controllers."""
+"""Checks settings files, NodeConfigs and ClusterConfigs without running an agent.
+
+``dragoman config check`` and the cluster controllers use it. The checks are those of ``verdict``. This module sorts
+their errors by layer, and adds notes on what cannot be checked away from the node.
+"""
 
 from __future__ import annotations
 
@@ -26,12 +30,16 @@ _NO_ENVIRONMENT = Source(DEFAULT_FILE, environ={})
 
 @dataclass(slots=True)
 class Report:
-    """The errors in a document and in the layers around it, notes, and the verdict on the merged result."""
+    """The result of checking one document of settings."""
 
     faults: list[Fault] = field(default_factory=list)
+    """The errors in the document itself."""
     other_layers: list[LayeredFault] = field(default_factory=list)
+    """The errors in the layers that it was merged with."""
     notes: list[str] = field(default_factory=list)
+    """Remarks that are not errors, such as a section that no installed plugin reads."""
     verdict: Verdict = field(default_factory=Verdict)
+    """The verdict on the merged settings."""
 
 
 def check_files(source: Source, files: Files, installed: Installed) -> Report:
@@ -56,8 +64,9 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
         if not isinstance(spec, Mapping):
             return Report([Fault("", "must hold an object with settings")])
         report = check_files(_NO_ENVIRONMENT, Files((Layer("", spec),)), installed)
-        report.faults, report.other_layers = [Fault(each.path, each.message) for each in report.other_layers], []
+        report.faults, report.other_layers = [Fault(fault.path, fault.message) for fault in report.other_layers], []
         return report
+
     if document["kind"] not in (NODE_CONFIG, CLUSTER_CONFIG):
         return Report([Fault("kind", f"must be {NODE_CONFIG} or {CLUSTER_CONFIG}, is {document['kind']!r}")])
     spec, prefix = {} if document.get("spec") is None else document["spec"], "spec"
@@ -83,15 +92,18 @@ def header_errors(document: Mapping[str, Any]) -> list[Fault]:
 
 
 def _check_spec(spec: Any, installed: Installed, on: tuple[Source, Files] | None, *, for_many_nodes: bool) -> Report:
+    """Check the spec of a NodeConfig on top of the files ``on``, and separate its errors from theirs."""
     node_config = {"kind": NODE_CONFIG, "spec": spec}
     source, files = on or (_NO_ENVIRONMENT, Files(()))
     verdict = evaluate(source, files, node_config, installed)
+
     report = Report(notes=_unread_sections(verdict.raw, installed), verdict=verdict)
     for fault in verdict.faults:
         if fault.layer != layer_name(node_config):
             report.other_layers.append(fault)
         elif on or not _left_to_files(fault):
             report.faults.append(fault)
+
     # An agent only reports a filter that matches nothing. The controller refuses to send it to many nodes, unless a
     # third-party manager, whose type can be anything, is configured.
     third_party = sections_of(verdict.raw, MANAGER_PART).keys() - spelling.section_keys(installed)[MANAGER_PART]
@@ -104,7 +116,10 @@ def _check_spec(spec: Any, installed: Installed, on: tuple[Source, Files] | None
 
 
 def _left_to_files(fault: Fault) -> bool:
-    """A NodeConfig is merged over the files, which may supply a required key. Lists are replaced whole."""
+    """Return whether the error is a missing key that a node's files may supply.
+
+    A NodeConfig is merged over the files. Lists are replaced whole, so the files supply no key inside a list.
+    """
     return fault.message == MISSING_KEY and "[" not in fault.path
 
 
@@ -119,6 +134,7 @@ def _unread_sections(raw: JsonObject, installed: Installed) -> list[str]:
 
 
 def _unknown_managers(raw: JsonObject, installed: Installed) -> list[Fault]:
+    """Return an error for each unknown device manager in a pool's filter, except for misspellings of known ones."""
     known = spelling.manager_types(installed)
     advice = f"; known are {', '.join(known)}"
     return [

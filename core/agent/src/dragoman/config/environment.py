@@ -48,7 +48,10 @@ _SERVICE_LINK = re.compile(
 
 
 class Environment:
-    """Reads each variable as a layer of its own. ``below`` is the merged content of the lower layers."""
+    """Reads each ``DRAGOMAN_`` variable as a layer of its own, and collects the errors and warnings.
+
+    ``sections`` returns the plugins' schemas. ``below`` is the merged content of the lower layers.
+    """
 
     def __init__(self, sections: Callable[[], SectionSchemas], below: JsonObject) -> None:
         self._sections = functools.cache(sections)
@@ -73,12 +76,14 @@ class Environment:
             self.layers.append(Layer(_layer(name), _nested(path, value), is_file=False))
 
     def _refuse(self, name: str, value: str, error: InvalidConfig) -> None:
+        """Record a variable's error, or only a warning if Kubernetes has set the variable for a Service."""
         if _SERVICE_LINK.fullmatch(f"{name}={value}"):
             self.warnings.append(f"{_layer(name)} is ignored: Kubernetes sets it for a Service; see enableServiceLinks")
         else:
             self.faults += [LayeredFault(fault.path, fault.message, _layer(name)) for fault in error.faults]
 
     def _setting(self, name: str, text: str) -> tuple[Path, Any]:
+        """Return the path and the value that a variable sets. Raises ``InvalidConfig``."""
         words = name.removeprefix(PREFIX).split("__")
         first = _match(words[0], schema.keys(Settings))
         if first in SECTIONS and len(words) > 1:
@@ -87,11 +92,13 @@ class Environment:
         return path, cast(Settings, path, text)
 
     def _section(self, root: str, words: Sequence[str], text: str) -> tuple[Path, Any]:
+        """Return the path and the value of a variable below ``root``, which is one of ``SECTIONS``."""
         schemas = self._sections().get(root, {})
         below = self._below.get(root)
         known = [*schemas, *(below if isinstance(below, Mapping) else ())]
         standard = [key for key in SECTIONS[root] if _fold(key) not in map(_fold, known)]
         key = _match(words[0], [*known, *standard], camel=True)
+
         if key not in schemas:
             return (root, key, *(_camel(word) for word in words[1:])), _parse(text)
         path = _keys(schemas[key], (), words[1:], camel=True)
@@ -110,6 +117,7 @@ def cast(cls: Schema, path: Sequence[str], text: str) -> Any:
     hints, name = schema.annotations_at(cls, path), schema.dotted(path)
     if not hints:
         raise InvalidConfig.at(name, schema.unknown_key(path[-1], schema.keys(cls, path[:-1])))
+
     is_text = Any not in hints and not all(_type_errors(hint, text) for hint in hints)
     value = text if is_text else _parse(text)
     is_partial = isinstance(value, dict) and any(map(dataclasses.is_dataclass, hints))
@@ -127,17 +135,22 @@ def _is_container(hint: Any) -> bool:
 
 
 def _keys(cls: Schema, path: Path, words: Sequence[str], *, camel: bool = False) -> Path:
+    """Extend ``path`` by the key of the settings class that each word of a variable's name stands for."""
     for word in words:
         path = (*path, _match(word, schema.keys(cls, path), camel=camel))
     return path
 
 
 def _match(word: str, keys: Iterable[str], *, camel: bool = False) -> str:
-    found = list(dict.fromkeys(key for key in keys if _fold(key) == _fold(word)))
-    if len(found) > 1:
-        raise InvalidConfig.at("", f"{word} can mean {' or '.join(found)}")
-    if found:
-        return found[0]
+    """Return the key that a word of a variable's name stands for. Raises ``InvalidConfig``.
+
+    With ``camel``, an unknown word is converted to camelCase instead of being refused.
+    """
+    matching = list(dict.fromkeys(key for key in keys if _fold(key) == _fold(word)))
+    if len(matching) > 1:
+        raise InvalidConfig.at("", f"{word} can mean {' or '.join(matching)}")
+    if matching:
+        return matching[0]
     if camel and word:
         return _camel(word)
     raise InvalidConfig.at("", f"{word} {schema.unknown_key(word, keys)}")

@@ -24,5 +24,5 @@ class SettingsError(InvalidConfig):
 
     @classmethod
     def of_layer(cls, layer: str, message: str, path: str = "") -> SettingsError:
-        """Create one with a single error."""
+        """Create a ``SettingsError`` for a single error in this layer."""
         return cls([LayeredFault(path, message, layer)])

@@ -1,4 +1,8 @@
-"""The settings files, in YAML, TOML or JSON: the main one, and ``conf.d`` beside it."""
+"""Finds and reads a node's settings files, in YAML, TOML or JSON.
+
+There is one *main* file, by default ``/etc/dragoman/settings.yaml``. The files in the folder ``conf.d`` beside it are
+*drop-ins*, which are applied on top of it in name order. ``loading`` merges them and checks their keys.
+"""
 
 from __future__ import annotations
 
@@ -49,12 +53,12 @@ def parse(content: bytes, name: str) -> Any:
     if len(content) > MAX_BYTES:
         raise SettingsError.of_layer(name, _TOO_LARGE)
     try:
-        found = parse_settings(content, toml=name.lower().endswith(".toml"))
+        documents = parse_settings(content, toml=name.lower().endswith(".toml"))
     except DocumentError as error:
         raise SettingsError.of_layer(name, str(error)) from None
-    if len(found) > 1:
-        raise SettingsError.of_layer(name, f"must hold one document, holds {len(found)}")
-    return found[0] if found else {}
+    if len(documents) > 1:
+        raise SettingsError.of_layer(name, f"must hold one document, holds {len(documents)}")
+    return documents[0] if documents else {}
 
 
 def spec(document: Any, layer: str) -> JsonObject:
@@ -77,18 +81,18 @@ def is_fragment(document: Any) -> bool:
 def plain_data(document: Mapping[str, Any], layer: str) -> JsonObject:
     """Return a document if it is JSON data within the limits. Raises ``SettingsError``."""
     # Editors find the JSON schema of a file under this key.
-    found = {key: value for key, value in document.items() if key != "$schema"}
-    if _expands_too_much(found):
+    data = {key: value for key, value in document.items() if key != "$schema"}
+    if _expands_too_much(data):
         raise SettingsError.of_layer(layer, f"{_TOO_LARGE} once its aliases and the paths of its keys are written out")
-    if faults := schema.json_errors(found):
+    if faults := schema.json_errors(data):
         raise SettingsError(LayeredFault(fault.path, fault.message, layer) for fault in faults)
-    return found
+    return data
 
 
 def main_file(default: Path) -> tuple[Path, list[str]]:
     """Return the default file, or else one with another suffix, and warnings about those that are not read."""
-    found = [path for path in _alternatives(default) if os.path.lexists(path)] or [default]
-    return found[0], [f"{path} is not read: {found[0].name} is the main file" for path in found[1:]]
+    paths = [path for path in _alternatives(default) if os.path.lexists(path)] or [default]
+    return paths[0], [f"{path} is not read: {paths[0].name} is the main file" for path in paths[1:]]
 
 
 def drop_ins(main: Path) -> tuple[list[Path], list[str]]:
@@ -133,11 +137,11 @@ def candidates(main: Path) -> Sequence[Path]:
 def find_paths(main: Path, key: str) -> list[str]:
     """Search the text of the files, which need not be valid, for the values of a key of ``paths``, last first."""
     pattern = re.compile(rf"""^[^#\n]*?{key}["']?\s*[:=]\s*["']?(/[^\n"',}}#\0]*)""", re.MULTILINE)
-    found: list[str] = []
+    values: list[str] = []
     for path in candidates(main):
         with contextlib.suppress(OSError):
-            found += pattern.findall(_content(path).decode(errors="replace"))
-    return [each.rstrip() for each in reversed(found)]
+            values += pattern.findall(_content(path).decode(errors="replace"))
+    return [value.rstrip() for value in reversed(values)]
 
 
 def _alternatives(main: Path) -> list[Path]:
@@ -168,12 +172,14 @@ def _why_ignored(drop_in: Path) -> str | None:
 
 
 def _is_foreign(path: Path) -> bool:
+    """Return whether a file seems to be another program's, because none of its keys is or resembles a setting."""
     try:
         document = parse(_content(path), path.name)
     except (OSError, SettingsError):
         return False  # ignoring a damaged file of ours would withdraw its devices
     if not isinstance(document, Mapping):
         return True
+
     known = schema.keys(Settings)
     is_ours = document.get("kind") in (NODE_CONFIG, CONFIG_FRAGMENT) or any(
         key in known or near_miss(key, known) for key in document
@@ -182,7 +188,10 @@ def _is_foreign(path: Path) -> bool:
 
 
 def _expands_too_much(data: JsonObject) -> bool:
-    """Merging keeps a copy of each value under its whole path, which for a small file can exhaust memory."""
+    """Return whether the data would exceed ``MAX_BYTES`` when it is merged.
+
+    Merging keeps a copy of each value under its whole path, which for a small file can exhaust memory.
+    """
     size, pending = 0, list[tuple[int, Any]]([(0, data)])
     while pending and size <= MAX_BYTES:
         path_size, value = pending.pop()

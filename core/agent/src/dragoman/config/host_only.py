@@ -1,4 +1,8 @@
-"""Finds the settings that only a node's own files and environment may set: host paths, programs and credentials."""
+"""Finds the settings that only a node's own files and environment may set: host paths, programs and credentials.
+
+A NodeConfig that sets such a *host-only* field is refused. In this module, a ``hint`` is the type annotation of a
+settings class or of one of its fields.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +33,7 @@ def host_only_paths(hint: Any, data: object, base: tuple[Segment, ...] = ()) -> 
     if data is None:
         yield from _reset_paths(hint, base, ())
         return
+
     restricted = host_only_keys(hint)
     children = data.items() if isinstance(data, Mapping) else enumerate(data) if isinstance(data, list) else ()
     for key, value in children:
@@ -40,6 +45,7 @@ def host_only_paths(hint: Any, data: object, base: tuple[Segment, ...] = ()) -> 
 
 
 def _reset_paths(hint: Any, base: tuple[Segment, ...], enclosing: tuple[Any, ...]) -> Iterator[tuple[Segment, ...]]:
+    """Yield the paths of all host-only fields below a type. ``enclosing`` ends the descent into a recursive type."""
     for key in () if hint in enclosing else keys(hint):
         if key in host_only_keys(hint):
             yield (*base, key)

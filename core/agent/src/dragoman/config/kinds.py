@@ -1,4 +1,7 @@
-"""The NodeConfig and ClusterConfig kinds. The spec of a NodeConfig is ``Settings``."""
+"""The API names of Dragoman's settings objects: NodeConfig, ClusterConfig and ConfigFragment.
+
+The spec of a NodeConfig is ``Settings``.
+"""
 
 from dragoman_hookspecs import ObjectKind
 

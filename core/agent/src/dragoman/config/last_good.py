@@ -36,13 +36,18 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LastGood:
-    """The ``main`` file's path, the merged ``files`` and our variables. ``KeptSections`` describes the other two."""
+    """The saved copy of the settings that an agent last ran with."""
 
     main: str
+    """The absolute path of the main settings file."""
     files: JsonObject
+    """The merged content of the files."""
     environ: Mapping[str, str]
+    """Dragoman's environment variables."""
     working: Mapping[str, Any] = field(default_factory=dict)
+    """Plugins' sections; see ``KeptSections``."""
     removed: Mapping[str, Any] = field(default_factory=dict)
+    """Plugins' sections; see ``KeptSections``."""
 
     def as_files(self) -> Files:
         """Return the files as one layer."""
@@ -83,12 +88,15 @@ class LocalLayers:
                 return attempt()
             except DragomanError as error:
                 errors.append(error)
+
         self.source, self.files, self.files_error, self.environment_error = before
         raise errors[0]
 
     def _fall_back(self, error: DragomanError) -> bool:
+        """Replace the environment or the files by the saved copy. Return False if nothing is left to replace."""
         if self.last_good is None:
             return False
+
         layers = [fault.layer for fault in error.faults] if isinstance(error, SettingsError) else []
         blames_environment = any(layer.startswith(environment.LAYER_PREFIX) for layer in layers)
         if not self.environment_error and (blames_environment or self.files_error):
@@ -105,7 +113,7 @@ def find(source: Source) -> LastGood | None:
     named = [source.environ.get("DRAGOMAN_PATHS__STATE_DIR"), *files.find_paths(source.main, "stateDir")]
     folders = [*map(Path, filter(None, named)), Paths().state_dir]
     copies = map(_read, (_link(source.main), *(folder / FILE for folder in folders)))
-    return next((each for each in copies if each and each.main == str(source.main.absolute())), None)
+    return next((copy for copy in copies if copy and copy.main == str(source.main.absolute())), None)
 
 
 def save(state_dir: Path, good: LastGood) -> None:
@@ -116,6 +124,7 @@ def save(state_dir: Path, good: LastGood) -> None:
     except OSError as error:
         logger.warning("cannot save the settings; a restart with an error in them would fail: {}", error)
         return
+
     # If only the files name the state folder, leave a link to it beside them. A ConfigMap is read-only.
     only_in_files = state_dir != Paths().state_dir and "DRAGOMAN_PATHS__STATE_DIR" not in good.environ
     link = _link(Path(good.main))

@@ -39,7 +39,7 @@ class Layer:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class _Item:
-    """An item of a list, with its place in the layer that gave it."""
+    """An item of a list, with the layer that set it and its index in that layer's list."""
 
     value: Any
     layer: str
@@ -47,7 +47,7 @@ class _Item:
 
 
 class Stack:
-    """Layers on top of each other.
+    """Layers of settings merged in order, with a record of which layer set each value.
 
     ``warnings`` has one for each null that drops an object or list. In YAML, a key whose body is commented out is null.
     ``losses`` has one for each list that lacks pools or entries of the list that it replaces, and for each ignored
@@ -80,23 +80,25 @@ class Stack:
         from dynaconf import get_history  # noqa: PLC0415 - as above
 
         history = get_history(self._settings, filter_callable=lambda source: source.identifier in self._names)
-        found = {}
+        layer_by_path = {}
         for change in history:
             for key in change["value"]:
-                found[dotted(self._paths[key])] = self._names[change["identifier"]]
+                layer_by_path[dotted(self._paths[key])] = self._names[change["identifier"]]
+
         for path, items in self._lists():
             layers = dict.fromkeys(item.layer for item in items)
-            found[path] = ", ".join(layers) or found[path]
+            layer_by_path[path] = ", ".join(layers) or layer_by_path[path]
             if len(layers) > 1:
-                found |= {f"{path}[{index}]": item.layer for index, item in enumerate(items)}
-        return found
+                layer_by_path |= {f"{path}[{index}]": item.layer for index, item in enumerate(items)}
+        return layer_by_path
 
     def located(self, faults: Iterable[Fault]) -> Iterator[LayeredFault]:
         """Add its layer to each error in the merged values. An item of a list gets its index in that layer."""
-        known = self.origins()
+        origins = self.origins()
         by_path: dict[str, _Item] = {}
         for path, items in self._lists():
             by_path |= {f"{path}[{index}]": item for index, item in enumerate(items)}
+
         for fault in faults:
             path = fault.path
             message = fault.message
@@ -104,6 +106,7 @@ class Stack:
                 message += (
                     f"; remove it: objects are always merged, and in a settings file the item {MERGE} extends a list"
                 )
+
             if item_path := _nearest(by_path, path):
                 item = by_path[item_path]
                 path = f"{item_path.rpartition('[')[0]}[{item.index}]{path.removeprefix(item_path)}"
@@ -114,7 +117,7 @@ class Stack:
                         f"; {namesake.layer} has {list_items.label(item.value)} too, and {MERGE} adds items without "
                         "merging them: change it there, or repeat the whole list without the marker"
                     )
-            yield LayeredFault(path, message, origin(known, fault.path, DEFAULTS))
+            yield LayeredFault(path, message, origin(origins, fault.path, DEFAULTS))
 
     def add(self, layer: Layer) -> None:
         """Put a layer on top."""
@@ -131,6 +134,7 @@ class Stack:
             lower = self._settings.get(key)
             if isinstance(value, list) and layer.is_file:
                 self._record_ignored_merges(layer, path, value, lower if isinstance(lower, list) else ())
+
             if isinstance(value, Mapping):
                 self._settings.set(key, {}, loader_identifier=identifier)
             elif isinstance(value, list) and isinstance(lower, list):
@@ -173,7 +177,7 @@ class Stack:
 
     def _warn(self, layer: Layer, null: Path, dropped: Sequence[Path]) -> None:
         origins = self.origins()
-        names = ", ".join(f"{each} of {origins[each]}" for each in map(dotted, dropped))
+        names = ", ".join(f"{path} of {origins[path]}" for path in map(dotted, dropped))
         warning = f"{layer.name}: {dotted(null)} is empty (null), which resets {names}; remove the key to keep that"
         self.warnings.append(warning)
 
@@ -194,6 +198,7 @@ def origin(known: Mapping[str, str], path: str, default: str) -> str:
 
 
 def _nearest(known: Mapping[str, object], path: str) -> str:
+    """Return the path if it is known, else its nearest known parent, else an empty string."""
     while path and path not in known:
         path = path[: max(path.rfind("."), path.rfind("["), 0)]
     return path
@@ -216,6 +221,7 @@ def _values(items: Iterable[_Item]) -> list[Any]:
 
 
 def _list_of(layer: Layer, values: Sequence[Any]) -> list[_Item]:
+    """Wrap the values of a layer's list as items. A file's merge markers are left out."""
     items = []
     for index, value in enumerate(values):
         if not layer.is_file:
@@ -236,4 +242,4 @@ def walk(data: Mapping[str, Any], base: Path = ()) -> Iterator[tuple[Path, Any]]
 
 def _flat_key(path: Path) -> str:
     """Return ``/DRIVER%78;AME`` for ``driverName``: dynaconf's keys are in upper case, so capitals are escaped too."""
-    return "".join("/" + re.sub("[^a-z0-9]", lambda found: f"%{ord(found[0])};", key) for key in path).upper()
+    return "".join("/" + re.sub("[^a-z0-9]", lambda match: f"%{ord(match[0])};", key) for key in path).upper()

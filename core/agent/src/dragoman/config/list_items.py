@@ -1,7 +1,8 @@
-"""Tells the pools and entries of a list apart, so that a changed one is not taken for one that is gone.
+"""Identifies the items of a list in the settings, so that a changed item is not reported as a dropped one.
 
-Lists are merged before any plugin has read them, so an item is known by convention: by its ``name``, else by the links
-that it names or selects, else by all of its values that are neither numbers nor switches.
+The items are device pools, or the entries of a manager, such as one macvlan parent. Lists are merged before any plugin
+has read them, so an item is identified by convention: by its ``name``, else by the links that it names or selects,
+else by all of its values that are neither numbers nor booleans.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ def offers_devices(path: Sequence[str]) -> bool:
 
 
 def label(item: Any) -> str:
-    """Return what an item is known by, such as ``storage`` or ``parentIfName=eth1``."""
+    """Return the text that identifies an item, such as ``storage`` or ``parentIfName=eth1``."""
     if not isinstance(item, Mapping):
         return _text(redact(item))
     if item.get("name"):

@@ -1,4 +1,8 @@
-"""Loads the layers into one validated, frozen ``Settings``."""
+"""Loads a node's settings into one validated, frozen ``Settings``.
+
+Settings come in *layers*, and a later one wins: the main file, the drop-ins in ``conf.d``, the node's NodeConfig, and
+the environment. A ``Source`` reads and merges them. The result, ``Loaded``, also knows which layer set each value.
+"""
 
 from __future__ import annotations
 
@@ -24,18 +28,17 @@ from dragoman_kit.schema import dotted, types_at
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Loaded:
-    """Checked settings and where they came from.
-
-    ``origins``: the layer of each path that was set, such as ``nri.index``; what is not in it has its default.
-    ``raw``: what was set, in the form of a NodeConfig's ``spec``. ``warnings``: messages for the user.
-    ``losses``: the pools, entries and devices that one layer has taken away from another.
-    """
+    """Checked settings and where they came from."""
 
     settings: Settings
     origins: Mapping[str, str]
+    """The layer of each path that was set, such as ``nri.index``. Any other path has its default."""
     raw: JsonObject
+    """What was set, in the form of a NodeConfig's ``spec``."""
     warnings: tuple[str, ...] = ()
+    """Messages for the user."""
     losses: tuple[Loss, ...] = ()
+    """The pools, entries and devices that one layer has taken away from another."""
 
     def origin(self, path: str) -> str:
         """Return the layer that set a path, or else its nearest parent."""
@@ -62,14 +65,15 @@ class Loaded:
 
 @dataclass(frozen=True, slots=True)
 class Files:
-    """The content of the settings files at one moment. ``fragments`` are the drop-ins that hold a ConfigFragment."""
+    """The content of the settings files at one moment."""
 
     layers: tuple[Layer, ...]
     warnings: tuple[str, ...] = ()
     fragments: tuple[Layer, ...] = ()
+    """The drop-ins that hold a ConfigFragment."""
 
     def plus(self, name: str, document: Any, *, is_drop_in: bool) -> Files:
-        """Return them with one more file on top. Raises ``SettingsError``."""
+        """Return a copy with one more file on top. Raises ``SettingsError``."""
         if is_drop_in and files.is_fragment(document):
             return dataclasses.replace(self, fragments=(*self.fragments, Layer(name, files.plain_data(document, name))))
         return dataclasses.replace(self, layers=(*self.layers, Layer(name, files.spec(document, name))))
@@ -77,25 +81,23 @@ class Files:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Source:
-    """Where a process finds its settings. Every method raises ``SettingsError`` with all errors that it found.
-
-    ``main``: the main file, with ``conf.d`` beside it; unless it is ``required``, it may be absent, and
-    a ``settings.yaml`` may have another suffix.
-    ``sections``: returns the plugins' settings classes; called only if the environment sets a plugin's key.
-    """
+    """Where a process finds its settings. Every method raises ``SettingsError`` with all errors that it found."""
 
     main: Path = dataclasses.field(kw_only=False)
+    """The main file, with ``conf.d`` beside it."""
     environ: Mapping[str, str]
     required: bool = False
+    """Whether ``main`` must exist. If not, it may be absent, and a ``settings.yaml`` may have another suffix."""
     sections: Callable[[], SectionSchemas] = dict
+    """Returns the plugins' settings classes. Called only if the environment sets a plugin's key."""
 
     def load(self, node_config: Mapping[str, Any] | None = None) -> Loaded:
         """Read, merge and check all layers."""
         try:
-            found = self.read_files()
+            contents = self.read_files()
         except SettingsError as error:
             raise self.with_environment_errors(error) from None
-        return self.combine(found, node_config)
+        return self.combine(contents, node_config)
 
     def with_environment_errors(self, error: SettingsError) -> SettingsError:
         """Add the errors of the environment to those of files that cannot be read."""
@@ -105,17 +107,19 @@ class Source:
         """Read the files without checking their keys."""
         main, unread = (self.main, []) if self.required else files.main_file(self.main)
         drop_ins, warnings = files.drop_ins(main)
-        found = Files((), (*unread, *warnings))
+
+        contents = Files((), (*unread, *warnings))
         faults: list[LayeredFault] = []
         for path in (main, *drop_ins):
             try:
                 document = files.read(path, required=self.required or path != main)
-                found = found.plus(str(path), document, is_drop_in=path != main)
+                contents = contents.plus(str(path), document, is_drop_in=path != main)
             except SettingsError as error:
                 faults += error.faults
+
         if faults:
             raise SettingsError(faults)
-        return found
+        return contents
 
     def stack(self, found: Files, node_config: Mapping[str, Any] | None = None) -> Stack:
         """Merge the files, the NodeConfig (or its spec) and the environment, with the warnings of all three."""
@@ -123,6 +127,7 @@ class Source:
         if node_config is not None:
             name = layer_name(node_config)
             stack.add(Layer(name, files.spec(node_config, name), is_file=False))
+
         environment = self._environment(stack.values())
         if environment.faults:
             raise SettingsError(environment.faults)
@@ -153,23 +158,24 @@ class Source:
 
 
 def merged(stack: Stack) -> JsonObject:
-    """Return the values without checking them."""
+    """Return the merged values of a stack without checking them."""
     return without_nulls(stack.values(), lambda path: types_at(Settings, path))
 
 
 def check(stack: Stack) -> Loaded:
-    """Validate the values. Raises ``SettingsError`` with the path and layer of every error."""
-    known, raw = stack.origins(), merged(stack)
+    """Validate the merged values of a stack. Raises ``SettingsError`` with the path and layer of every error."""
+    origins, raw = stack.origins(), merged(stack)
     try:
         settings = schema.decode(Settings, raw)
     except InvalidConfig as error:
         raise SettingsError(stack.located(error.faults)) from None
-    are_set = {dotted(path) for path, _ in walk(raw)}
-    origins_of_set = {path: layer for path, layer in known.items() if re.sub(r"\[\d+\]$", "", path) in are_set}
+
+    set_paths = {dotted(path) for path, _ in walk(raw)}
+    origins_of_set = {path: layer for path, layer in origins.items() if re.sub(r"\[\d+\]$", "", path) in set_paths}
 
     # If a layer drops a pool or a value of its filter, that is the cause, and is reported already.
-    of_pools = [loss for loss in stack.losses if loss.path[0] == "pools"]
-    dropping_pools = {loss.layer for loss in of_pools if not isinstance(loss, IgnoredMerge) or loss.dropped}
+    pool_losses = [loss for loss in stack.losses if loss.path[0] == "pools"]
+    dropping_pools = {loss.layer for loss in pool_losses if not isinstance(loss, IgnoredMerge) or loss.dropped}
     unpooled = unpooled_entries(stack.pool_changes, raw, settings.pools)
     losses = (*stack.losses, *(loss for loss in unpooled if loss.layer not in dropping_pools))
     return Loaded(settings=settings, origins=origins_of_set, raw=raw, warnings=tuple(stack.warnings), losses=losses)
@@ -193,10 +199,10 @@ def _top_key(path: str) -> str:
 
 def _complete(instance: Any) -> JsonObject:
     """Encode with the defaults, which ``schema.encode`` leaves out, down to lists and mappings."""
-    short = schema.encode(instance)
+    non_defaults = schema.encode(instance)
     values = {json_key(field.name): getattr(instance, field.name) for field in dataclasses.fields(instance)}
     return {
-        key: _complete(value) if dataclasses.is_dataclass(value) else short.get(key, _plain(value))
+        key: _complete(value) if dataclasses.is_dataclass(value) else non_defaults.get(key, _plain(value))
         for key, value in values.items()
     }
 

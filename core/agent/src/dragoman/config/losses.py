@@ -21,7 +21,7 @@ MERGE: Final = "dynaconf_merge"
 
 @dataclass(frozen=True, slots=True)
 class Loss:
-    """Something that is lost because of what the layer of this name has at ``path``."""
+    """A warning that the value at ``path`` in the named ``layer`` takes something away from an earlier layer."""
 
     path: _Path
     layer: str
@@ -46,12 +46,12 @@ class ReplacedList(Loss):
 
     @property
     def labels(self) -> str:
-        """What the items are known by."""
+        """The first few dropped items, as text for the message."""
         return some([list_items.label(item) for item in self.items], 5)
 
     @property
     def advice(self) -> str:
-        """How to keep them."""
+        """How to keep the dropped items."""
         if self.is_file:
             return f"to keep both, add the item {MERGE} to the later list"
         return "to keep both, list them together or use a ConfigFragment"
@@ -126,7 +126,7 @@ def without_markers(value: Any) -> Any:
 
 
 def _lists_with_marker(value: Any, old: Any, path: _Path) -> Iterator[tuple[_Path, list[Any], list[Any]]]:
-    """Yield the path and the other items of each such list, and the items at the same path in ``old``."""
+    """Yield each list in ``value`` that has the marker: its path, its other items, and the items there in ``old``."""
     if isinstance(value, Mapping):
         for key, inner in value.items():
             yield from _lists_with_marker(inner, old.get(key) if isinstance(old, Mapping) else None, (*path, key))

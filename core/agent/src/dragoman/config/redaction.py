@@ -12,13 +12,18 @@ from dragoman_kit.redaction import REDACTED, redact
 
 
 def redact_settings(spec: Mapping[str, Any], installed: Sequence[Descriptor]) -> JsonObject:
-    """As ``redact``; also hide the plugins' host-only fields, and the sections of plugins that are not installed."""
+    """Return the settings with their secrets hidden.
+
+    Beyond what ``redact`` hides, these are the plugins' host-only fields and the sections of plugins that are not
+    installed.
+    """
     result: JsonObject = redact(spec)
     for part, schemas in section_schemas(installed).items():
         for key, section in (result.get(part) or {}).items():
             if key not in schemas:
                 result[part][key] = REDACTED
                 continue
+
             for *parents, last in list(host_only_paths(schemas[key], section)):
                 holder = section
                 for step in parents:

@@ -1,4 +1,6 @@
-"""Finds misspelt names of sections and device managers.
+"""Finds misspelt names of sections and device managers in the settings.
+
+A *section* holds one plugin's settings. It stands in one of two *parts*: ``deviceManagerConfigs`` or ``pluginConfigs``.
 
 An unknown name is allowed, because a plugin may be installed on other nodes only. A near miss of a known one is not:
 it would silently withdraw the devices that were meant.
@@ -19,8 +21,8 @@ from dragoman_kit.schema import close_keys, dotted
 def section_keys(installed: Installed) -> dict[str, set[str]]:
     """Return the settings keys of the standard and the installed plugins, by part."""
     keys = {MANAGER_PART: set(MANAGER_TYPES), PLUGIN_PART: set(PLUGIN_KEYS)}
-    for each in installed.descriptors:
-        keys[section_part(each)].add(each.settings_key)
+    for descriptor in installed.descriptors:
+        keys[section_part(descriptor)].add(descriptor.settings_key)
     return keys
 
 
@@ -59,7 +61,7 @@ def filtered_managers(pools: Sequence[PoolConfig]) -> Iterator[tuple[str, str]]:
 
 
 def _keys_by_type(installed: Installed) -> Mapping[str, str]:
-    return {each.type: each.settings_key for each in installed.descriptors if isinstance(each, DeviceManager)}
+    return {plugin.type: plugin.settings_key for plugin in installed.descriptors if isinstance(plugin, DeviceManager)}
 
 
 def may_be_unimported(name: str, known: Collection[str], installed: Installed) -> bool:

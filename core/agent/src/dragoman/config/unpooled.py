@@ -1,7 +1,8 @@
-"""Finds the entries of earlier layers that a later layer's pools leave without a pool.
+"""Finds the devices that stop being published because a later layer of settings sets ``pools``.
 
-Without pools every device is published, so a node's first pool withdraws all devices that it does not match. Only a
-node knows its devices. An entry therefore counts only if its text shows that no filter can match.
+Without pools every device is published, so a node's first pool withdraws all devices that it does not match. The check
+works on *entries*: the items of a manager's settings, such as one macvlan parent. Only a node knows its devices, so an
+entry is reported only if its text shows that no filter can match.
 """
 
 from __future__ import annotations
@@ -59,10 +60,14 @@ class _Entry:
     """An entry of a manager's list, or a whole section that has no list."""
 
     key: str
+    """The manager's settings key."""
     label: str
+    """What messages call the entry."""
     parent: str = ""
+    """The name of the parent link, if the entry states it."""
 
     def may_be_published(self, pools: Sequence[PoolConfig]) -> bool:
+        """Return whether the pools could match a device of this entry, taking every unknown value as a match."""
         values: dict[str, FilterValue] = dict.fromkeys(_FILTER_FIELDS.get(self.key, _ALL_FIELDS), Match.ALWAYS)
         if self.parent:
             values["parentIfNames"] = self.parent
@@ -79,7 +84,7 @@ class _Entry:
 def unpooled_entries(
     changes: Sequence[PoolChange], merged: JsonObject, pools: Sequence[PoolConfig]
 ) -> Iterator[UnpooledEntries]:
-    """Yield the entries of the ``merged`` settings that have none of their ``pools``, and had one before a change."""
+    """Yield the entries of the ``merged`` settings that no pool can match, but that were published before a change."""
     if not changes:
         return
     unpooled = {entry for entry, _ in _entries(merged) if not entry.may_be_published(pools)}
@@ -104,12 +109,14 @@ def _entries(settings: JsonObject) -> Iterator[tuple[_Entry, list[str]]]:
         if not isinstance(section, Mapping) or is_disabled(section):
             continue
         section_path = schema.dotted((MANAGER_PART, key))
+
         lists = [name for name, value in section.items() if isinstance(value, list)]
         # Only the standard managers' lists are known to hold entries.
         if key not in MANAGER_TYPES or not lists:
             if any(value for name, value in section.items() if name != "enabled"):
                 yield _Entry(key, f"the section {key}"), [section_path]
             continue
+
         for name in lists:
             list_path = schema.dotted((MANAGER_PART, key, name))
             for index, item in enumerate(objects_at(section, name)):
@@ -131,6 +138,7 @@ def _pools(settings: JsonObject) -> list[PoolConfig]:
 
 
 def _filter_for(entries: Sequence[_Entry]) -> dict[str, list[str]]:
+    """Return a pool filter that would match these entries, which belong to one manager."""
     key = entries[0].key
     pool_filter = {"deviceManagers": [MANAGER_TYPES.get(key, "ITS_TYPE")]}
     if all(entry.parent for entry in entries):

@@ -1,4 +1,7 @@
-"""The verdict on a node's merged settings. The agent, ``dragoman config check`` and the controller all get it here."""
+"""Checks a node's merged settings in full: the agent's own keys, the plugins' sections, and misspelt names.
+
+The agent, ``dragoman config check`` and the controller all call ``evaluate``, so they apply the same rules.
+"""
 
 from __future__ import annotations
 
@@ -21,13 +24,17 @@ from dragoman_kit.schema import dotted
 
 @dataclass(slots=True)
 class Verdict:
-    """All errors, warnings, and the merged layers as ``raw``. ``loaded`` is None if the agent's own keys are wrong."""
+    """The result of checking a node's merged settings."""
 
     loaded: Loaded | None = None
+    """The settings, or None if the agent's own keys have an error."""
     raw: JsonObject = field(default_factory=dict)
+    """The merged layers, before validation."""
     faults: list[LayeredFault] = field(default_factory=list)
+    """All errors."""
     warnings: Sequence[str] = ()
     unchecked: Sequence[str] = ()
+    """The text of each ``ConfigWarning`` from the check of the plugins' sections."""
 
     def accepted(self) -> Loaded:
         """Return the settings. Raises ``SettingsError``."""
@@ -57,15 +64,17 @@ def evaluate(
             source.combine(files)
     except SettingsError as error:
         faults += error.faults
+
     try:
         stack = source.stack(files, node_config)
         verdict.raw, verdict.warnings = merged(stack), tuple(stack.warnings)
-        found = [*misspellings(verdict.raw, installed, in_force), *_section_errors(verdict.raw, installed, in_force)]
-        verdict.unchecked = [str(fault) for fault in found if isinstance(fault, ConfigWarning)]
-        faults += stack.located(fault for fault in found if not isinstance(fault, ConfigWarning))
+        problems = [*misspellings(verdict.raw, installed, in_force), *_section_errors(verdict.raw, installed, in_force)]
+        verdict.unchecked = [str(fault) for fault in problems if isinstance(fault, ConfigWarning)]
+        faults += stack.located(fault for fault in problems if not isinstance(fault, ConfigWarning))
         verdict.loaded = check(stack)
     except SettingsError as error:
         faults += error.faults
+
     verdict.faults = list(dict.fromkeys(faults))
     return verdict
 
@@ -76,7 +85,8 @@ def misspellings(raw: JsonObject, installed: Installed, in_force: Sequence[JsonO
         for key in sections_of(raw, part):
             if _is_new(raw, in_force, part, key) and (fault := spelling.misspelt_section(part, key, installed)):
                 yield fault
-    if all(raw.get("pools") != each.get("pools") for each in in_force):
+
+    if all(raw.get("pools") != current.get("pools") for current in in_force):
         for path, name in spelling.filtered_managers(only(raw, "pools").pools):
             if message := spelling.misspelt_manager(name, installed):
                 yield Fault(path, message)
@@ -97,37 +107,41 @@ def only(raw: JsonObject, key: str) -> Settings:
 
 
 def _section_errors(raw: JsonObject, installed: Installed, in_force: Sequence[JsonObject]) -> Iterator[Fault]:
+    """Yield the errors in the new or changed sections of the installed plugins."""
     blocked = installed.named(only(raw, "blockedPlugins").blocked_plugins)
     required = installed.named(only(raw, "requiredPlugins").required_plugins)
-    for each in installed.descriptors:
-        part, key = section_part(each), each.settings_key
+
+    for descriptor in installed.descriptors:
+        part, key = section_part(descriptor), descriptor.settings_key
         section, path = sections_of(raw, part).get(key), f"{part}.{key}"
         malformed = not isinstance(section, Mapping | None)  # reported with the agent's own keys
-        optional = is_unconfigured(section) and each not in required
-        if malformed or optional or each in blocked or not _is_new(raw, in_force, part, key):
+        optional = is_unconfigured(section) and descriptor not in required
+        if malformed or optional or descriptor in blocked or not _is_new(raw, in_force, part, key):
             continue
+
         try:
-            enabled, settings = decode_section(each.settings, section, path)
+            enabled, settings = decode_section(descriptor.settings, section, path)
             yield from check_embedded(settings, path, installed.descriptors)
         except InvalidConfig as error:
             yield from error.faults
         else:
-            if each in required and not enabled:
+            if descriptor in required and not enabled:
                 yield Fault(f"{path}.enabled", "cannot be false for a required plugin")
 
 
 def _is_new(raw: JsonObject, in_force: Sequence[JsonObject], part: str, key: str) -> bool:
-    return all(sections_of(raw, part).get(key) != sections_of(each, part).get(key) for each in in_force)
+    return all(sections_of(raw, part).get(key) != sections_of(current, part).get(key) for current in in_force)
 
 
 def host_only_errors(spec: Any, installed: Installed) -> list[Fault]:
     """Return an error for each host path, program or credential that the spec of a NodeConfig sets."""
     if not isinstance(spec, Mapping):
         return []
+
     paths = list(host_only_paths(Settings, spec))
-    for each in installed.descriptors:
-        part, key = section_part(each), each.settings_key
+    for descriptor in installed.descriptors:
+        part, key = section_part(descriptor), descriptor.settings_key
         sections = spec.get(part, {})
         section = sections.get(key, {}) if isinstance(sections, Mapping) else sections
-        paths += host_only_paths(each.settings, section, (part, key))
+        paths += host_only_paths(descriptor.settings, section, (part, key))
     return [Fault(dotted(path), "can only be set in the node's settings files or environment") for path in paths]

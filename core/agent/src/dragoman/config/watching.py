@@ -57,10 +57,11 @@ class FileWatcher:
                     self._settled = before
 
     def _fingerprint(self) -> dict[Path, tuple[int, ...]]:
+        """Return the inode, size and change time of each file, or an empty tuple for a missing file."""
         # The local files are only watched for their warning.
-        found: dict[Path, tuple[int, ...]] = dict.fromkeys([*candidates(self._main), *local_files(self._main)], ())
-        for path in found:
+        stats: dict[Path, tuple[int, ...]] = dict.fromkeys([*candidates(self._main), *local_files(self._main)], ())
+        for path in stats:
             with contextlib.suppress(OSError):
                 stat = path.stat()
-                found[path] = (stat.st_ino, stat.st_size, stat.st_ctime_ns)
-        return found
+                stats[path] = (stat.st_ino, stat.st_size, stat.st_ctime_ns)
+        return stats
