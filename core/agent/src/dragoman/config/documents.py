@@ -69,15 +69,18 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
 
     if document["kind"] not in (NODE_CONFIG, CLUSTER_CONFIG):
         return Report([Fault("kind", f"must be {NODE_CONFIG} or {CLUSTER_CONFIG}, is {document['kind']!r}")])
-    spec, prefix = {} if document.get("spec") is None else document["spec"], "spec"
+    spec = {} if document.get("spec") is None else document["spec"]
+    prefix = "spec"
     faults = header_errors(document)
     if document["kind"] == CLUSTER_CONFIG:
         try:
             schema.decode(ClusterConfigSpec, spec, prefix)
         except InvalidConfig as error:
             faults += error.faults
-        inner = spec.get("spec") if isinstance(spec, Mapping) else None
-        spec, prefix = inner if isinstance(inner, Mapping) else {}, "spec.spec"
+        node_spec = spec.get("spec") if isinstance(spec, Mapping) else None
+        spec = node_spec if isinstance(node_spec, Mapping) else {}
+        prefix = "spec.spec"
+
     report = _check_spec(spec, installed, on, for_many_nodes=document["kind"] == CLUSTER_CONFIG)
     report.faults = faults + [Fault(below(prefix, fault.path), fault.message) for fault in report.faults]
     return report
@@ -124,13 +127,18 @@ def _left_to_files(fault: Fault) -> bool:
 
 
 def _unread_sections(raw: JsonObject, installed: Installed) -> list[str]:
-    return [
-        f"{part}.{key} is not checked: no plugin with this settings key {installed.availability}"
-        + (package_note(part, key) or ("" if key in installed.declared else spelling.suggestion(key, list(known))))
-        for part, known in section_schemas(installed.descriptors).items()
-        for key in sections_of(raw, part)
-        if key not in known and not spelling.misspelt_section(part, key, installed)
-    ]
+    """Return a note for each section that no installed plugin reads. A misspelt section is an error instead."""
+    notes = []
+    for part, schemas in section_schemas(installed.descriptors).items():
+        for key in sections_of(raw, part):
+            if key in schemas or spelling.misspelt_section(part, key, installed):
+                continue
+            hint = package_note(part, key)
+            if not hint:
+                hint = "" if key in installed.declared else spelling.suggestion(key, list(schemas))
+            note = f"{part}.{key} is not checked: no plugin with this settings key {installed.availability}"
+            notes.append(note + hint)
+    return notes
 
 
 def _unknown_managers(raw: JsonObject, installed: Installed) -> list[Fault]:

@@ -121,8 +121,13 @@ def cast(cls: Schema, path: Sequence[str], text: str) -> Any:
     is_text = Any not in hints and not all(_type_errors(hint, text) for hint in hints)
     value = text if is_text else _parse(text)
     is_partial = isinstance(value, dict) and any(map(dataclasses.is_dataclass, hints))
-    if is_partial or not all(errors := [_type_errors(hint, value) for hint in hints]):
+    if is_partial:
         return schema.normalise(cls, value, path)
+    errors = [_type_errors(hint, value) for hint in hints]
+    if not all(errors):
+        return schema.normalise(cls, value, path)
+
+    # The value fits none of the field's types. Report the error for the first type.
     fault = errors[0][0]
     message = redact_text(fault.message, secrets_in({name: value}))
     needs_json = _is_container(hints[0]) and not isinstance(value, list | dict)

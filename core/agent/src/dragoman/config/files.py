@@ -192,7 +192,8 @@ def _expands_too_much(data: JsonObject) -> bool:
 
     Merging keeps a copy of each value under its whole path, which for a small file can exhaust memory.
     """
-    size, pending = 0, list[tuple[int, Any]]([(0, data)])
+    size = 0
+    pending: list[tuple[int, Any]] = [(0, data)]
     while pending and size <= MAX_BYTES:
         path_size, value = pending.pop()
         size += path_size + (len(value) if isinstance(value, str) else 1)

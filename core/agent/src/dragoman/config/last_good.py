@@ -54,9 +54,10 @@ class LastGood:
         return Files((Layer(LAYER, self.files),))
 
     def as_source(self, current: Source) -> Source:
-        """Return a source with the saved environment. The pod is a new one."""
-        own = {name: value for name, value in current.environ.items() if name == _POD_UID}
-        return replace(current, environ={**{k: v for k, v in self.environ.items() if k != _POD_UID}, **own})
+        """Return a source with the saved environment, but the UID of the current pod."""
+        saved = {name: value for name, value in self.environ.items() if name != _POD_UID}
+        pod_uid = {name: value for name, value in current.environ.items() if name == _POD_UID}
+        return replace(current, environ={**saved, **pod_uid})
 
 
 class LocalLayers:

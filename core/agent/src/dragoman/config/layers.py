@@ -125,8 +125,10 @@ class Stack:
         identifier = f"{len(self._names)} {layer.name}"
         self._names[identifier] = layer.name
         self.layers.append(layer)
-        if layer.data.get("pools") and MANAGER_PART in (below := self.values()):
-            self.pool_changes.append(PoolChange(layer.name, below, self.origins()))
+        if layer.data.get("pools"):
+            below = self.values()
+            if MANAGER_PART in below:
+                self.pool_changes.append(PoolChange(layer.name, below, self.origins()))
 
         for path, value in walk(layer.data):
             key = _flat_key(path)

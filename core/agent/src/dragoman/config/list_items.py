@@ -28,7 +28,8 @@ def label(item: Any) -> str:
         return _text(item["name"])
     links = {key: value for key, value in item.items() if value and (key.endswith("Name") or key == "selectors")}
     texts = {key: value for key, value in item.items() if not isinstance(value, int | float)}
-    return ",".join(f"{key}={_text(value)}" for key, value in sorted(redact(links or texts or item).items())) or "{}"
+    identifying = redact(links or texts or item)
+    return ",".join(f"{key}={_text(value)}" for key, value in sorted(identifying.items())) or "{}"
 
 
 def dropped(lower: Sequence[Any], upper: Sequence[Any]) -> list[Any]:

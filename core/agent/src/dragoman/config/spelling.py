@@ -33,17 +33,20 @@ def manager_types(installed: Installed) -> list[str]:
 
 def misspelt_section(part: str, key: str, installed: Installed) -> Fault | None:
     """Return an error if the key is a near miss, or belongs under the other part."""
-    keys, other = section_keys(installed), PLUGIN_PART if part == MANAGER_PART else MANAGER_PART
-    if key in keys[part] or may_be_unimported(key, [*keys[part], *keys[other]], installed):
+    keys = section_keys(installed)
+    other_part = PLUGIN_PART if part == MANAGER_PART else MANAGER_PART
+    if key in keys[part] or may_be_unimported(key, [*keys[part], *keys[other_part]], installed):
         return None
+
     path = dotted((part, key))
-    if key in keys[other]:
-        return Fault(path, f"belongs under {other}")
+    if key in keys[other_part]:
+        return Fault(path, f"belongs under {other_part}")
+
     by_type = _keys_by_type(installed) if part == MANAGER_PART else {}
     if meant := by_type.get(key) or near_miss(key, keys[part]):
         return Fault(path, f"no installed plugin reads it; did you mean {meant}?")
-    meant = near_miss(key, keys[other])
-    return Fault(path, f"no installed plugin reads it; did you mean {other}.{meant}?") if meant else None
+    meant = near_miss(key, keys[other_part])
+    return Fault(path, f"no installed plugin reads it; did you mean {other_part}.{meant}?") if meant else None
 
 
 def misspelt_manager(name: str, installed: Installed) -> str | None:

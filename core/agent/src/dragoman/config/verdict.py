@@ -55,7 +55,8 @@ def evaluate(
     A section, or the list of pools, that is the same in one of the raw settings ``in_force`` is not checked again: an
     old error must not hold up every other change.
     """
-    verdict, faults = Verdict(), list[LayeredFault]()
+    verdict = Verdict()
+    faults: list[LayeredFault] = []
     try:
         if node_config is not None:
             for fault in host_only_errors(node_config["spec"], installed):
@@ -94,8 +95,10 @@ def misspellings(raw: JsonObject, installed: Installed, in_force: Sequence[JsonO
 
 def sections_of(raw: JsonObject, part: str) -> Mapping[str, Any]:
     """Return the sections of one part by key; none if the part is malformed."""
-    found = raw.get(part)
-    return {key: each for key, each in found.items() if isinstance(key, str)} if isinstance(found, Mapping) else {}
+    sections = raw.get(part)
+    if not isinstance(sections, Mapping):
+        return {}
+    return {key: section for key, section in sections.items() if isinstance(key, str)}
 
 
 def only(raw: JsonObject, key: str) -> Settings:
