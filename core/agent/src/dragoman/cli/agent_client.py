@@ -1,4 +1,4 @@
-"""Calls to the running agent over its control socket."""
+"""Lets commands call the agent on this node over its control socket, and explains why a call fails."""
 
 from __future__ import annotations
 
@@ -25,6 +25,7 @@ _SERVED_BY = {
     "release": "builtin.release",
     "verify": "builtin.verify",
 }
+"""The built-in that answers each method of the control socket."""
 
 
 class BuiltinMissing(DragomanError):
@@ -48,7 +49,7 @@ def ask(options: Options, method: str, params: JsonObject | None = None, *, seco
 def ask_for(
     kind: type[T], options: Options, method: str, params: JsonObject | None = None, *, seconds: float = 30
 ) -> T:
-    """As ``ask``, and decode the answer."""
+    """Call the agent as ``ask`` does, and decode the answer as ``kind``."""
     try:
         return msgspec.convert(ask(options, method, params, seconds=seconds), kind)
     except msgspec.ValidationError as error:

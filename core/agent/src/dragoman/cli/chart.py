@@ -1,4 +1,6 @@
-"""Recognises Dragoman's chart in what people keep: its values, the objects that hold values, and Helm's output.
+"""Recognises Dragoman's Helm chart in users' files, for ``dragoman config check`` and ``config diff``.
+
+The chart appears as a values file, as an object that holds values (such as a Flux HelmRelease), or as Helm's output.
 
 Rendered objects have the chart's labels. Values have no header, so they are known by their keys. A top-level value
 that is named after a plugin's settings key is that plugin's section.
@@ -25,11 +27,13 @@ LABELS: Final = {"app.kubernetes.io/name": NAME}
 DRIVER_VARIABLE: Final = "DRAGOMAN_DRIVER_NAME"
 SETTINGS_KEYS: Final = frozenset(schema.keys(Settings))
 SECTION_KEYS: Final = frozenset(PLUGIN_KEYS) - SETTINGS_KEYS - {"metadata"}
+"""The top-level values that are a standard plugin's section."""
 VALUE_KEYS: Final = SECTION_KEYS | {
     *("enabled", "nameOverride", "global", "image", "imagePullSecrets", "driverName", "settings", "thirdPartyNames"),
     *("deviceClasses", "plugins", "host", "apiServer", "agent", "controller", "crds", "admission", "monitoring"),
     "uninstall",
 }
+"""All top-level keys of the chart's values."""
 _COMPONENT_KINDS: Final = {
     "settings": "ConfigMap",
     "agent": "DaemonSet",
@@ -45,16 +49,17 @@ _SIGNS_OF_VALUES: Final = (
 
 
 class Values(NamedTuple):
-    """The chart's values, and their ``path`` in the document. ``elsewhere``: the key that refers to further ones.
-
-    ``error``: why they cannot be read. ``unparsed`` then has their text.
-    """
+    """Helm values found in a document, such as a values file or a Flux HelmRelease."""
 
     path: str
+    """Where the values are in the document, such as ``spec.values``."""
     data: JsonObject
     elsewhere: str = ""
+    """The key that refers to more values outside the document, such as ``spec.valuesFrom``."""
     error: str = ""
+    """Why the values could not be parsed."""
     unparsed: str = ""
+    """The original text, if parsing failed."""
 
 
 def component(body: JsonObject) -> str:
@@ -77,25 +82,25 @@ def settings_layer(config_map: JsonObject, name: str) -> Layer:
 
 def environment(workload: JsonObject) -> dict[str, str]:
     """Return those of our variables whose values are written in the agents' or the controller's pod template."""
-    found = {}
+    variables = {}
     for container in objects_at(workload, "spec", "template", "spec", "containers"):
         for variable in objects_at(container, "env"):
             if text_at(variable, "name").startswith(PREFIX) and text_at(variable, "value"):
-                found[variable["name"]] = variable["value"]
-    return found
+                variables[variable["name"]] = variable["value"]
+    return variables
 
 
 def find_values(document: JsonObject, installed: Installed, *, is_named: bool = False) -> list[Values]:
     """Return our values in a values file, or in an object that holds some. ``is_named``: the user chose this file."""
-    found = []
+    our_values = []
     for chart, values in _candidates(document):
         is_our_chart = chart.rstrip("/").rpartition("/")[2] == NAME or resembles_values(values.unparsed)
         if nested := object_at(values.data, NAME):  # in a parent chart
             if _has_only_our_keys(nested) or _is_unmistakable(nested, installed):
-                found.append(values._replace(path=schema.below(values.path, NAME), data=nested))
+                our_values.append(values._replace(path=schema.below(values.path, NAME), data=nested))
         elif is_our_chart or _is_unmistakable(values.data, installed) or (is_named and _has_only_our_keys(values.data)):
-            found.append(values)
-    return found
+            our_values.append(values)
+    return our_values
 
 
 def resembles_values(text: str) -> bool:
@@ -138,14 +143,17 @@ def _read(path: str, given: Any, elsewhere: str = "") -> Values:
 
 
 def _has_only_our_keys(values: JsonObject) -> bool:
+    """Return whether all keys are the chart's or misspellings of them, and not all could be plain settings."""
     meant = {near_miss(key, VALUE_KEYS | SETTINGS_KEYS) or key for key in values}
     return meant <= VALUE_KEYS and bool(meant - SETTINGS_KEYS - {"enabled"})
 
 
 def _is_unmistakable(values: JsonObject, installed: Installed) -> bool:
+    """Return whether the values have content that another chart would not have, such as our image or settings."""
     settings = object_at(values, "settings")
     if settings.keys() & {MANAGER_PART, PLUGIN_PART} or text_at(values, "image", "repository").split("/")[-1] == NAME:
         return True
+
     sections = section_schemas(installed.descriptors)[PLUGIN_PART]
     has_section = any(
         object_at(values, key).keys() & set(schema.keys(sections[key])) for key in sections.keys() & values.keys()

@@ -1,4 +1,7 @@
-"""The rows of ``dragoman devices`` and ``dragoman allocations``, worked out from slices and claims."""
+"""Computes the rows of ``dragoman devices`` and ``dragoman allocations`` for a whole cluster.
+
+On a node, the agent supplies these rows. Here they are derived from the ResourceSlices and ResourceClaims.
+"""
 
 from __future__ import annotations
 
@@ -27,12 +30,13 @@ class DeviceId(NamedTuple):
 
 
 def devices(slices: Iterable[Slice], claims: Sequence[Claim], driver: str) -> dict[DeviceId, DeviceView]:
-    """Return the published devices, sorted. Only a taint tells about health, so the others' is unknown."""
+    """Return the published devices, sorted. A device's health is unknown unless it is tainted as unhealthy."""
     holders: dict[DeviceId, list[tuple[str, AllocationResult]]] = defaultdict(list)
     for claim in claims:
         for result in claim.results_of(driver):
             if not result.admin_access:
                 holders[DeviceId(result.pool, result.device)].append((claim.ref.path, result))
+
     generations: dict[str, dict[int, dict[str, DeviceView]]] = defaultdict(dict)
     # Most free devices look the same on all nodes, so they share one row.
     distinct: dict[bytes, DeviceView] = {}
@@ -45,6 +49,8 @@ def devices(slices: Iterable[Slice], claims: Sequence[Claim], driver: str) -> di
             )
             view = distinct.setdefault(msgspec.json.encode(view), view)
             views[view.device] = view
+
+    # Only the newest generation of a DRA pool counts.
     published = {}
     for node, by_generation in sorted(generations.items()):
         newest = by_generation[max(by_generation)]
@@ -57,13 +63,15 @@ def allocations(
 ) -> Iterator[tuple[str, AllocationView]]:
     """Yield each allocated device with its node."""
     for claim in claims:
-        entries = {(each.pool, each.device, each.share_id): each for each in claim.entries_of(driver)}
+        entries = {(entry.pool, entry.device, entry.share_id): entry for entry in claim.entries_of(driver)}
         for result in claim.results_of(driver):
             entry = entries.get((result.pool, result.device, result.share_id))
             yield result.pool, _allocation(claim, result, entry, published.get(DeviceId(result.pool, result.device)))
 
 
 def _device(name: str, device: SliceDevice, held: Sequence[tuple[str, AllocationResult]], driver: str) -> DeviceView:
+    """Build a device's row. ``held`` has the claim and the allocation result of each holder."""
+
     def attribute(bare: str) -> str:
         value = device.attributes.get(bare) or device.attributes.get(f"{driver}/{bare}") or {}
         return str(value.get("string", ""))
@@ -77,7 +85,7 @@ def _device(name: str, device: SliceDevice, held: Sequence[tuple[str, Allocation
         pool=attribute("pool") or None,
         published=True,
         shareable=device.allow_multiple_allocations,
-        capacity={key: amount(key, each.value, consumed, driver) for key, each in device.capacity.items()},
+        capacity={key: amount(key, capacity.value, consumed, driver) for key, capacity in device.capacity.items()},
         health=Health.UNHEALTHY if unhealthy else Health.UNKNOWN,
         holders=tuple(claim for claim, _ in held),
         note=taints and f"tainted: {taints}",
@@ -87,8 +95,9 @@ def _device(name: str, device: SliceDevice, held: Sequence[tuple[str, Allocation
 def _allocation(
     claim: Claim, result: AllocationResult, entry: StatusEntry | None, device: DeviceView | None
 ) -> AllocationView:
+    """Build an allocation's row. ``entry`` is what the node has reported in the claim's status, if anything."""
     data = StatusData.decode(entry and entry.data) or StatusData()
-    pods = [(each.name, each.uid) for each in claim.reserved_for]
+    pods = [(pod.name, pod.uid) for pod in claim.reserved_for]
     if data.attachment:
         pods = [(data.attachment.pod_name, data.attachment.pod_uid)]
     attached = data.attachment is not None or (entry is not None and entry.is_attached)

@@ -1,6 +1,7 @@
-"""Lists what the cluster's views are computed from.
+"""Reads a driver's objects from the API server, for the cluster views of ``status``, ``devices`` and ``gather``.
 
-Slices and claims stay compressed in the reader. Each view goes through them, and keeps only small records.
+To save memory, slices and claims stay compressed in the reader. Each view iterates over them, and keeps only small
+records.
 """
 
 from __future__ import annotations
@@ -40,10 +41,7 @@ class DeviceUsage:
 
 @dataclass(slots=True, kw_only=True)
 class ClusterObjects:
-    """The objects that concern one driver, whole, as a support bundle needs them.
-
-    ``unreadable``: what the caller may not list.
-    """
+    """The objects that concern one driver, whole, as a support bundle needs them."""
 
     slices: Sequence[JsonObject] = ()
     claims: Iterable[JsonObject] = ()
@@ -55,6 +53,7 @@ class ClusterObjects:
     down_nodes: Mapping[str, NodeState] | None = field(default_factory=dict)
     """By name. None if the caller may not list Nodes, which only makes the view less exact."""
     unreadable: list[str] = field(default_factory=list)
+    """The plural name of each kind that the caller may not list."""
     read_at: dt.datetime = field(default_factory=lambda: dt.datetime.now(dt.UTC))
     """When reports and leases were requested. Listing the rest may take longer than they are valid."""
     has_server_time: bool = False
@@ -62,7 +61,7 @@ class ClusterObjects:
     _usage: DeviceUsage | None = field(default=None, init=False)
 
     def usage(self, driver: str) -> DeviceUsage:
-        """Reduce the slices and claims, once. Raises ``DragomanError`` for a malformed one."""
+        """Return the devices and their claims, computed once. Raises ``DragomanError`` for a malformed object."""
         if self._usage is None:
             claims = [_without_data(claim) for claim in decode_claims(self.claims)]
             slices = (_decode_one(body, Slice) for body in self.slices)
@@ -72,7 +71,7 @@ class ClusterObjects:
 
 @dataclass(frozen=True, slots=True)
 class _HoldingClaims:
-    """Those of the ``claims`` that hold a device of the driver, on ``node`` if it is given."""
+    """A lazy view of the ``claims`` that hold a device of the driver, on ``node`` if that is set."""
 
     claims: Iterable[JsonObject]
     driver: str
@@ -88,23 +87,25 @@ class _HoldingClaims:
 
 
 def read(reader: ClusterReader, driver: str, node: str | None = None) -> ClusterObjects:
-    """List all of them, but only the slices and claims of ``node`` if it is given. Raises ``DragomanError``.
+    """List the driver's objects. With ``node``, list only that node's slices and claims. Raises ``DragomanError``.
 
     A kind that is not installed has no objects.
     """
-    found = read_devices(reader, driver, node)
-    found.node_configs = reader.list(NODE_CONFIGS) or ()
-    found.cluster_configs = reader.list(CLUSTER_CONFIGS) or ()
-    found.read_at = reader.server_time or dt.datetime.now(dt.UTC)
-    found.has_server_time = reader.server_time is not None
-    found.leases = reader.list(_LEASES, fields={"metadata.name": "dragoman-controller"}) or ()
-    found.reports = reader.list(kinds.NODE_REPORTS) or ()
+    objects = read_devices(reader, driver, node)
+    objects.node_configs = reader.list(NODE_CONFIGS) or ()
+    objects.cluster_configs = reader.list(CLUSTER_CONFIGS) or ()
+
+    objects.read_at = reader.server_time or dt.datetime.now(dt.UTC)
+    objects.has_server_time = reader.server_time is not None
+    objects.leases = reader.list(_LEASES, fields={"metadata.name": "dragoman-controller"}) or ()
+    objects.reports = reader.list(kinds.NODE_REPORTS) or ()
+
     # After the reports, so that the pod of each is known.
     pods = reader.list(kinds.PODS, labels={"app.kubernetes.io/name": "dragoman"}) or ()
-    found.pods = [pod for pod in pods if pod["metadata"]["labels"].get(_COMPONENT) in ("agent", "controller")]
-    found.down_nodes = _down_nodes(reader, node)
-    found.unreadable = [kind.plural for kind in reader.denied]
-    return found
+    objects.pods = [pod for pod in pods if pod["metadata"]["labels"].get(_COMPONENT) in ("agent", "controller")]
+    objects.down_nodes = _down_nodes(reader, node)
+    objects.unreadable = [kind.plural for kind in reader.denied]
+    return objects
 
 
 def _down_nodes(reader: ClusterReader, node: str | None) -> dict[str, NodeState] | None:
@@ -119,13 +120,13 @@ def read_devices(
     reader: ClusterReader, driver: str, node: str | None = None, namespace: str | None = None
 ) -> ClusterObjects:
     """List only slices and claims, of all nodes and namespaces or of one. Raises ``DragomanError``."""
-    found = ClusterObjects()
+    objects = ClusterObjects()
     if not reader.serves(kinds.RESOURCE_CLAIMS):
         raise DragomanError("the cluster does not serve resource.k8s.io; Dragoman needs Kubernetes 1.34 or later")
-    found.slices = list_slices(reader, driver, node) or ()
-    found.claims = _HoldingClaims(reader.list(kinds.RESOURCE_CLAIMS, namespace or "") or (), driver, node)
-    found.unreadable += (kind.plural for kind in reader.denied)
-    return found
+    objects.slices = list_slices(reader, driver, node) or ()
+    objects.claims = _HoldingClaims(reader.list(kinds.RESOURCE_CLAIMS, namespace or "") or (), driver, node)
+    objects.unreadable += (kind.plural for kind in reader.denied)
+    return objects
 
 
 def list_slices(reader: ClusterReader, driver: str, node: str | None) -> Sequence[JsonObject] | None:
@@ -135,7 +136,7 @@ def list_slices(reader: ClusterReader, driver: str, node: str | None) -> Sequenc
 
 
 def decode_claims(objects: Iterable[JsonObject]) -> Iterator[Claim]:
-    """Like ``decode``, for ResourceClaims, and one at a time."""
+    """Convert ResourceClaims to records, one at a time. Raises ``DragomanError`` for a malformed claim."""
     return (to_model(_decode_one(body, ClaimObject)) for body in objects)
 
 

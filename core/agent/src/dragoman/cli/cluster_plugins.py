@@ -24,7 +24,7 @@ from dragoman_kit.wording import some
 
 
 class Row(NamedTuple):
-    """A plugin as some nodes have it."""
+    """A row of the table: a plugin in one version and state."""
 
     name: str
     distribution: str
@@ -40,6 +40,7 @@ def show_cluster(scope: Scope, output: str) -> None:
         reports = reader.list(kinds.NODE_REPORTS)
     if reports is None:
         raise DragomanError("you may not list nodereports")
+
     rows, notes = grouped(reports, driver, reader.server_time)
     cells = [(*row, f"{len(nodes)}: {some(nodes)}" if output == "table" else nodes) for row, nodes in rows.items()]
     show([*Row._fields, "nodes"], cells, output)
@@ -69,19 +70,22 @@ def grouped(
                     remarks[problem.message].append(node)
         else:
             remarks["not checked, because the agent or the NodeReport CRD is older than 0.1.4"].append(node)
+
     notes = [f"node {some(sorted(nodes))}: {remark}" for remark, nodes in remarks.items()]
     return _rows(chains), notes if notes or chains else [f"no node has a NodeReport of {driver}"]
 
 
 def _rows(chains: dict[str, NodeChain]) -> dict[Row, list[str]]:
+    """Group the nodes by plugin, version and state. Nodes that lack another node's plugin get a row too."""
     nodes: dict[Row, set[str]] = defaultdict(set)
-    having: dict[str, set[str]] = defaultdict(set)
+    nodes_by_plugin: dict[str, set[str]] = defaultdict(set)
     for node, chain in chains.items():
         for group in chain.plugins:
             for name, package in group.packages.items():
                 nodes[Row(name, package, group.version, group.state)].add(node)
-                having[name].add(node)
-    for name, holders in having.items():
+                nodes_by_plugin[name].add(node)
+
+    for name, holders in nodes_by_plugin.items():
         if lacking := chains.keys() - holders:
             nodes[Row(name, "", "", PluginState.NOT_AVAILABLE.value)] = lacking
     return {row: sorted(nodes[row]) for row in sorted(nodes)}

@@ -1,5 +1,9 @@
 """Creates the installed ``Commands`` plugins and collects what they register.
 
+Such a plugin extends the command line: it adds commands, checks for ``config check``, files for the support bundle,
+or explainers. Each public function here calls one registration hook of all these plugins. A broken plugin becomes a
+warning, so that the other commands still work.
+
 No other kind of plugin is created: the command line must not start a device manager.
 """
 
@@ -39,18 +43,20 @@ Collect = Callable[[Cluster, str], Sequence[JsonObject]]
 
 @dataclass(frozen=True, slots=True)
 class KindCheck:
-    """A plugin's check of one kind, or of the documents with a ``pattern``. ``owner`` names the plugin in messages."""
+    """A plugin's check of the objects of one kind, or of the documents that match a pattern."""
 
     owner: str
+    """What messages call the plugin."""
     api_version: str
     kind: str
     check: CheckObjects
     pattern: re.Pattern[str] | None = None
+    """If set, selects the documents; ``api_version`` and ``kind`` are then ``*``."""
 
 
 @dataclass(frozen=True, slots=True)
 class ReferenceFinder:
-    """A plugin's function that finds the names in an object."""
+    """A plugin's function that finds an object's references to other objects."""
 
     owner: str
     find: Callable[[JsonObject], Iterable[Reference]]
@@ -58,7 +64,7 @@ class ReferenceFinder:
 
 @dataclass(frozen=True, slots=True)
 class SettingsReader:
-    """A plugin's function that receives the given sections with a settings key."""
+    """A plugin's function that receives the sections with one settings key from the checked files."""
 
     owner: str
     key: str
@@ -84,7 +90,7 @@ def commands(
 
     ``services`` are fields of ``RegisterCommands``.
     """
-    found: dict[str, click.Command] = {}
+    by_name: dict[str, click.Command] = {}
     problems: list[str] = []
     owners = dict.fromkeys(taken, "dragoman itself")
     for owner, command in _registered(
@@ -95,60 +101,60 @@ def commands(
         elif (other := owners.setdefault(command.name, owner)) != owner:
             problems.append(f"command {command.name} of {owner} is left out: {other} has one of that name")
         else:
-            found[command.name] = command
-    return found, problems
+            by_name[command.name] = command
+    return by_name, problems
 
 
 def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[PluginCheck], list[str]]:
     """Return the plugins' checks, and a warning for each that is left out."""
-    found: list[PluginCheck] = []
+    accepted: list[PluginCheck] = []
     problems: list[str] = []
     for owner, arguments in _registered("register_checks", _checks_request, entries, problems):
         match arguments:
             case {"settings": str(key), "function": receive} if callable(receive):
-                found.append(SettingsReader(owner, key, receive))
+                accepted.append(SettingsReader(owner, key, receive))
             case {"addresses": str(type_), "function": assign} if callable(assign):
-                found.append(AddressPreview(owner, type_, assign))
+                accepted.append(AddressPreview(owner, type_, assign))
             case str(api_version), str(kind), check if callable(check):
-                found.append(KindCheck(owner, api_version, kind, check))
+                accepted.append(KindCheck(owner, api_version, kind, check))
             case re.Pattern() as pattern, check if callable(check):
-                found.append(KindCheck(owner, "*", "*", check, pattern))
+                accepted.append(KindCheck(owner, "*", "*", check, pattern))
             case find if callable(find):
-                found.append(ReferenceFinder(owner, find))
+                accepted.append(ReferenceFinder(owner, find))
             case _:
                 problems.append(f"{owner} registered {arguments!r}, which is not an API version, a kind and a function")
-    return found, problems
+    return accepted, problems
 
 
 def bundle_files(
     taken: Collection[str], entries: Iterable[EntryPoint] | None = None
 ) -> tuple[Mapping[str, Collect], list[str]]:
     """Return the plugins' collectors by file name, and a warning for each that is left out."""
-    found: dict[str, Collect] = {}
+    collectors: dict[str, Collect] = {}
     problems: list[str] = []
     for owner, arguments in _registered("register_bundle", _bundle_request, entries, problems):
         match arguments:
-            case str(name), _ if f"{name}.json" in {*taken, *found}:
+            case str(name), _ if f"{name}.json" in {*taken, *collectors}:
                 problems.append(f"{name}.json of {owner} is left out: the bundle has a file of that name")
             case str(name), collect if callable(collect) and not rules.dns_label(name):
-                found[f"{name}.json"] = collect
+                collectors[f"{name}.json"] = collect
             case _:
                 problems.append(f"{owner} registered {arguments!r}, which is not a DNS label and a function")
-    return found, problems
+    return collectors, problems
 
 
 def explainers(entries: Iterable[EntryPoint] | None = None) -> tuple[list[Explainer], list[str]]:
     """Return the plugins' explainers, and a warning for each that is left out."""
-    found: list[Explainer] = []
+    accepted: list[Explainer] = []
     problems: list[str] = []
     for owner, function in _registered(
         "register_explainers", lambda add: RegisterExplainers(add=add), entries, problems
     ):
         if callable(function):
-            found.append(function)
+            accepted.append(function)
         else:
             problems.append(f"{owner} registered {function!r}, which is not a function")
-    return found, problems
+    return accepted, problems
 
 
 def status_explainers(entries: Iterable[EntryPoint] | None = None) -> tuple[list[tuple[str, Any]], list[str]]:
@@ -181,12 +187,17 @@ def _registered(
     entries: Iterable[EntryPoint] | None,
     problems: list[str],
 ) -> Iterator[tuple[str, object]]:
-    """Yield what each plugin adds in a hook. If the plugin fails, append that to ``problems`` and yield nothing."""
+    """Call a hook of each plugin, and yield the plugin's name with each thing that it adds.
+
+    ``request`` builds the hook's argument from the callback that collects those things. If a plugin fails, the error
+    is appended to ``problems``, and nothing of that plugin is yielded.
+    """
     for entry in entrypoints.in_name_order(entrypoints.installed() if entries is None else entries):
-        descriptors = [(entry.name, each) for each in installed([entry]) if isinstance(each, Commands)]
+        descriptors = [(entry.name, plugin) for plugin in installed([entry]) if isinstance(plugin, Commands)]
         loaded = loading.load_descriptors(descriptors, context=_context, log_level="DEBUG")
         owner = str(entrypoints.inspect(entry))
         problems += [f"{owner}: {status.reason}" for status in loaded.statuses if status.reason]
+
         for plugin in loaded:
             added: list[object] = []
             try:
@@ -194,7 +205,7 @@ def _registered(
             except Rejected as error:
                 problems.append(f"{owner}: {error}")
             else:
-                yield from ((owner, each) for each in added)
+                yield from ((owner, registration) for registration in added)
 
 
 def _context(name: str) -> Context:

@@ -1,4 +1,8 @@
-"""Access to the API server for commands."""
+"""Chooses the API server that a command talks to, and connects to it.
+
+The options ``--kubeconfig`` and ``--context`` win, then the settings, then the environment. If none names a cluster,
+a running ``dragoman sandbox`` is used.
+"""
 
 from __future__ import annotations
 
@@ -58,14 +62,16 @@ def _preferring_kubeconfig(access: Access) -> Access:
 
 
 def _default_access(ctx: click.Context) -> Access:
+    """Return the API server for a command without ``--kubeconfig`` and ``--context``."""
     options = ctx.find_object(Options) or Options()
     access = configured_access(cluster_settings(options))
     if options.config is not None:
         socket = options.config.with_name(sandboxes.API_SOCKET)
         return replace(access, socket=socket) if socket.is_socket() else access
+
     if access.server or access.kubeconfig or _environment_names_a_cluster():
-        if found := sandboxes.running():
-            _note(ctx, f"using your cluster; for the sandbox, {' or '.join(map(sandboxes.export, found))}")
+        if folders := sandboxes.running():
+            _note(ctx, f"using your cluster; for the sandbox, {' or '.join(map(sandboxes.export, folders))}")
     elif folder := sandboxes.only():
         _note(ctx, f"there is no kubeconfig, so using the sandbox in {folder}")
         return Access(server="http://sandbox", socket=folder / sandboxes.API_SOCKET)
@@ -78,7 +84,7 @@ def _environment_names_a_cluster() -> bool:
 
 
 def _note(ctx: click.Context, text: str) -> None:
-    """A command may connect several times."""
+    """Print a note only once, although a command may connect several times."""
     if ctx.meta.get(__name__) != text:
         ctx.meta[__name__] = text
         click.echo(f"Note: {text}", err=True)

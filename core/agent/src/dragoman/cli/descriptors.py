@@ -1,4 +1,8 @@
-"""Reads the descriptors of the installed plugins without starting them."""
+"""Imports the installed plugins for their descriptors, without starting them.
+
+A *descriptor* is what a plugin's entry point exports: its kind, settings key and schemas. That is all that a command
+needs in order to check settings or parameters.
+"""
 
 from __future__ import annotations
 

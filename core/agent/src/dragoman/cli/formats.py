@@ -1,4 +1,4 @@
-"""The option ``-o``: tables for people, JSON and YAML for programs."""
+"""Prints a command's results in the format that ``-o`` selects: tables for people, JSON and YAML for programs."""
 
 from __future__ import annotations
 

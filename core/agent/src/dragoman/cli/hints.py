@@ -1,4 +1,4 @@
-"""What to type in place of a command line that would be right for kubectl."""
+"""Hints for users who type a command line as they would for kubectl, such as ``dragoman version``."""
 
 from __future__ import annotations
 
@@ -30,13 +30,16 @@ def for_option(option: str, words: Sequence[str]) -> str:
     """Return the hint for an unknown option that precedes the command in ``words``, or an empty string."""
     if option not in (*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS):
         return ""
+
     kept: list[str] = []
     moved: list[str] = []
     rest = list(words)
     while rest and rest[0].startswith("-"):
+        # An option with a value takes two words.
         count = 2 if rest[0] in (*_KUBECTL_OPTIONS, "--config") else 1
         (moved if rest[0].startswith((*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS)) else kept).extend(rest[:count])
         del rest[:count]
+
     rest = rest or ["COMMAND"]
     end = rest.index("--") if "--" in rest else len(rest)
     return f"A command's options go after it: dragoman {shlex.join([*kept, *rest[:end], *moved, *rest[end:]])}"

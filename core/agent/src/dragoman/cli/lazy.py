@@ -1,4 +1,7 @@
-"""The program's own commands, which are imported only when they run."""
+"""The table of the program's own commands, and a click group that imports a command only when it runs.
+
+The table also has each command's line for ``--help``, so that listing the commands imports none of them.
+"""
 
 from __future__ import annotations
 
@@ -10,11 +13,14 @@ import click
 
 
 class Command(NamedTuple):
-    """``path``: its words after ``dragoman``. ``target``: ``module:attribute``, relative to ``cli.commands``."""
+    """A command that is declared here and imported later."""
 
     path: str
+    """The words after ``dragoman``, such as ``config check``."""
     target: str
+    """``module:attribute``, relative to ``dragoman.cli.commands``."""
     help: str
+    """The command's line in ``--help``."""
 
 
 COMMANDS = (
@@ -37,7 +43,7 @@ COMMANDS = (
 
 
 class LazyGroup(click.Group):
-    """Has the commands in ``own`` whose path is directly below it, beside the ones that were added."""
+    """A click group that also offers the commands in ``own`` whose path is directly below the group's."""
 
     own: Sequence[Command] = COMMANDS
 
@@ -66,7 +72,7 @@ class LazyGroup(click.Group):
     def help_lines(self, ctx: click.Context) -> dict[str, str]:
         """Return the line of each command in ``--help``, without importing any."""
         added = {name: command.get_short_help_str(limit=120) for name, command in self.commands.items()}
-        return added | {name: each.help for name, each in self.declared(ctx).items()}
+        return added | {name: command.help for name, command in self.declared(ctx).items()}
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Write the list of commands."""
@@ -75,4 +81,5 @@ class LazyGroup(click.Group):
 
 
 def _words(ctx: click.Context) -> list[str]:
+    """Return the words after ``dragoman`` that lead to the context's command."""
     return [*_words(ctx.parent), ctx.command.name or ""] if ctx.parent else []

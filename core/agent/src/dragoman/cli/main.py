@@ -29,23 +29,23 @@ class OneLineError(click.ClickException):
 
 
 class Program(LazyGroup):
-    """Loads plugins only for a command that is not built in."""
+    """The top-level command group. It loads plugins only for help, or for a command that is not built in."""
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         """Return the names of all commands."""
         return sorted({*super().list_commands(ctx), *self._of_plugins(ctx)})
 
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
-        """Import one command."""
-        found = super().get_command(ctx, cmd_name) or self._of_plugins(ctx).get(cmd_name)
-        if found is None and cmd_name in COMMAND_FOLDERS and not ctx.resilient_parsing:
+        """Return a built-in or a plugin's command. For a missing standard command, fail with how to install it."""
+        command = super().get_command(ctx, cmd_name) or self._of_plugins(ctx).get(cmd_name)
+        if command is None and cmd_name in COMMAND_FOLDERS and not ctx.resilient_parsing:
             ctx.fail(
                 f"No such command {cmd_name!r}{package_note('pluginConfigs', cmd_name)}. "
                 "Install its plugin from a checkout of this release: "
                 f"pip install {shlex.join(COMMAND_FOLDERS[cmd_name])} (in its root folder). "
                 "If it is installed, dragoman plugins shows why it is not loaded."
             )
-        return found
+        return command
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Add a hint for an option that kubectl accepts before the command."""
@@ -93,8 +93,8 @@ class Program(LazyGroup):
                 raise OneLineError("out of memory: use a smaller input, or allow more memory") from None
             if isinstance(error, RecursionError):
                 raise OneLineError("the input is nested too deeply (dragoman --debug … shows where)") from None
-            what = f"{type(error).__name__}: {error}".rstrip(": ")
-            raise OneLineError(f"unexpected {what} (dragoman --debug … shows where)") from error
+            description = f"{type(error).__name__}: {error}".rstrip(": ")
+            raise OneLineError(f"unexpected {description} (dragoman --debug … shows where)") from error
 
     def _of_plugins(self, ctx: click.Context) -> Mapping[str, click.Command]:
         # click resolves commands before the group's callback runs.

@@ -1,4 +1,4 @@
-"""The global options, and the settings that they lead to."""
+"""The global options ``--config`` and ``--debug``, through which a command finds the settings and the agent."""
 
 from __future__ import annotations
 
@@ -20,9 +20,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, kw_only=True)
 class Options:
-    """The global options; commands get them with ``click.pass_obj``. ``config`` is None for the default file."""
+    """The global options. Commands get them with ``click.pass_obj``."""
 
     config: Path | None = None
+    """The main settings file, or None for the default one."""
     debug: bool = False
 
     @property

@@ -1,4 +1,7 @@
-"""Registers the plugins' commands, with the services that they may use."""
+"""Adds the plugins' commands to the program, and supplies the services that they may call.
+
+The services, such as a connection to the cluster, import their modules only when called, which keeps ``--help`` fast.
+"""
 
 from __future__ import annotations
 
@@ -14,17 +17,17 @@ from dragoman_hookspecs import DeviceManager, Explainer, ParameterFindings
 
 def discover_commands(ctx: click.Context, taken: Collection[str]) -> Mapping[str, click.Command]:
     """Return the commands, and warn about those that are left out."""
-    found, problems = command_plugins.commands(
+    commands, problems = command_plugins.commands(
         taken, connect=partial(_connect, ctx), check_parameters=_check, explainers=_explainers, managers=_managers
     )
     _warn(problems)
-    return found
+    return commands
 
 
 def _explainers() -> list[Explainer]:
-    found, problems = command_plugins.explainers()
+    explainers, problems = command_plugins.explainers()
     _warn(problems)
-    return found
+    return explainers
 
 
 def _managers() -> list[DeviceManager]:

@@ -49,16 +49,17 @@ def access_options(command: _Command) -> _Command:
 
 @dataclass(frozen=True, slots=True)
 class Scope:
-    """What a command looks at."""
+    """Whether a command looks at this node or at a cluster, and how it reaches that cluster."""
 
     options: Options
     cluster: bool | None
+    """True for ``--cluster``, False for ``--node``, None if the user has not chosen."""
     kubeconfig: Path | None
     context: str | None
     driver: str | None
 
     def is_cluster(self) -> bool:
-        """Return whether it is the cluster. The run folder marks a node, even if its agent is dead."""
+        """Return whether to look at the cluster. The agent's run folder marks a node, even if the agent is dead."""
         if self.cluster is not None:
             return self.cluster
         return bool(self.kubeconfig or self.context or self.driver) or not self.options.control_socket.parent.exists()
@@ -92,7 +93,7 @@ class Listing:
 
     @classmethod
     def of(cls, options: Options, *, cluster: bool, node: str | None, **access: Any) -> Listing:
-        """Create it from the values of ``listing_options``."""
+        """Create a listing from the values of ``listing_options``."""
         if node is not None and (error := checks.dns_subdomain(node)):
             raise click.BadParameter(error, param_hint="--node")
         return cls(Scope(options, cluster=True if cluster or node else None, **access), node)
@@ -103,25 +104,27 @@ class Listing:
         return bool(self.scope.cluster or self.scope.kubeconfig or self.scope.context or self.scope.driver)
 
     def read(self, namespace: str | None = None) -> Listed:
-        """Read slices and claims, and say so if there is no slice. Raises ``DragomanError``.
+        """Read slices and claims, and print a note if there is no slice. Raises ``DragomanError``.
 
         With a ``namespace``, only its claims are read, and the slices if the user may.
         """
         driver = self.scope.driver_name()
         try:
             with self.scope.connect() as cluster:
-                found = cluster_objects.read_devices(CompactReader(cluster), driver, self.node, namespace)
+                objects = cluster_objects.read_devices(CompactReader(cluster), driver, self.node, namespace)
         except DragomanError as error:
             if self.names_the_cluster:
                 raise
             socket = self.scope.options.control_socket
             raise DragomanError(f"no agent listens at {socket}, and the cluster cannot be read: {error}") from error
-        if namespace and "resourceclaims" in found.unreadable:
+
+        if namespace and "resourceclaims" in objects.unreadable:
             raise DragomanError(f"you may not list resourceclaims in namespace {namespace}")
-        if found.unreadable and not namespace:
-            raise DragomanError(f"you may not list {' and '.join(found.unreadable)} in the whole cluster")
-        if not found.slices and not found.unreadable:
+        if objects.unreadable and not namespace:
+            raise DragomanError(f"you may not list {' and '.join(objects.unreadable)} in the whole cluster")
+        if not objects.slices and not objects.unreadable:
             who = f"node {self.node} publishes no" if self.node else "no node publishes a"
             click.echo(f"Note: {who} device of {driver}; if it should, see dragoman status --cluster", err=True)
-        claims = cluster_objects.decode_claims(found.claims)
-        return Listed(driver=driver, devices=found.usage(driver).devices, claims=claims)
+
+        claims = cluster_objects.decode_claims(objects.claims)
+        return Listed(driver=driver, devices=objects.usage(driver).devices, claims=claims)

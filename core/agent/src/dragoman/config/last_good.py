@@ -45,9 +45,9 @@ class LastGood:
     environ: Mapping[str, str]
     """Dragoman's environment variables."""
     working: Mapping[str, Any] = field(default_factory=dict)
-    """Plugins' sections; see ``KeptSections``."""
+    """By path, the section that each plugin runs with. See ``KeptSections``."""
     removed: Mapping[str, Any] = field(default_factory=dict)
-    """Plugins' sections; see ``KeptSections``."""
+    """By path, what the settings still hold of each section that was removed while its plugin runs on."""
 
     def as_files(self) -> Files:
         """Return the files as one layer."""

@@ -54,12 +54,13 @@ def allocations(
     options: Options = ctx.obj
     listing, columns = Listing.of(options, **where), COLUMNS if output == "table" else WIDE
     namespace = None if all_namespaces else namespace
+
     if verify or ctx.invoked_subcommand:
-        what = ctx.invoked_subcommand or "--verify"
+        action = ctx.invoked_subcommand or "--verify"
         if namespace:
-            raise click.UsageError(f"-n filters the list, and does not apply to {what}")
+            raise click.UsageError(f"-n filters the list, and does not apply to {action}")
         if listing.names_the_cluster:
-            raise click.UsageError(f"{what} works only on the node: run it in the agent's pod, without these options")
+            raise click.UsageError(f"{action} works only on the node: run it in the agent's pod, without these options")
         if ctx.invoked_subcommand is None:
             ctx.exit(compare(options, output))
     elif listing.scope.is_cluster():

@@ -31,8 +31,10 @@ def check(ctx: click.Context, files: Sequence[Path], more: Sequence[Path], drive
     """
     if not files and not more:
         raise click.UsageError("specify a file, a folder or - for standard input")
+
     checks, problems = command_plugins.checks()
     results = check_paths([*files, *more], descriptors.find(), driver, checks)
+
     warnings = list(dict.fromkeys([*problems, *results.warnings]))
     for label, lines in (("Note", results.notes), ("Warning", warnings)):
         for line in dict.fromkeys(lines):

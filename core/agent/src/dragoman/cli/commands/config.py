@@ -32,11 +32,14 @@ _PLAIN = re.compile(r"(?!(?:y|n|yes|no|on|off|true|false|null)\Z)[a-z][a-z0-9]*"
 
 
 class _Setting(NamedTuple):
+    """A setting's value, and the layer that set it."""
+
     origin: str | None = None
     value: Any = None
 
 
 _Leaves = Mapping[Path, _Setting]
+"""The settings by path. An object with keys appears only as those keys."""
 
 
 @click.group(cls=LazyGroup)
@@ -57,6 +60,7 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
     if in_force:
         _print(_leaves(**ask(options, "settings")), output)
         return
+
     try:
         running = _leaves(**ask(options, "settings", seconds=5))
     except DragomanError:
@@ -68,12 +72,14 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
         if running is None:
             raise
         raise DragomanError(f"{error} (config show --in-force shows what the running agent uses)") from error
+
     for warning in (*loaded.warnings, *map(str, loaded.losses)):
         click.echo(f"Warning: {printable(warning)}", err=True)
     if drop_ins:
         loaded = _with_fragments(loaded, drop_ins)
     on_disk = _leaves(loaded.effective(), loaded.origins)
     _print(on_disk, output)
+
     if running is not None:
         _print_differences(on_disk, running)
     elif all(origin.startswith(LAYER_PREFIX) for origin in loaded.origins.values()):
@@ -91,6 +97,7 @@ def _with_fragments(loaded: Loaded, drop_ins: Sequence[Layer]) -> Loaded:
     fragments = [parse(of_drop_in(file), installed) for file in drop_ins]
     for_all_nodes = [fragment for fragment in fragments if fragment.selector == LabelSelector()]
     composition = compose(loaded.settings, for_all_nodes)
+
     for fragment in fragments:
         if fragment not in for_all_nodes:
             remarks = ["not shown, because the node's labels decide whether it applies; see config show --in-force"]
@@ -132,6 +139,7 @@ def _print_table(leaves: _Leaves) -> None:
 
 
 def _print_settings_file(leaves: _Leaves) -> None:
+    """Print the settings as YAML, with the layer of each value as a comment."""
     opened: set[Path] = set()
     for path, (origin, value) in leaves.items():
         for depth, key in enumerate(path):
@@ -143,13 +151,13 @@ def _print_settings_file(leaves: _Leaves) -> None:
 
 
 def _print_differences(on_disk: _Leaves, running: _Leaves) -> None:
-    """They go to standard error, so that the output stays a valid document."""
+    """Print where the running agent differs from the disk, on standard error so that the output stays a document."""
     for path in {**on_disk, **running}:
         disk, used = on_disk.get(path, _Setting()), running.get(path, _Setting())
         if disk.value != used.value and {} not in (disk.value, used.value):
-            now = f"{_quoted(used.value)} (from {used.origin})" if used.origin else "not set"
-            there = _quoted(disk.value) if disk.origin else "not set"
-            click.echo(printable(f"In force: {dotted(path)} is {now}; on disk it is {there}"), err=True)
+            used_text = f"{_quoted(used.value)} (from {used.origin})" if used.origin else "not set"
+            disk_text = _quoted(disk.value) if disk.origin else "not set"
+            click.echo(printable(f"In force: {dotted(path)} is {used_text}; on disk it is {disk_text}"), err=True)
 
 
 def _quoted(value: Any) -> str:

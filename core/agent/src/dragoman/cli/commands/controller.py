@@ -25,7 +25,7 @@ _OWN_NAMESPACE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
 
 
 class Address(click.ParamType[tuple[str, int] | None]):
-    """``HOST:PORT``, ``:PORT`` for every address, or ``off``."""
+    """The type of ``--listen``: ``HOST:PORT``, ``:PORT`` for every address, or ``off``."""
 
     name = "address"
 
@@ -70,7 +70,10 @@ def controller(
 
 
 def _use_one_malloc_arena() -> None:
-    """In glibc each thread gets an arena, which keeps the memory of the pages that it read: 35 MB with 5,000 Nodes."""
+    """Make all threads share one malloc arena.
+
+    In glibc each thread gets an arena, which keeps the memory of the pages that it read: 35 MB with 5,000 Nodes.
+    """
     arena_max = -8  # M_ARENA_MAX in malloc.h
     if platform.libc_ver()[0] == "glibc":
         ctypes.CDLL(None).mallopt(arena_max, 1)
@@ -105,6 +108,7 @@ async def _run(settings: Settings, listen: tuple[str, int] | None, lease: Lease 
         only=Controller,
     )
     _require_image_plugins(plugins)
+
     access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
     stopped, loop = asyncio.Event(), asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):

@@ -45,9 +45,9 @@ def devices(options: Options, /, output: str, **where: Any) -> None:
         show(("node", *columns), [[key.node, *_cells(each, columns, output)] for key, each in found.items()], output)
         click.echo(_NODE_ONLY, err=True)
     else:
-        own = ask_for(list[DeviceView], options, "devices")
-        columns = _columns(own, output)
-        show(columns, [_cells(each, columns, output) for each in own], output)
+        local_devices = ask_for(list[DeviceView], options, "devices")
+        columns = _columns(local_devices, output)
+        show(columns, [_cells(device, columns, output) for device in local_devices], output)
 
 
 def _columns(found: Sequence[DeviceView], output: str) -> list[str]:
@@ -58,7 +58,7 @@ def _columns(found: Sequence[DeviceView], output: str) -> list[str]:
 def _cells(device: DeviceView, columns: Sequence[str], output: str) -> list[Any]:
     fields = plain(device)
     if output == "table":
-        fields["capacity"] = [f"{name} {_free(each)}" for name, each in sorted(device.capacity.items())]
+        fields["capacity"] = [f"{name} {_free(amount)}" for name, amount in sorted(device.capacity.items())]
         if (more := len(device.holders) - _HOLDERS_SHOWN) > 1:
             fields["holders"] = [*device.holders[:_HOLDERS_SHOWN], f"{more} more"]
         attributes = device.pool_attributes.items()

@@ -27,7 +27,7 @@ _DELETABLE: Final = (*proposal.CONFIG_KINDS, kinds.DEVICE_CLASSES)
 
 
 class _Failure(click.ClickException):
-    """The code 1 of other commands' errors means "there are differences" here."""
+    """An error with exit code 2, because in this command 1 means "there are differences"."""
 
     exit_code = 2
 
@@ -52,6 +52,7 @@ def diff(
     """
     if not (files or more or delete):
         raise click.UsageError("specify a file, a folder, - for standard input, or --delete")
+
     ctx = click.get_current_context()
     try:
         result = _compare(
@@ -65,6 +66,7 @@ def diff(
         if ctx.obj.debug:
             raise
         raise _Failure(f"unexpected {described(error)} (dragoman --debug … shows where)") from error
+
     if output == "table":
         for line in report.lines(result):
             click.echo(printable(line))
@@ -78,20 +80,23 @@ def diff(
 def _compare(
     paths: Sequence[Path], deleted: Sequence[tuple[ObjectKind, str]], namespace: str, scope: Scope
 ) -> report.Report:
+    """Check the files, and forecast what applying them and deleting the named objects would change."""
     installed = descriptors.find()
     files = list(find_files(paths))
     inputs = proposal.read(files, installed, namespace)
-    given = release.given_parts(inputs.objects, scope.driver)
-    driver = release.driver_of(given) or scope.driver_name()
+    release_parts = release.given_parts(inputs.objects, scope.driver)
+    driver = release.driver_of(release_parts) or scope.driver_name()
     _check(files, installed, driver)
+
     with scope.connect() as cluster:
-        forecast = Forecast(CompactReader(cluster), inputs, given, installed, driver)
+        forecast = Forecast(CompactReader(cluster), inputs, release_parts, installed, driver)
         for kind, name in deleted:
             forecast.delete(kind, name)
         return forecast.run(scope.options.source)
 
 
 def _check(files: Sequence[File], installed: Installed, driver: str) -> None:
+    """Run ``config check`` on the files. Raises ``_Failure`` for an error or a Kustomize patch."""
     checks, problems = command_plugins.checks()
     results = check_files(files, installed, driver, checks)
     for warning in dict.fromkeys([*problems, *results.warnings]):
@@ -103,6 +108,7 @@ def _check(files: Sequence[File], installed: Installed, driver: str) -> None:
 
 
 def _object(reference: str) -> tuple[ObjectKind, str]:
+    """Parse the ``KIND/NAME`` of ``--delete``."""
     word, _, name = reference.partition("/")
     for kind in _DELETABLE:
         if name and word.partition(".")[0].lower() in (kind.kind.lower(), kind.plural):

@@ -53,12 +53,14 @@ def gather(options: Options, /, file: str | None, **where: Any) -> None:
     """
     if file == "-" and sys.stdout.isatty():
         raise click.UsageError("redirect the archive to a file, and use kubectl exec without -t")
+
     scope, name = Scope(options, **where), time.strftime("dragoman-%Y%m%d-%H%M%S")
     if scope.is_cluster():
         with scope.connect() as cluster:
             archive = _archive(name, _cluster_parts(cluster, scope.driver_name()))
     else:
         archive = _archive(name, _node_parts(options))
+
     if file == "-":
         click.echo(archive, nl=False)
         return
@@ -94,26 +96,29 @@ def _links() -> str:
 
 def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
     reader = CompactReader(cluster)
-    found, installed = cluster_objects.read(reader, driver), descriptors.installed()
+    objects, installed = cluster_objects.read(reader, driver), descriptors.installed()
+
     # A change to an object of a compressed list would be lost.
-    found.node_configs, found.cluster_configs = list(found.node_configs), list(found.cluster_configs)
-    for holder in (*found.node_configs, *(config.get("spec") or {} for config in found.cluster_configs)):
+    objects.node_configs, objects.cluster_configs = list(objects.node_configs), list(objects.cluster_configs)
+    for holder in (*objects.node_configs, *(config.get("spec") or {} for config in objects.cluster_configs)):
         holder["spec"] = redact_settings(holder.get("spec") or {}, installed)
+
     parts: _Parts = {
-        "overview.json": partial(_overview, found, reader, driver),
+        "overview.json": partial(_overview, objects, reader, driver),
         "kubernetes.json": partial(cluster.get, "/version"),
-        "resourceslices.json": partial(_trimmed, found.slices, "spec"),
+        "resourceslices.json": partial(_trimmed, objects.slices, "spec"),
         "resourceclaims.json": lambda: (
-            _own_parameters(claim, driver) for claim in _trimmed(found.claims, "spec", "status")
+            _own_parameters(claim, driver) for claim in _trimmed(objects.claims, "spec", "status")
         ),
         "deviceclasses.json": partial(_classes, reader, driver),
-        "nodeconfigs.json": partial(_trimmed, found.node_configs, "spec", "status"),
-        "clusterconfigs.json": partial(_trimmed, found.cluster_configs, "spec", "status"),
+        "nodeconfigs.json": partial(_trimmed, objects.node_configs, "spec", "status"),
+        "clusterconfigs.json": partial(_trimmed, objects.cluster_configs, "spec", "status"),
         "configfragments.json": partial(_fragments, cluster, installed),
-        "nodereports.json": partial(_trimmed, found.reports, "spec", "status"),
-        "pods.json": partial(_trimmed, found.pods, "status"),
+        "nodereports.json": partial(_trimmed, objects.reports, "spec", "status"),
+        "pods.json": partial(_trimmed, objects.pods, "status"),
         "events.json": lambda: iter(reader.require(kinds.EVENTS, fields={"source": driver})),
     }
+
     added, problems = command_plugins.bundle_files({*parts, "versions.json", "errors.json"})
     for problem in problems:
         click.echo(printable(redact_text(f"Warning: {problem}")), err=True)
@@ -126,7 +131,7 @@ def _overview(found: cluster_objects.ClusterObjects, reader: CompactReader, driv
 
 
 def _classes(reader: CompactReader, driver: str) -> Any:
-    """Take all, because one that misspells the driver's name may be the cause."""
+    """Return all DeviceClasses, because one that misspells the driver's name may be the cause of a problem."""
     return _own_parameters(list(_trimmed(reader.require(kinds.DEVICE_CLASSES), "apiVersion", "kind", "spec")), driver)
 
 
@@ -140,14 +145,17 @@ def _of_plugin(collect: command_plugins.Collect, cluster: Cluster, driver: str) 
 
 
 def _fragments(cluster: Cluster, installed: Sequence[Descriptor]) -> list[JsonObject]:
-    found = list(_trimmed(CompactReader(cluster).require(kinds.CONFIG_FRAGMENTS), "spec"))
-    for holder in (each["spec"] or {} for each in found):
+    fragments = list(_trimmed(CompactReader(cluster).require(kinds.CONFIG_FRAGMENTS), "spec"))
+    for holder in (fragment["spec"] or {} for fragment in fragments):
         holder["spec"] = redact_settings(holder.get("spec") or {}, installed)
-    return found
+    return fragments
 
 
 def _trimmed(objects: Iterable[JsonObject], *keys: str) -> Iterator[JsonObject]:
-    """Annotations are dropped: kubectl keeps an unredacted copy of the object in one."""
+    """Yield the objects with only these keys and their basic metadata.
+
+    Annotations are dropped: kubectl keeps an unredacted copy of the object in one.
+    """
     for body in objects:
         yield {
             "metadata": {key: body["metadata"].get(key) for key in _METADATA},
@@ -166,11 +174,12 @@ def _own_parameters(value: Any, driver: str) -> Any:
 
 
 def _versions() -> JsonObject:
-    packages = sorted(f"{each.name} {each.version}" for each in distributions())
+    packages = sorted(f"{package.name} {package.version}" for package in distributions())
     return {"python": platform.python_version(), "system": platform.platform(), "packages": packages}
 
 
 def _archive(folder: str, parts: _Parts) -> bytes:
+    """Collect all parts into a ``.tar.gz``. A part that fails is left out, and listed in ``errors.json``."""
     errors: dict[str, str] = {}
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w:gz") as archive:
@@ -181,6 +190,7 @@ def _archive(folder: str, parts: _Parts) -> bytes:
                 errors[name] = str(error)
                 click.echo(printable(redact_text(f"Warning: {name} is left out: {error}")), err=True)
                 continue
+
             entry = tarfile.TarInfo(f"{folder}/{name}")
             entry.size, entry.mtime = size, int(time.time())
             with gzip.open(io.BytesIO(compressed)) as content:

@@ -41,6 +41,7 @@ def plugins(options: Options, /, output: str, cluster: bool, **access: Any) -> N
     if cluster or any(access.values()):
         show_cluster(Scope(options, cluster=True, **access), output)
         return
+
     try:
         statuses: Sequence[PluginStatus] = ask_for(list[PluginStatus], options, "plugins")
         refusal = ""
@@ -50,10 +51,12 @@ def plugins(options: Options, /, output: str, cluster: bool, **access: Any) -> N
         settings = options.load().settings
         statuses, refusal = loaded_here(settings)
         statuses = [*statuses, *blocked_builtins(settings.blocked_plugins)]
+
     columns = TABLE if output == "table" else FIELDS
-    typed = (plain(each) | {"type": each.type or each.parameter_type} for each in statuses)
+    typed = (plain(status) | {"type": status.type or status.parameter_type} for status in statuses)
     rows = [[status[column] for column in columns] for status in typed]
     show([json_key(column) for column in columns], rows, output)
+
     for problem in _without_commands({status.reason for status in statuses}):
         click.echo(f"Warning: {problem}", err=True)
     if refusal:
@@ -70,7 +73,7 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
             cdi_dir=Path(folder),
         )
         try:
-            found = load(
+            plugin_set = load(
                 sections=Sections(managers=settings.device_manager_configs, others=settings.plugin_configs),
                 context=contexts(base),
                 required=settings.required_plugins,
@@ -79,7 +82,7 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
             )
         except StartupRefused as error:
             return error.statuses, str(error)
-    return found.statuses, ""
+    return plugin_set.statuses, ""
 
 
 def _without_commands(shown: Collection[str]) -> Sequence[str]:

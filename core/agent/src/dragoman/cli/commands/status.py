@@ -68,18 +68,23 @@ def status(options: Options, /, node: str | None, watch: bool, output: str, **wh
                 _of_cluster, plugins, scope.driver_name(), stack.enter_context(scope.connect()), node
             )
             interval = _CLUSTER_INTERVAL
+
         if watch:
             with contextlib.suppress(KeyboardInterrupt):
                 _watch(read, interval, output)
             return
         overview = read()
+
     _print(overview, output)
     if overview.problems:
         raise SystemExit(PROBLEMS_FOUND)
 
 
 def _of_agent(plugins: StatusPlugins, scope: Scope) -> Overview:
-    """Only the API server knows the networks behind fragments. The agent's answer must not depend on it."""
+    """Return this node's overview, with the networks of its fragments if the API server answers.
+
+    Only the API server knows those networks. The agent's answer must not depend on it.
+    """
     overview = ask_for(NodeOverview, scope.options, "overview")
     if all(pool.name != FRAGMENTS_POOL for pool in overview.pools):
         return overview
@@ -93,12 +98,15 @@ def _of_agent(plugins: StatusPlugins, scope: Scope) -> Overview:
 
 def _of_cluster(plugins: StatusPlugins, driver: str, cluster: Cluster, node: str | None) -> Overview:
     reader = CompactReader(cluster)
-    found = cluster_objects.read(reader, driver, node)
-    overview = cluster_overview.node_overview(found, driver, node) if node else cluster_overview.overview(found, driver)
-    return plugins.of_cluster(overview, found, reader, driver, node or "")
+    objects = cluster_objects.read(reader, driver, node)
+    overview = (
+        cluster_overview.node_overview(objects, driver, node) if node else cluster_overview.overview(objects, driver)
+    )
+    return plugins.of_cluster(overview, objects, reader, driver, node or "")
 
 
 def _watch(read: Callable[[], Overview], interval: float, output: str) -> None:
+    """Print the overview whenever it changes, until interrupted."""
     shown = None
     while True:
         started = time.monotonic()
@@ -106,6 +114,7 @@ def _watch(read: Callable[[], Overview], interval: float, output: str) -> None:
             overview = read()
         except DragomanError as error:
             overview = Overview(problems=(ProblemView(reason="Unreachable", message=str(error)),))
+
         if overview != shown:
             if output == "table" and sys.stdout.isatty():
                 click.clear()
@@ -113,6 +122,7 @@ def _watch(read: Callable[[], Overview], interval: float, output: str) -> None:
                 click.echo("---")
             _print(overview, output)
             shown = overview
+
         # Listing a large cluster is expensive: spend at most a fifth of the time on it.
         time.sleep(max(interval, min(60, 4 * (time.monotonic() - started))))
 
@@ -134,6 +144,7 @@ def screen(overview: Overview) -> Iterator[str]:
     elif isinstance(overview, ClusterOverview):
         counts = f"{_count(overview.nodes, 'node')} with devices, {_count(overview.claims, 'claim')}"
         yield f"Cluster, driver {overview.driver}: {counts}\n"
+
     if overview.pools:
         rows = [
             (pool.name, pool.devices, pool.in_use, pool.unhealthy, _bar(pool.percent_used)) for pool in overview.pools
@@ -155,6 +166,7 @@ def _findings(overview: Overview) -> Iterator[str]:
             yield f"    -> {printable(problem.advice)}"
     if len(problems) > _SHOWN_PROBLEMS:
         yield f"  and {len(problems) - _SHOWN_PROBLEMS} more; -o yaml shows all"
+
     if notes:
         yield f"\n{_count(len(notes), 'note')}:"
         yield from (f"  {printable(note)}" for note in notes[:_SHOWN_PROBLEMS])

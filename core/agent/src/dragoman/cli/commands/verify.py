@@ -16,12 +16,16 @@ COLUMNS = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimStat
 
 
 def compare(options: Options, output: str) -> int:
-    """Print the comparison and return the exit code."""
+    """Print how ledger, kernel, kubelet and claim status compare, and return the exit code.
+
+    The code is 3 if they differ, else 1 if a source could not be read, else 0.
+    """
     answer = ask_for(VerifyResult, options, "verify", seconds=150)
     if any(row.differences for row in answer.rows):
         # The sources are not read at one instant, so a pod that starts or stops shows up once.
         time.sleep(1)
         answer = ask_for(VerifyResult, options, "verify", seconds=150)
+
     show(COLUMNS, [[row[column] for column in COLUMNS] for row in plain(answer.rows)], output)
     for source, reason in answer.unread.items():
         click.echo(printable(f"Warning: {source} was not compared: {reason}"), err=True)

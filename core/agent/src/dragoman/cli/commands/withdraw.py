@@ -38,7 +38,6 @@ async def _is_running(path: Path) -> bool:
 
 
 async def _withdraw(settings: Settings) -> None:
-
     node = settings.node
     access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
     kube = KubeClients.build(access, driver=settings.driver_name, node=node, clock=SystemClock())
