@@ -29,8 +29,23 @@ SETTINGS_KEYS: Final = frozenset(schema.keys(Settings))
 SECTION_KEYS: Final = frozenset(PLUGIN_KEYS) - SETTINGS_KEYS - {"metadata"}
 """The top-level values that are a standard plugin's section."""
 VALUE_KEYS: Final = SECTION_KEYS | {
-    *("enabled", "nameOverride", "global", "image", "imagePullSecrets", "driverName", "settings", "thirdPartyNames"),
-    *("deviceClasses", "plugins", "host", "apiServer", "agent", "controller", "crds", "admission", "monitoring"),
+    "enabled",
+    "nameOverride",
+    "global",
+    "image",
+    "imagePullSecrets",
+    "driverName",
+    "settings",
+    "thirdPartyNames",
+    "deviceClasses",
+    "plugins",
+    "host",
+    "apiServer",
+    "agent",
+    "controller",
+    "crds",
+    "admission",
+    "monitoring",
     "uninstall",
 }
 """All top-level keys of the chart's values."""
@@ -131,10 +146,11 @@ def _candidates(document: JsonObject) -> Iterator[tuple[str, Values]]:
                 yield text_at(source, "chart"), _read(f"{path}.helm.{key}", helm.get(key), elsewhere)
 
 
-def _read(path: str, given: Any, elsewhere: str = "") -> Values:
-    text = given if isinstance(given, str) else ""
+def _read(path: str, content: Any, elsewhere: str = "") -> Values:
+    """Read values that are written as an object, or as a string of YAML."""
+    text = content if isinstance(content, str) else ""
     try:
-        data = next(iter(documents.parse(text.encode(errors="replace"))), None) if isinstance(given, str) else given
+        data = next(iter(documents.parse(text.encode(errors="replace"))), None) if isinstance(content, str) else content
     except documents.DocumentError as error:
         return Values(path, {}, error=f"the values in this string cannot be read: {error}", unparsed=text)
     if not isinstance(data, dict | None):

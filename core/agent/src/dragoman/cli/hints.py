@@ -37,7 +37,8 @@ def for_option(option: str, words: Sequence[str]) -> str:
     while rest and rest[0].startswith("-"):
         # An option with a value takes two words.
         count = 2 if rest[0] in (*_KUBECTL_OPTIONS, "--config") else 1
-        (moved if rest[0].startswith((*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS)) else kept).extend(rest[:count])
+        target = moved if rest[0].startswith((*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS)) else kept
+        target.extend(rest[:count])
         del rest[:count]
 
     rest = rest or ["COMMAND"]

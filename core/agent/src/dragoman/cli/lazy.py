@@ -50,8 +50,12 @@ class LazyGroup(click.Group):
     def declared(self, ctx: click.Context) -> Mapping[str, Command]:
         """Return the commands of this group that are not imported yet, by name."""
         path = _words(ctx)
-        every = ((each.path.split(), each) for each in self.own)
-        return {words[-1]: each for words, each in every if words[:-1] == path}
+        by_name = {}
+        for command in self.own:
+            words = command.path.split()
+            if words[:-1] == path:
+                by_name[words[-1]] = command
+        return by_name
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         """Return the names of all commands."""

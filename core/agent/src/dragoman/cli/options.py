@@ -50,7 +50,8 @@ class Options:
 
         local = LocalLayers(self.source)
         loaded = local.load(node_config)
-        if (error := local.files_error or local.environment_error) and node_config is None:
+        error = local.files_error or local.environment_error
+        if error and node_config is None:
             click.echo(f"Warning: using the last good settings: {printable(error)}", err=True)
         return loaded
 

@@ -52,7 +52,8 @@ def allocations(
 ) -> None:
     """Show what is prepared and attached on this node or in the cluster. Use -o wide or -o json for all fields."""
     options: Options = ctx.obj
-    listing, columns = Listing.of(options, **where), COLUMNS if output == "table" else WIDE
+    listing = Listing.of(options, **where)
+    columns = COLUMNS if output == "table" else WIDE
     namespace = None if all_namespaces else namespace
 
     if verify or ctx.invoked_subcommand:
@@ -64,14 +65,16 @@ def allocations(
         if ctx.invoked_subcommand is None:
             ctx.exit(compare(options, output))
     elif listing.scope.is_cluster():
-        found = listing.read(namespace)
-        rows = cluster_devices.allocations(found.claims, found.devices, found.driver)
-        ours = sorted((each for each in rows if listing.node in {None, each[0]}), key=lambda each: each[0])
-        show(("node", *columns), [[node, *_cells(row, columns)] for node, row in ours], output)
+        listed = listing.read(namespace)
+        rows = cluster_devices.allocations(listed.claims, listed.devices, listed.driver)
+        selected = [(node, row) for node, row in rows if listing.node in {None, node}]
+        selected.sort(key=lambda node_and_row: node_and_row[0])
+        show(("node", *columns), [[node, *_cells(row, columns)] for node, row in selected], output)
         click.echo(_NODE_ONLY, err=True)
     else:
-        own = ask_for(list[AllocationView], options, "allocations")
-        show(columns, [_cells(row, columns) for row in own if namespace in {None, row.claim.partition("/")[0]}], output)
+        local_rows = ask_for(list[AllocationView], options, "allocations")
+        in_namespace = [row for row in local_rows if namespace in {None, row.claim.partition("/")[0]}]
+        show(columns, [_cells(row, columns) for row in in_namespace], output)
 
 
 def _cells(row: AllocationView, columns: Sequence[str]) -> list[Any]:

@@ -41,8 +41,10 @@ def devices(options: Options, /, output: str, **where: Any) -> None:
     """Show the devices of this node, published or not, or those of the cluster, and who holds them."""
     listing = Listing.of(options, **where)
     if listing.scope.is_cluster():
-        found, columns = listing.read().devices, _columns((), output)
-        show(("node", *columns), [[key.node, *_cells(each, columns, output)] for key, each in found.items()], output)
+        published = listing.read().devices
+        columns = _columns((), output)
+        rows = [[key.node, *_cells(device, columns, output)] for key, device in published.items()]
+        show(("node", *columns), rows, output)
         click.echo(_NODE_ONLY, err=True)
     else:
         local_devices = ask_for(list[DeviceView], options, "devices")
@@ -50,8 +52,8 @@ def devices(options: Options, /, output: str, **where: Any) -> None:
         show(columns, [_cells(device, columns, output) for device in local_devices], output)
 
 
-def _columns(found: Sequence[DeviceView], output: str) -> list[str]:
-    with_attributes = output != "table" or any(device.pool_attributes for device in found)
+def _columns(views: Sequence[DeviceView], output: str) -> list[str]:
+    with_attributes = output != "table" or any(device.pool_attributes for device in views)
     return [column for column in COLUMNS if with_attributes or column != "poolAttributes"]
 
 

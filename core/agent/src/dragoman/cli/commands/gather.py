@@ -125,9 +125,9 @@ def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
     return {**parts, **{name: partial(_of_plugin, collect, cluster, driver) for name, collect in added.items()}}
 
 
-def _overview(found: cluster_objects.ClusterObjects, reader: CompactReader, driver: str) -> Any:
-    overview = cluster_overview.overview(found, driver)
-    return msgspec.to_builtins(StatusPlugins().of_cluster(overview, found, reader, driver))
+def _overview(objects: cluster_objects.ClusterObjects, reader: CompactReader, driver: str) -> Any:
+    overview = cluster_overview.overview(objects, driver)
+    return msgspec.to_builtins(StatusPlugins().of_cluster(overview, objects, reader, driver))
 
 
 def _classes(reader: CompactReader, driver: str) -> Any:
