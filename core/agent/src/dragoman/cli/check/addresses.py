@@ -1,4 +1,8 @@
-"""Checks parameters together with the addresses that their provider would assign, if its source is in the input."""
+"""Warns if the addresses that a claim would get from ``addressFrom`` do not fit its other parameters.
+
+If the source, such as an AddressPool, is among the checked files, its provider previews what it would assign. The
+check then finds a source that refuses the request, and a route whose gateway no such address could reach.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +34,7 @@ class AddressUse:
     """The merged parameters of a class or a request, which have ``addressFrom``."""
 
     place: Manifest
+    """The class or claim."""
     values: JsonObject
     source_path: str
     """Where to report that the source refuses the request."""
@@ -60,6 +65,7 @@ def warnings(use: AddressUse, preview: AddressPreview) -> Iterator[Fault]:
 
 
 def _unreachable_gateways(parameters: Parameters, assigned: AssignedAddresses) -> Sequence[Fault]:
+    """Return the errors of the routes whose gateway cannot be reached with the assigned addresses."""
     merged = with_addresses(parameters, assigned)
     # The written routes go first, so that they keep their numbers.
     provided = merged.routes[: len(merged.routes) - len(parameters.routes)]

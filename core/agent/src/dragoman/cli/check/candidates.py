@@ -1,4 +1,8 @@
-"""Works out which managers can serve a class or a request. Only those may judge its parameters."""
+"""Works out which device managers can serve a class or a request, so that its parameters are checked by their rules.
+
+Without a node there is no device to look at. So the *candidates* follow from the CEL selectors: they may name a
+manager, name a pool whose filter names one, or ask for an attribute that only some managers have.
+"""
 
 from __future__ import annotations
 
@@ -18,34 +22,38 @@ from dragoman_hookspecs import AddressProvider, DeviceManager, Fault, JsonObject
 from dragoman_kit.json_access import list_at, object_at
 
 ANY_DEVICE: Final = Kind.of("network", COMMON_KEYS, None, in_place=False)
+"""The kind of device that takes only the parameters that are common to all managers."""
 _BROKEN: Final = ""
 """Stands for the types of the plugins that cannot be imported, which are not known."""
 
 
 @dataclass(frozen=True, slots=True)
 class Candidates:
-    """The ``managers`` that are installed here, and the types of those that are ``missing``.
-
-    ``is_open``: nothing names the manager, so it may also be one that only the nodes have.
-    """
+    """The device managers that could serve a class or a request."""
 
     managers: Sequence[DeviceManager] = ()
+    """The candidates that are installed here."""
     missing: Sequence[str] = ()
+    """The types of the candidates that are not installed here."""
     is_open: bool = False
+    """Whether nothing names the manager, so that it may also be one that only the nodes have."""
 
     @classmethod
     def union(cls, parts: Sequence[Candidates]) -> Candidates:
-        """Return those of an entry that reaches several requests."""
+        """Return the candidates of several requests together, for an entry that applies to all of them."""
         managers = {manager.type: manager for part in parts for manager in part.managers}
         missing = {type_ for part in parts for type_ in part.missing}
         return cls(list(managers.values()), sorted(missing), any(part.is_open for part in parts))
 
     @property
     def kinds(self) -> Sequence[Kind]:
-        """What to check parameters with. The rules of the common ones hold for a missing manager too."""
+        """The kinds of device to check parameters against. With a missing manager, only the common rules apply."""
         if self.missing or not self.managers:
             return [ANY_DEVICE]
-        return [Kind.of(each.type, each.applies, each.parameters, in_place=each.in_place) for each in self.managers]
+        return [
+            Kind.of(manager.type, manager.applies, manager.parameters, in_place=manager.in_place)
+            for manager in self.managers
+        ]
 
     def can_judge(self, fault: Fault) -> bool:
         """Return whether a fault holds whatever parameters the missing managers have."""
@@ -53,7 +61,7 @@ class Candidates:
 
     @property
     def why_unchecked(self) -> str:
-        """A clause about the missing managers."""
+        """Why some parameters cannot be checked, as a clause for a message."""
         if _BROKEN in self.missing:
             return "it may belong to a plugin that cannot be imported here"
         packages = "".join(package_note("deviceManager", type_) for type_ in self.missing)
@@ -74,11 +82,11 @@ class Plugins:
 
     @classmethod
     def of(cls, installed: Installed, pools: Sequence[JsonObject]) -> Plugins:
-        """Collect them from descriptors and from the ``pools`` of valid settings."""
+        """Sort the installed plugins by kind. ``pools`` are those of the valid settings."""
         descriptors = installed.descriptors
-        managers = {each.type: each for each in descriptors if isinstance(each, DeviceManager)}
-        providers = {each.type: each for each in descriptors if isinstance(each, AddressProvider)}
-        links = [each for each in descriptors if isinstance(each, LinkPlugin)]
+        managers = {plugin.type: plugin for plugin in descriptors if isinstance(plugin, DeviceManager)}
+        providers = {plugin.type: plugin for plugin in descriptors if isinstance(plugin, AddressProvider)}
+        links = [plugin for plugin in descriptors if isinstance(plugin, LinkPlugin)]
         return cls(managers, providers, pools, links, installed)
 
     def may_be_elsewhere(self, name: str, known: Collection[str]) -> bool:
@@ -107,7 +115,7 @@ class Plugins:
 
     @property
     def kinds(self) -> Sequence[Kind]:
-        """Those of all installed managers."""
+        """The kinds of device of all installed managers."""
         return self.named(self.managers).kinds
 
     def named(self, types: Collection[str]) -> Candidates:
@@ -140,7 +148,9 @@ class Plugins:
         declared = {name for manager in managers for name in manager.attributes or ()}
         of_pools = {name.rpartition("/")[2] for pool in self.pools for name in pool.get("attributes") or ()}
         needed = set(filter(selection.needs, declared - of_pools))
-        return [each for each in managers if each.attributes is None or needed.issubset(each.attributes)] or managers
+        return [
+            manager for manager in managers if manager.attributes is None or needed.issubset(manager.attributes)
+        ] or managers
 
 
 def selection_of(selectors: Iterable[DeviceSelector], driver: str) -> Selection:

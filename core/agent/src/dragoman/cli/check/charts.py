@@ -1,4 +1,8 @@
-"""Passes the settings and classes in the chart's values, or in its rendered ConfigMap, to their usual checks."""
+"""Checks the settings and device classes that users write in the values of Dragoman's Helm chart.
+
+It builds from the values the settings and DeviceClasses that the chart would render, and passes them to the usual
+checks. Errors are reported at the path in the values. The chart's rendered ConfigMap is checked as settings too.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +32,8 @@ from dragoman_kit.json_access import list_at, object_at, text_at
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _ClassValues:
+    """One item of the chart's value ``deviceClasses``."""
+
     pool: str = ""
     selectors: tuple[str, ...] = ()
     extended_resource_name: str = ""
@@ -35,7 +41,10 @@ class _ClassValues:
 
 
 class Charts:
-    """Each set of values, and each ConfigMap, counts as the files of another group of nodes."""
+    """Finds the chart's values and rendered settings in the input, and has them checked.
+
+    Each set of values, and each ConfigMap, counts as the settings files of another group of nodes.
+    """
 
     def __init__(
         self, results: Results, settings: SettingsInputs, objects: Objects, references: References, installed: Installed
@@ -53,12 +62,13 @@ class Charts:
             return False
         if file.content.startswith(b"kind:") or b"\nkind:" in file.content or len(file.content) > files.MAX_BYTES:
             return False  # manifests are not worth parsing twice
+
         try:
-            found = list(file.objects())
+            documents = list(file.objects())
         except manifests.Unreadable:
             return False
-        is_bare = len(found) == 1 and "kind" not in found[0].body
-        return is_bare and self._add_values(found[0], file.name, is_named=not file.in_folder)
+        is_bare = len(documents) == 1 and "kind" not in documents[0].body
+        return is_bare and self._add_values(documents[0], file.name, is_named=not file.in_folder)
 
     def add(self, file_name: str, manifest: Manifest) -> bool:
         """Check an object that holds our values or settings; return False for any other object."""
@@ -78,23 +88,25 @@ class Charts:
 
     def add_patch(self, patch: Manifest) -> bool:
         """Check a patch of an object that holds our values; return False for any other patch."""
-        found = chart.find_values(patch.body, self._installed)
-        for values in found:
+        value_sets = chart.find_values(patch.body, self._installed)
+        for values in value_sets:
             self.declared.add_values(values.data)
             self._settings.add_patch(patch, f"{values.path}.settings", object_at(values.data, "settings"))
             if driver := text_at(values.data, "driverName"):
                 self._settings.add_driver(driver)
-        return bool(found)
+        return bool(value_sets)
 
     def _add_values(self, manifest: Manifest, name: str, *, is_named: bool) -> bool:
-        found = chart.find_values(manifest.body, self._installed, is_named=is_named)
+        """Check the chart's values in a document; return False if it has none."""
+        value_sets = chart.find_values(manifest.body, self._installed, is_named=is_named)
         # A template may be valid once rendered, so its object counts as not checked.
-        found = [values for values in found if not has_variable(values.unparsed)]
-        for values in found:
+        value_sets = [values for values in value_sets if not has_variable(values.unparsed)]
+        for values in value_sets:
             if values.error:
                 self._results.checked += 1
                 self._results.add(manifest, [Fault(values.path, values.error)])
                 continue
+
             self.declared.add_values(values.data)
             faults = [*_misplaced(values.data), *self._add_classes(values, name)]
             self._results.faults += [_placed(manifest, values, fault) for fault in faults]
@@ -103,17 +115,19 @@ class Charts:
                 self._settings.add_embedded(layer, partial(_in_values, manifest, values))
             except SettingsError as error:
                 self._results.faults += error.faults
+
             rest = f"the other values, and {values.elsewhere}" if values.elsewhere else "the other values"
             note = f"checked the chart's settings and classes; for {rest}, pipe in the output of helm template"
             self._results.note(name, note)
-        return bool(found)
+        return bool(value_sets)
 
     def _add_classes(self, values: chart.Values, place: str) -> list[Fault]:
+        """Have the classes in the values checked as DeviceClasses. Return the errors of those that are malformed."""
         driver, faults = text_at(values.data, "driverName") or Settings().driver_name, list[Fault]()
         self._settings.add_driver(driver)
-        for name, given in object_at(values.data, "deviceClasses").items():
+        for name, class_values in object_at(values.data, "deviceClasses").items():
             try:
-                decoded = schema.decode(_ClassValues, _without_nulls(given or {}), f"deviceClasses.{name}")
+                decoded = schema.decode(_ClassValues, _without_nulls(class_values or {}), f"deviceClasses.{name}")
             except InvalidConfig as error:
                 faults += error.faults
             else:
@@ -166,15 +180,17 @@ def _placed(manifest: Manifest, values: chart.Values, fault: Fault) -> LayeredFa
 
 
 def _without_nulls(values: Any) -> Any:
-    """To Helm, a value that is null is not set."""
+    """Drop the keys whose value is null, which Helm treats as not set."""
     return {key: value for key, value in values.items() if value is not None} if isinstance(values, dict) else values
 
 
 def _device_class(name: str, values: _ClassValues, driver: str) -> JsonObject:
+    """Build the DeviceClass that the chart renders for one item of ``deviceClasses``."""
     # The user's selectors come first, so that their numbers in messages are those in the values.
     expressions = [*values.selectors, f"device.driver == {json.dumps(driver)}"]
     if values.pool:
         expressions.append(f"device.attributes[{json.dumps(driver)}].pool == {json.dumps(values.pool)}")
+
     spec: JsonObject = {"selectors": [{"cel": {"expression": expression}} for expression in expressions]}
     if values.extended_resource_name:
         spec["extendedResourceName"] = values.extended_resource_name

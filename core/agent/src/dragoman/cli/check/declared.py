@@ -1,4 +1,8 @@
-"""The third-party names that the chart's values declare. Their plugins need not be installed where the check runs."""
+"""Collects the names of third-party plugins from the chart's values.
+
+Such a plugin need not be installed where ``config check`` runs. Knowing its name keeps the check from reporting that
+name, or the plugin's parameters, as a typing error.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ _CONTAINER_PREFIX: Final = "plugin-"
 
 @dataclass(slots=True)
 class Declared:
-    """Collects the names of all given values, because any of them may be for the cluster of a manifest."""
+    """The third-party names in all checked values together, because any of them may be for a manifest's cluster."""
 
     other_names: set[str] = field(default_factory=set)
     """The value ``thirdPartyNames``."""
@@ -24,7 +28,7 @@ class Declared:
 
     @property
     def names(self) -> frozenset[str]:
-        """All names that are no typing errors."""
+        """All declared names."""
         return frozenset({*self.other_names, *self.parameters})
 
     def missing_plugins(self, installed: Installed) -> dict[str, set[str]]:
@@ -32,7 +36,7 @@ class Declared:
         return {name: keys for name, keys in self.parameters.items() if not installed.named([name, f"dragoman-{name}"])}
 
     def add_values(self, values: JsonObject) -> None:
-        """Add those of the chart's values."""
+        """Add the names that a set of the chart's values declares."""
         self.other_names.update(map(str, list_at(values, "thirdPartyNames")))
         for name, entry in object_at(values, "plugins").items():
             if f"requiredPlugins.{name}" not in PACKAGES:

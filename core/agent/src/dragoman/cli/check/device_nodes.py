@@ -1,4 +1,7 @@
-"""Warns of device nodes that no container gets, as far as manifests show that a device has any."""
+"""Warns if a pod's devices come with device nodes (files in ``/dev``) that none of its containers gets.
+
+Manifests only partly show whether a device has such nodes, so this is judged from the selectors and parameters.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +21,7 @@ def check(spec: JsonObject, requests: Iterable[tuple[Sequence[str], Request]]) -
         certain.append(device_nodes.RequestNodes(names=names, request=request.name, paths=paths))
         paths = _paths(request, attributes | {"rdma": True})
         possible.append(device_nodes.RequestNodes(names=names, request=request.name, paths=paths))
+
     if problem := device_nodes.unused(spec, certain):
         yield ConfigWarning("resourceClaims", f"{problem.message}; {problem.advice}")
     elif _locks_memory(spec) and (problem := device_nodes.unused(spec, possible)):
@@ -27,14 +31,14 @@ def check(spec: JsonObject, requests: Iterable[tuple[Sequence[str], Request]]) -
 
 def _attributes(request: Request) -> dict[str, object]:
     """Return the values that the selectors ask for. An attribute that only has to exist is an empty string."""
-    found: dict[str, object] = {}
+    attributes: dict[str, object] = {}
     for name in request.selection.attributes:
         if wanted := request.selection.wanted(name):
-            found[name] = wanted[0]
+            attributes[name] = wanted[0]
         elif request.selection.needs(name):
-            found[name] = ""
-    found.pop("deviceManager", None)
-    return found
+            attributes[name] = ""
+    attributes.pop("deviceManager", None)
+    return attributes
 
 
 def _paths(request: Request, attributes: dict[str, object]) -> list[str]:

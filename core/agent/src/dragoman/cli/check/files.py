@@ -1,4 +1,8 @@
-"""Sorts the content of files into settings and manifests, and has each checked."""
+"""The entry point of ``dragoman config check``: reads the input files and runs all checks on them.
+
+First each file is sorted by what it holds: settings, the chart's values, Kubernetes objects, a Kustomize patch, or
+something for another program. Then come the checks that need the whole input, such as a claim against its class.
+"""
 
 from __future__ import annotations
 
@@ -57,7 +61,7 @@ def find_files(paths: Iterable[Path]) -> Iterator[manifests.File]:
 def check_files(
     given: Iterable[manifests.File], installed: Installed, driver: str | None, checks: Sequence[PluginCheck]
 ) -> Results:
-    """Like ``check_paths``, for a caller that needs the content too."""
+    """Check files that have been read already, as ``check_paths`` does."""
     given = list(given)
     checker = _Checker(installed, checks, patches.Patches(given))
     checker.results.is_repository = all(file.in_folder for file in given)
@@ -75,17 +79,18 @@ def check_files(
         checker.results.notes.append(summary)
 
     installed = replace(installed, declared=checker.charts.declared.names)
-    found = checker.settings.check(installed)
+    valid_settings = checker.settings.check(installed)
     elsewhere = checker.charts.declared.missing_plugins(installed)
     for name in elsewhere:
         checker.results.notes.append(f"the plugin {name} is not installed here, so its parameters are not checked")
 
-    drivers = sorted({driver} if driver else found.drivers or {Settings().driver_name})
-    checker.objects.check_parameters(drivers, replace(Plugins.of(installed, found.pools), elsewhere=elsewhere))
-    checker.plugin_kinds.check(found.settings)
+    drivers = sorted({driver} if driver else valid_settings.drivers or {Settings().driver_name})
+    checker.objects.check_parameters(drivers, replace(Plugins.of(installed, valid_settings.pools), elsewhere=elsewhere))
+    checker.plugin_kinds.check(valid_settings.settings)
     checker.plugin_kinds.check_addresses(checker.objects.address_uses)
     checker.plugin_kinds.find_references(checker.references)
     checker.references.follow()
+
     if places := list(dict.fromkeys(checker.results.unrendered)):
         advice = "pipe in the output of `flux build kustomization` or `helm template` with -f -"
         checker.results.notes.append(f"not checked, for a variable in the value: {some(places, 1)}; {advice}")
@@ -98,6 +103,8 @@ def _broken_plugins(installed: Installed) -> str:
 
 
 class _Checker:
+    """Sorts the content of each file, and hands it to the part of the check that is responsible for it."""
+
     def __init__(self, installed: Installed, checks: Sequence[PluginCheck], patch_files: patches.Patches) -> None:
         self.results = Results()
         self.references = References(self.results)
@@ -112,11 +119,13 @@ class _Checker:
         self._seen: dict[str, list[JsonObject]] = {}
 
     def read(self, file: manifests.File) -> None:
+        """Sort one file, and report the errors that show without the other files."""
         if file.path.name in patches.KUSTOMIZATIONS or file.path in self._patches:
             self._kustomize_file(file)
             return
         if self.charts.add_file(file):
             return
+
         is_foreign = file.in_folder and files.is_main(file.path) and unrelated.has_foreign_keys(file, _CONFIG_KINDS)
         is_settings_path = _is_settings_path(file.path) and not is_foreign
         # In a folder, settings cannot be told from unrelated YAML by their lack of a kind.
@@ -127,17 +136,21 @@ class _Checker:
             else:
                 self._settings_file(file)
             return
+
         try:
-            found = self._objects(file) if filtered else list(file.objects())
-            is_added = files.is_drop_in(file.path) and any(files.is_fragment(manifest.body) for manifest in found)
-            if is_added or (not filtered and _holds_settings(found) and (found or b"items" not in file.content)):
-                self._settings_or_values(file, found)
+            documents = self._objects(file) if filtered else list(file.objects())
+            is_added = files.is_drop_in(file.path) and any(files.is_fragment(manifest.body) for manifest in documents)
+            if is_added or (
+                not filtered and _holds_settings(documents) and (documents or b"items" not in file.content)
+            ):
+                self._settings_or_values(file, documents)
             else:
-                self._manifests(file, found)
-            if found and not is_settings_path:
+                self._manifests(file, documents)
+
+            if documents and not is_settings_path:
                 unquoted = values.unquoted_numbers(file.content)
-                for each in found if unquoted else ():
-                    self.results.add(each, values.changed_by_kubectl(each.body, unquoted))
+                for manifest in documents if unquoted else ():
+                    self.results.add(manifest, values.changed_by_kubectl(manifest.body, unquoted))
         except manifests.Unreadable as error:
             is_settings = is_settings_path or "kind" not in file.text
             if is_settings and (faults := _syntax_errors(file)):
@@ -166,6 +179,7 @@ class _Checker:
             self.results.warnings.append(f"skipped: {contents.error}; {advice}")
         elif contents.error:
             self.skipped.unreadable.append(file.name)
+
         if is_wanted and (count := sum(map(self.plugin_kinds.add_matching, contents.others))):
             self.results.checked += count
         else:
@@ -173,7 +187,7 @@ class _Checker:
         return contents.objects
 
     def _settings_or_values(self, file: manifests.File, found: Sequence[manifests.Manifest]) -> None:
-        """A named file without a kind holds settings, unless it has an annotation, as another chart's values do."""
+        """Check a file without a kind as settings, unless it has a plugin's annotation, as other charts' values do."""
         is_ours = _is_settings_path(file.path) or _SETTINGS_KEY.search(file.content)
         if not is_ours and len(found) == 1 and self.plugin_kinds.add_matching(found[0]):
             self.results.checked += 1
@@ -193,20 +207,23 @@ class _Checker:
             self.settings.add_file(file, document)
 
     def _manifests(self, file: manifests.File, found: Iterable[manifests.Manifest]) -> None:
+        """Hand each Kubernetes object of a file to its check."""
         name, is_wanted = file.name, self.plugin_kinds.is_wanted(file.text)
         for manifest in found:
             body = manifest.body
             # Copies that differ, as in overlays, are each checked.
             copies = self._seen.setdefault(title(body), [])
-            if any(manifests.same(body, each) for each in copies):
+            if any(manifests.same(body, copy) for copy in copies):
                 continue
             copies.append(body)
+
             self.references.add_object(manifest)
             if file.path in self._patches:
                 self._patch(manifest, is_wanted=is_wanted)
                 continue
             if self.charts.add(name, manifest):
                 continue
+
             kind = str(body.get("kind"))
             if closest(kind, _CONFIG_KINDS, 0.9) and _may_be_ours(body):
                 if too_deep := json_errors(body):
@@ -218,6 +235,7 @@ class _Checker:
                 self._other_object(file, manifest, is_matched=is_wanted and self.plugin_kinds.add_matching(manifest))
 
     def _other_object(self, file: manifests.File, manifest: manifests.Manifest, *, is_matched: bool) -> None:
+        """Check an object that holds no settings: a DRA object, a workload, or one of a plugin's kinds."""
         kind = str(manifest.body.get("kind"))
         lacks_whole_pods = file.in_folder and unrelated.only_resembles_pods(manifest.body)
         if not lacks_whole_pods and self.objects.add(manifest):
@@ -243,6 +261,7 @@ class _Checker:
             self.skipped.kinds[f"{kind} patch"] += 1
 
     def _add_own_patch(self, patch: manifests.Manifest) -> bool:
+        """Hand a patch to its check; return False if its kind is not checked."""
         kind = patch.body.get("kind")
         if kind in _CONFIG_KINDS and _may_be_ours(patch.body):
             keys = ("spec",) if kind == NODE_CONFIG else ("spec", "spec")
@@ -268,7 +287,7 @@ def _is_settings_path(path: Path) -> bool:
 
 
 def _may_be_ours(body: JsonObject) -> bool:
-    """Other projects, such as eksctl, have kinds named ClusterConfig and NodeConfig too."""
+    """Return whether the API group may be ours. Other projects, such as eksctl, have a ClusterConfig kind too."""
     group = str(body.get("apiVersion")).rpartition("/")[0]
     return "." not in group or bool(closest(group, [API_VERSION.partition("/")[0]]))
 

@@ -1,4 +1,8 @@
-"""Checks one claim's parameters for a plugin's command, which knows more about its devices than ``config check``."""
+"""Checks one claim's parameters on behalf of a plugin's command, such as ``dragoman explain``.
+
+Such a command may know which managers serve each request, which ``config check`` has to guess. The nodes may have
+other plugins than this machine, so only what every node would refuse is an error. The rest are warnings.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +32,7 @@ def check(
     driver: str,
     managers: Mapping[str, Collection[str]],
 ) -> ParameterFindings:
-    """Implements ``CheckParameters`` with the installed plugins."""
+    """Check a claim's parameters with the installed plugins. This implements ``CheckParameters``."""
     plugins = _plugins()
     decoded, given = decode(ResourceClaim, claim), [decode(DeviceClass, each) for each in classes]
     own = dict(opaque_configs(decoded.spec.devices.config, "FromClaim"))
@@ -59,6 +63,7 @@ def _findings(
             errors.append(fault)
         else:
             uncertain.append(fault)
+
     if resolved and not errors and not uncertain:
         uncertain = [fault for entry in entries.values() for fault in entry_errors(entry, candidates, plugins)]
     warnings += [Fault(fault.path, f"{fault.message} (by the plugins installed here)") for fault in uncertain]
@@ -99,30 +104,36 @@ def _requests(
     if (allocation := claim.status.allocation) is None:
         yield from requests.resolve(claim.spec.devices, own, classes, driver, plugins)
         return
-    copies = [each for each in allocation.devices.config or () if each.source == "FromClass"]
-    copied = _of_class([ClaimConfig(requests=each.requests, opaque=each.opaque) for each in copies], driver)
-    chosen = {each.request for each in allocation.devices.results or () if each.driver == driver}
-    ours = decode(DeviceSelector, {"cel": {"expression": f'device.driver == "{driver}"'}})
+
+    copies = [config for config in allocation.devices.config or () if config.source == "FromClass"]
+    copied = _of_class([ClaimConfig(requests=config.requests, opaque=config.opaque) for config in copies], driver)
+    chosen = {result.request for result in allocation.devices.results or () if result.driver == driver}
+    driver_selector = decode(DeviceSelector, {"cel": {"expression": f'device.driver == "{driver}"'}})
     for _, name, part in requests.parts(claim.spec.devices):
         if name in chosen:
             selectors = classes.get(part.device_class_name, requests.Class((), ())).selectors
-            then = requests.Class([*selectors, ours], [each for each in copied if covers(each, name)])
-            found = requests.resolve(claim.spec.devices, own, {part.device_class_name: then}, driver, plugins)
-            yield from (each for each in found if each.name == name)
+            as_allocated = requests.Class(
+                [*selectors, driver_selector], [entry for entry in copied if covers(entry, name)]
+            )
+            resolved = requests.resolve(
+                claim.spec.devices, own, {part.device_class_name: as_allocated}, driver, plugins
+            )
+            yield from (request for request in resolved if request.name == name)
 
 
 def _of_class(configs: Sequence[ClaimConfig] | None, driver: str) -> list[OpaqueConfig]:
-    return [each for _, each in opaque_configs(configs, "FromClass") if each.driver == driver]
+    return [entry for _, entry in opaque_configs(configs, "FromClass") if entry.driver == driver]
 
 
 def _misspelt(
     claim: ResourceClaim, own: Mapping[str, OpaqueConfig], classes: Sequence[DeviceClass], driver: str
 ) -> Iterator[Fault]:
+    """Yield a fault for each entry, of the claim or its classes, whose driver is a near miss of ours."""
     entries = dict(own)
     for each in classes:
         entries |= {f"class {each.metadata.name}: {path}": one for path, one in opaque_configs(each.spec.config, "")}
     results = claim.status.allocation.devices.results if claim.status.allocation else None
-    used = {driver, *(each.driver for each in results or ())}
+    used = {driver, *(result.driver for result in results or ())}
     for path, entry in entries.items():
         if entry.driver not in used and near_miss(entry.driver, [driver]):
             text = f"is {entry.driver}, so these parameters are ignored; did you mean {driver}?"

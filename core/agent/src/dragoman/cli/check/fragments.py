@@ -25,7 +25,11 @@ def check(
     installed: Installed,
     results: Results,
 ) -> list[JsonObject]:
-    """Check fragments, each with its place, and return their pools. ``bases``: settings, each with its nodes."""
+    """Check the fragments, and return the pools that they define.
+
+    ``drop_ins`` are the fragments in ``conf.d``, and ``documents`` the other ones, each after its place. ``bases`` are
+    the settings that they are added to, each after the selector of its nodes.
+    """
     places: dict[Fragment, str] = {}
     sources = [(file.name, file.data, of_drop_in(file)) for file in drop_ins]
     sources += [(place, document, essentials(document)) for place, document in documents]
@@ -36,15 +40,18 @@ def check(
         for key in fragment.unknown:
             note = f"{MANAGER_PART}.{key} is not checked: no manager with this key {installed.availability}"
             results.note(place, note + package_note(MANAGER_PART, key))
+
     # Of the copies that share a name, as in overlays, only one is in a cluster.
-    together = sorted({each.name: each for each in places}.values(), key=lambda each: each.age[0])
-    selectors = [*(each.selector for each in together), *(selector for selector, _ in bases)]
+    together = sorted({fragment.name: fragment for fragment in places}.values(), key=lambda fragment: fragment.age[0])
+
+    # For each selector, combine the fragments and settings that a sample node with its labels would get.
+    selectors = [*(fragment.selector for fragment in together), *(selector for selector, _ in bases)]
     for labels in map(dict, dict.fromkeys(map(_sample_labels, selectors))):
-        selected = [each for each in together if each.selector.matches(labels)]
-        for settings in [each for selector, each in bases if selector.matches(labels)] or [Settings()]:
+        selected = [fragment for fragment in together if fragment.selector.matches(labels)]
+        for settings in [base for selector, base in bases if selector.matches(labels)] or [Settings()]:
             for fragment, faults in compose(settings, selected).left_out.items():
                 results.add(places[fragment], faults)
-    return [schema.encode(pool) for each in places for pool in each.pools]
+    return [schema.encode(pool) for fragment in places for pool in fragment.pools]
 
 
 def _sample_labels(selector: LabelSelector) -> frozenset[tuple[str, str]]:

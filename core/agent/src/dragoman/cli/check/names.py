@@ -1,7 +1,7 @@
-"""Finds the names in classes, claims and pods.
+"""Finds the names that classes, claims and pods use: of drivers, managers, pools, classes, claims and templates.
 
-Kubernetes takes a misspelt driver or device manager for someone else's, so that is an error. The other names are
-``references`` to follow.
+Kubernetes takes a misspelt driver or device manager for someone else's, so that is reported here as an error. The
+other names become references, which the module ``references`` looks up in the input.
 """
 
 from __future__ import annotations
@@ -39,11 +39,12 @@ def selector_errors(selectors: Sequence[DeviceSelector], drivers: Sequence[str],
     for index, selector in enumerate(selectors):
         path = f"selectors[{index}].cel.expression"
         try:
-            found = reads(selector.cel.expression) if selector.cel else []
+            device_reads = reads(selector.cel.expression) if selector.cel else []
         except CompileError:
             continue  # reported with the object's structure
+
         named_drivers, managers, domains = list[str](), list[str](), set[str]()
-        for read in found:
+        for read in device_reads:
             match read.path:
                 case ["driver"]:
                     named_drivers += (*read.expected, *read.excluded)
@@ -51,6 +52,7 @@ def selector_errors(selectors: Sequence[DeviceSelector], drivers: Sequence[str],
                     managers += (*read.expected, *read.excluded)
                 case ["attributes" | "capacity", domain, *_]:
                     domains.add(domain)
+
         messages = [misspelt_driver(name, drivers, plugins) for name in named_drivers]
         messages += [misspelt_manager(name, plugins.installed) for name in managers]
         yield from (Fault(path, message) for message in messages if message)
@@ -72,13 +74,13 @@ def of_selectors(path: str, selectors: Sequence[DeviceSelector], drivers: Sequen
 
 
 def of_request(path: str, request: ExactRequest | DeviceSubRequest, drivers: Sequence[str]) -> Iterator[Reference]:
-    """Yield its class, and what its selectors ask for."""
+    """Yield a request's references: its class, and what its selectors ask for."""
     yield Reference(path=f"{path}.deviceClassName", name=request.device_class_name, kinds=("DeviceClass",))
     yield from of_selectors(path, request.selectors or (), drivers)
 
 
 def of_pod(workload: JsonObject, template: PodTemplate) -> Iterator[Reference]:
-    """Yield its claims and templates."""
+    """Yield a pod's references to claims and claim templates."""
     for index, claim in enumerate(objects_at(template.body, "spec", "resourceClaims")):
         for field, kind in _CLAIM_FIELDS.items():
             yield Reference(

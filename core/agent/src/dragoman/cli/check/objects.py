@@ -55,7 +55,11 @@ class _Claim:
 
 
 class Objects:
-    """Collects objects, because their parameters can be checked only once all classes and settings are known."""
+    """Checks the classes, claims, templates and pods of the input.
+
+    ``add`` checks an object's structure and keeps it. ``check_parameters`` follows once all classes and settings are
+    known.
+    """
 
     def __init__(self, results: Results, references: References) -> None:
         self._references = references
@@ -74,12 +78,14 @@ class Objects:
         is_dra = str(body.get("apiVersion")).startswith(f"{GROUP}/") and body.get("kind") != "ResourceSlice"
         if not (is_dra or header_problem(body)):
             return self._add_workload(place)
+
         self._results.checked += 1
         try:
             self._keep(place, body)
         except InvalidMember as error:
             self._results.add(place, [Fault(error.at, error.what)])
             return True
+
         for problem in _problems(body):
             # A problem without a path means that the object cannot be decoded, as with an invalid quantity.
             located = [] if problem.path else list(values.invalid_quantities(body))
@@ -140,6 +146,7 @@ class Objects:
         return True
 
     def _keep(self, place: Manifest, body: JsonObject) -> None:
+        """Decode a class, claim or template, and keep it for ``check_parameters``. Raises ``InvalidMember``."""
         match kind := body.get("kind"):
             case "DeviceClass":
                 self._classes.append((place, decode(DeviceClass, body)))
@@ -154,12 +161,16 @@ class Objects:
     def _check_class(
         self, place: Manifest, device_class: DeviceClass, driver: str, plugins: Plugins
     ) -> requests.Class | None:
+        """Check a class's entries for the driver. Return the class, or None if an entry is invalid."""
         selectors = device_class.spec.selectors or ()
         candidates = plugins.selected(selection_of(selectors, driver))
         entries = _for_driver(device_class.spec.config, "FromClass", driver)
         for entry in entries.values():
             candidates = plugins.for_parameters(candidates, entry.parameters)
-        valid = [self._check_entry(place, f"spec.{path}", each, candidates, plugins) for path, each in entries.items()]
+
+        valid = [
+            self._check_entry(place, f"spec.{path}", entry, candidates, plugins) for path, entry in entries.items()
+        ]
         if not all(valid):
             return None
         self._results.add(place, class_warnings(list(entries.values()), candidates, plugins), "spec")
@@ -173,7 +184,8 @@ class Objects:
     def _check_claim(
         self, claim: _Claim, classes: Mapping[str, requests.Class], driver: str, plugins: Plugins, *, is_isolated: bool
     ) -> pods.Claim:
-        requested = [each.name for each in claim.devices.requests or ()]
+        """Check a claim's entries alone, then each request with the parameters of its class merged in."""
+        requested = [request.name for request in claim.devices.requests or ()]
         entries = _for_driver(claim.devices.config, "FromClaim", driver)
         valid = [
             self._check_entry(claim.place, f"{claim.path}.{path}", entry, self._reached(claim, entry, plugins), plugins)
@@ -181,17 +193,20 @@ class Objects:
         ]
         if not all(valid):
             return pods.Claim(requested, ())
-        found = list(requests.resolve(claim.devices, list(entries.values()), classes, driver, plugins))
-        faults = requests.errors_by_key(found, entries, plugins, claim.metadata.namespace, is_isolated=is_isolated)
+
+        resolved = list(requests.resolve(claim.devices, list(entries.values()), classes, driver, plugins))
+        faults = requests.errors_by_key(resolved, entries, plugins, claim.metadata.namespace, is_isolated=is_isolated)
         self._results.add(claim.place, [fault for fault, _ in faults], claim.path)
         self.address_uses += [
-            _address_use(claim, request, entries) for request in found if "addressFrom" in request.values
+            _address_use(claim, request, entries) for request in resolved if "addressFrom" in request.values
         ]
-        return pods.Claim(requested, found)
+        return pods.Claim(requested, resolved)
 
     def _reached(self, claim: _Claim, entry: OpaqueConfig, plugins: Plugins) -> Candidates:
         """Return the managers of the requests that an entry is for."""
-        of_classes = {each.metadata.name: each.spec.selectors or () for _, each in self._classes}
+        of_classes = {
+            device_class.metadata.name: device_class.spec.selectors or () for _, device_class in self._classes
+        }
         reached = []
         for _, name, part in requests.parts(claim.devices):
             selectors = [*of_classes.get(part.device_class_name, ()), *(part.selectors or ())]
@@ -212,9 +227,10 @@ class Objects:
         return not faults
 
     def _check_selectors(self, drivers: Sequence[str], plugins: Plugins) -> None:
-        for place, each in self._classes:
-            self._results.add(place, names.selector_errors(each.spec.selectors or (), drivers, plugins), "spec")
-            self._references.add(place, names.of_selectors("spec", each.spec.selectors or (), drivers))
+        for place, device_class in self._classes:
+            self._results.add(place, names.selector_errors(device_class.spec.selectors or (), drivers, plugins), "spec")
+            self._references.add(place, names.of_selectors("spec", device_class.spec.selectors or (), drivers))
+
         for claim in self._claims:
             for path, _, part in requests.parts(claim.devices):
                 base = f"{claim.path}.{path}{'.exactly' if isinstance(part, ExactRequest) else ''}"
@@ -227,13 +243,16 @@ class Objects:
         yield from ((claim.place, claim.path, claim.devices.config) for claim in self._claims)
 
     def _check_other_drivers(self, drivers: Sequence[str], plugins: Plugins) -> None:
-        """Parameters for a misspelt driver are silently dropped, ``locked`` and ``allowed`` among them."""
+        """Report the entries for other drivers, and refuse a near miss of ours.
+
+        Parameters for a misspelt driver are silently dropped, ``locked`` and ``allowed`` among them.
+        """
         for place, base, configs in self._config_lists():
-            for path, each in opaque_configs(configs, ""):
-                if message := names.misspelt_driver(each.driver, drivers, plugins):
+            for path, entry in opaque_configs(configs, ""):
+                if message := names.misspelt_driver(entry.driver, drivers, plugins):
                     self._results.add(place, [Fault(f"{path.removesuffix('parameters')}driver", message)], base)
-                elif each.driver not in drivers:
-                    reason = f"it is for driver {each.driver}, not {' or '.join(drivers)}"
+                elif entry.driver not in drivers:
+                    reason = f"it is for driver {entry.driver}, not {' or '.join(drivers)}"
                     self._results.note(place, f"{base}.{path} is not checked: {reason}")
 
 
@@ -256,9 +275,10 @@ def _last_with(key: str, entries: Mapping[str, OpaqueConfig], base: str) -> str:
 
 
 def _problems(body: JsonObject) -> list[Problem]:
+    """Return what the API server would refuse, in whichever of ``_RELEASES`` refuses less."""
     newest, older = _RELEASES
-    found = problems(body, newest)
-    return found and min(found, problems(body, older), key=len)
+    in_newest = problems(body, newest)
+    return in_newest and min(in_newest, problems(body, older), key=len)
 
 
 def _for_driver(configs: Sequence[ClaimConfig] | None, source: str, driver: str) -> dict[str, OpaqueConfig]:

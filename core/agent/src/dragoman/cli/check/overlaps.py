@@ -30,7 +30,7 @@ class Config(NamedTuple):
 
 
 def warnings(configs: Sequence[Config]) -> Iterator[tuple[str, ConfigWarning]]:
-    """Yield a place and a warning for each pair. It is no error, because the two may be for different clusters."""
+    """Yield a place and a warning for each conflicting pair. It is no error: the two may be for different clusters."""
     for first, second in itertools.combinations(configs, 2):
         if first.name == second.name:  # copies, as in overlays
             continue
@@ -45,11 +45,12 @@ def warnings(configs: Sequence[Config]) -> Iterator[tuple[str, ConfigWarning]]:
 
 
 def _covers(wide: LabelSelector, narrow: LabelSelector) -> bool:
-    given, wanted = [*_conditions(narrow), *_OF_EVERY_AGENT], _conditions(wide)
-    values = {_UNMENTIONED}.union(*(condition.values for condition in (*given, *wanted)))
-    for key in {condition.key for condition in (*given, *wanted)}:
+    """Return whether ``wide`` selects every agent's node that ``narrow`` selects."""
+    premises, wanted = [*_conditions(narrow), *_OF_EVERY_AGENT], _conditions(wide)
+    values = {_UNMENTIONED}.union(*(condition.values for condition in (*premises, *wanted)))
+    for key in {condition.key for condition in (*premises, *wanted)}:
         samples = [{}, *({key: value} for value in values)]
-        possible = [labels for labels in samples if _hold(given, key, labels)]
+        possible = [labels for labels in samples if _hold(premises, key, labels)]
         if not possible or not all(_hold(wanted, key, labels) for labels in possible):
             return False
     return True

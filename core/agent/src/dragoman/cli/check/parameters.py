@@ -1,4 +1,8 @@
-"""Checks opaque parameters without a device: one entry alone, and all that reach one request."""
+"""Checks the parameters of classes and claims as the agent would, but without a device.
+
+An *entry* is one item of their list ``config``. Each entry is checked alone, and then merged with the others that apply
+to the same request. The device is not known, so the check tries the ``Kind`` of each manager that could serve it.
+"""
 
 from __future__ import annotations
 
@@ -41,9 +45,11 @@ def entry_warnings(config: OpaqueConfig, plugins: Plugins) -> Iterator[Fault]:
         check = provider.check_source if (provider := plugins.providers.get(type_)) else None
         if check and isinstance(source, str) and (message := check(source)):
             yield ConfigWarning(f"addressFrom.{type_}", message)
+
     written = str(config.parameters.get("podIfName"))
     if re.search("[{}]", written.replace(link_names.NUMBER, "")):
         yield ConfigWarning("podIfName", f"only {link_names.NUMBER} stands for a number; {written!r} keeps its braces")
+
     for name in (config.parameters.get("ethtool") or {}).get("features") or ():
         if name != (meant := name.strip().lower()):
             yield ConfigWarning("ethtool.features", f"no link has a feature {name!r}; did you mean {meant}?")
@@ -66,8 +72,9 @@ def request_errors(
     driver = configs[0].driver
     keys = merge(configs, driver, request).keys()
     most = max(len(keys & kind.keys) for kind in kinds)
+
     verdicts: list[Sequence[Fault]] = []
-    for kind in (each for each in kinds if len(keys & each.keys) == most):
+    for kind in (candidate for candidate in kinds if len(keys & candidate.keys) == most):
         manager = plugins.managers.get(kind.type)
         try:
             _, parameters = effective(
@@ -83,7 +90,8 @@ def request_errors(
             verdicts.append(list(manager.check_parameters(parameters)) if manager and manager.check_parameters else [])
         except InvalidConfig as error:
             verdicts.append([fault for fault in error.faults if class_known or not _may_be_set_elsewhere(fault)])
-    return min(verdicts, key=lambda faults: sum(not isinstance(each, ConfigWarning) for each in faults))
+
+    return min(verdicts, key=lambda faults: sum(not isinstance(fault, ConfigWarning) for fault in faults))
 
 
 def class_warnings(configs: Sequence[OpaqueConfig], candidates: Candidates, plugins: Plugins) -> list[Fault]:
@@ -92,6 +100,7 @@ def class_warnings(configs: Sequence[OpaqueConfig], candidates: Candidates, plug
         return []
     faults = request_errors(configs, "", candidates.kinds, plugins.kinds, plugins, class_known=False, namespace=None)
     messages = [str(fault) for fault in faults if isinstance(fault, ConfigWarning)]
+
     # Only the check of a claim finds an error here, because the node lets it pass if another device there takes it.
     untaken = {key for config in configs for key in config.parameters} - _keys(candidates) - policy.KEYS
     types = " or ".join(kind.type for kind in candidates.kinds)
@@ -115,17 +124,18 @@ def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, plugins: Plugi
 
 
 def _may_be_set_elsewhere(fault: Fault) -> bool:
-    """Another entry of the class or the claim may have a required key. Lists are replaced whole."""
+    """Return whether the error is a missing key that another entry may supply. Lists are replaced whole."""
     return fault.message == MISSING_KEY and "[" not in fault.path
 
 
 def _as_unknown(fault: Fault, candidates: Candidates) -> Fault:
-    """Word the error for a key that no kind takes alike for every kind, so that it is reported once."""
+    """Reword the error for a key that no candidate takes, alike for all of them, so that it is reported once."""
     key, known = fault.path, _keys(candidates)
     if not key or key != key_of(fault) or key in known | COMMON_KEYS | policy.KEYS:
         return fault
     if not candidates.is_open or near_miss(key, known):
         return Fault(key, unknown_key(key, sorted(known)))
+
     # A loose likeness to the parameter of a manager that may never be selected would mislead.
     close = close_keys(key, known & ANY_DEVICE.keys)
     hint = f"did you mean {' or '.join(close)}? If" if close else "if"

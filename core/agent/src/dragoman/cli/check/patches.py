@@ -22,7 +22,10 @@ _DIRECTIVES: Final = ("$patch", "$retainKeys", "$setElementOrder/", "$deleteFrom
 
 
 class Patches:
-    """The files that are listed as patches, in a given file or in the kustomization of a folder above them."""
+    """The set of files that are Kustomize patches.
+
+    A patch is listed as such in one of the input files, or in the kustomization of a folder above it.
+    """
 
     def __init__(self, given: Iterable[manifests.File]) -> None:
         self._paths: set[Path] = set()
@@ -46,6 +49,7 @@ class Patches:
 
 
 def _listed(body: JsonObject) -> Iterator[str]:
+    """Yield the file names that a kustomization or a transformer lists as patches."""
     if body.get("kind") in _TRANSFORMERS:
         entries = [body, *list_at(body, "paths")]
     else:

@@ -1,4 +1,8 @@
-"""Has plugins check the objects of their own kinds."""
+"""Runs the checks that plugins add to ``dragoman config check``, such as the one for AddressPools.
+
+A plugin registers a check for an API version and kind, for all workloads, or for the documents whose text matches a
+pattern. A *header* here is such a pair of API version and kind.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,7 @@ _WORKLOADS: Final = ("*", "*")
 
 
 class PluginKinds:
-    """Collects objects, because a check may compare those of its kind with each other."""
+    """Collects the objects for the plugins' checks, and runs those last: a check may compare objects of its kind."""
 
     def __init__(self, results: Results, checks: Sequence[PluginCheck]) -> None:
         self._results = results
@@ -36,7 +40,7 @@ class PluginKinds:
         self._readers = [check for check in checks if isinstance(check, SettingsReader)]
         self._previews = [check for check in checks if isinstance(check, AddressPreview)]
         self.kinds = {check.kind for check in self._checks}
-        self._headers = {(each.api_version, each.kind) for each in self._checks} - {_WORKLOADS}
+        self._headers = {(check.api_version, check.kind) for check in self._checks} - {_WORKLOADS}
         self._headers |= {(version, kind) for kind, version in BUILT_IN.items()}
         self._objects: list[Manifest] = []
         self._matching: dict[re.Pattern[str], list[Manifest]] = {
@@ -64,7 +68,7 @@ class PluginKinds:
     def add(self, manifest: Manifest) -> bool:
         """Check an object's header and depth; return False if no plugin checks its kind."""
         body = manifest.body
-        if not any(_is_meant(*each, body) for each in self._headers):
+        if not any(_is_meant(*header, body) for header in self._headers):
             return False
         self._results.checked += 1
         if faults := self._header_faults(body) or json_errors(body):
@@ -86,12 +90,16 @@ class PluginKinds:
             sections = [object_at(values, PLUGIN_PART, reader.key) for values in settings]
             enabled = [section for section in sections if section and not is_disabled(section)]
             with self._reporting_crash(reader.owner, "reading of the settings"):
-                reader.receive([{key: value for key, value in each.items() if key != "enabled"} for each in enabled])
+                reader.receive(
+                    [{key: value for key, value in section.items() if key != "enabled"} for section in enabled]
+                )
 
-        for each in self._checks:
-            if own := self._input(each):
-                with self._reporting_crash(each.owner, f"check of {each.kind}"):
-                    for manifest, faults in zip(own, each.check([one.body for one in own]), strict=True):
+        for kind_check in self._checks:
+            if inputs := self._input(kind_check):
+                with self._reporting_crash(kind_check.owner, f"check of {kind_check.kind}"):
+                    for manifest, faults in zip(
+                        inputs, kind_check.check([document.body for document in inputs]), strict=True
+                    ):
                         self._results.add(manifest, faults)
 
     def check_addresses(self, uses: Sequence[addresses.AddressUse]) -> None:
@@ -110,7 +118,7 @@ class PluginKinds:
 
     @contextlib.contextmanager
     def _reporting_crash(self, owner: str, work: str) -> Iterator[None]:
-        """A plugin's failure is an error, because the objects that it did not check may be wrong."""
+        """Report a plugin's exception as an error, because the objects that it did not check may be wrong."""
         try:
             yield
         except Exception as error:  # noqa: BLE001 - a plugin may raise or return anything
@@ -123,7 +131,8 @@ class PluginKinds:
         return [manifest for manifest in self._objects if _is_for(check, manifest.body)]
 
     def _header_faults(self, body: JsonObject) -> list[Fault]:
-        meant = [each for each in self._headers if _is_meant(*each, body)]
+        """Return the errors in the ``apiVersion`` and ``kind`` of an object that is meant to be of a known kind."""
+        meant = [header for header in self._headers if _is_meant(*header, body)]
         headers = {"apiVersion": {version for version, _ in meant}, "kind": {kind for _, kind in meant}}
         return [
             Fault(key, f"must be {' or '.join(sorted(valid))}")
@@ -139,7 +148,10 @@ def _is_for(check: KindCheck, body: JsonObject) -> bool:
 
 
 def _is_meant(api_version: str, kind: str, body: JsonObject) -> bool:
-    """Another group may have a kind of the same name, as MetalLB has AddressPool."""
+    """Return whether an object is meant to have this API version and kind, allowing for typing errors.
+
+    Another group may have a kind of the same name, as MetalLB has AddressPool.
+    """
     group = str(body.get("apiVersion")).rpartition("/")[0]
     written = str(body.get("kind"))
     own_group = api_version.rpartition("/")[0]

@@ -30,26 +30,29 @@ _LINK_KEYS: Final = COMMON_KEYS - {"vlan", "mac"}
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """The names of all requests of a claim or template, and the requests that are for the driver."""
+    """What the check of a pod needs to know about one of its claims or claim templates."""
 
     names: Sequence[str]
+    """The names of all its requests."""
     ours: Sequence[Request]
+    """The requests that are for the driver."""
 
 
 def check_templates(place: Manifest, templates: Sequence[PodTemplate], results: Results) -> list[PodTemplate]:
     """Check each template of an object by itself. Return the valid ones, and complete those that are partial."""
-    results.add(place, [fault for each in templates for fault in each.faults])
+    results.add(place, [fault for template in templates for fault in template.faults])
     valid = []
-    for given in templates:
-        if not given.body:
-            results.note(place, f"not checked: there is no pod spec at {given.spec_path}")
+    for written in templates:
+        if not written.body:
+            results.note(place, f"not checked: there is no pod spec at {written.spec_path}")
             continue
-        template = replace(given, body=completed(given.body)) if given.partial else given
+
+        template = replace(written, body=completed(written.body)) if written.partial else written
         if template.partial and not results.is_repository:
             results.note(
                 place, f"{template.spec_path} looks like a pod spec; it may be partial, so it gets only warnings"
             )
-        if faults := [Fault(template.path(each.path), each.text) for each in pod_problems(template.body)]:
+        if faults := [Fault(template.path(problem.path), problem.text) for problem in pod_problems(template.body)]:
             results.add(place, map(template.finding, faults))
         else:
             valid.append(template)
@@ -57,7 +60,7 @@ def check_templates(place: Manifest, templates: Sequence[PodTemplate], results: 
 
 
 def check(pods: Iterable[tuple[Manifest, PodTemplate]], claims: Mapping[Key, Claim], results: Results) -> None:
-    """Check valid templates against those of their claims that were given."""
+    """Check valid pod templates together with those of their claims that are in the input."""
     users: Counter[Key] = Counter()
     for place, template in pods:
         pod = template.body
@@ -65,6 +68,7 @@ def check(pods: Iterable[tuple[Manifest, PodTemplate]], claims: Mapping[Key, Cla
         keys = {name: key for name, key in _keys(place, template).items() if key in claims}
         faults = [*_unknown_requests(spec, keys, claims), *_name_clashes(keys, claims)]
         faults += device_nodes.check(pod["spec"], _named_requests(keys, claims))
+
         ours = [request for key in keys.values() for request in claims[key].ours]
         if ours and pod["spec"].get("hostNetwork") is True:
             text = "a pod on the host's network has no network namespace to attach a link to"
@@ -72,10 +76,12 @@ def check(pods: Iterable[tuple[Manifest, PodTemplate]], claims: Mapping[Key, Cla
                 faults.append(Fault("hostNetwork", text))
             else:
                 results.note(place, f"hostNetwork: {text}")
+
         if template.has_replicas:
             faults += _repeated_addresses(keys, claims, one_per_node=template.per_node)
         faults += _fixed_macs(keys, claims, template)
         results.add(place, map(template.finding, faults), template.spec_path)
+
         for key in sorted({each for each in keys.values() if each[0] == "ResourceClaim" and claims[each].ours}):
             users[key] += 1
             if users[key] > 1 or template.count > 1:
@@ -112,7 +118,10 @@ def _named_requests(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Ite
 
 
 def _needs_link(request: Request) -> bool:
-    """A manager with parameters of its own may hand over a device without a link, as with VFIO."""
+    """Return whether the request is sure to put a link into the pod.
+
+    A manager with parameters of its own may hand over a device without a link, as with VFIO.
+    """
     has_own = request.candidates.missing or any(manager.parameters for manager in request.candidates.managers)
     return not _LINK_KEYS.isdisjoint(request.values) or not has_own
 
@@ -127,6 +136,7 @@ def _unknown_requests(spec: PodSpec, keys: Mapping[str, Key], claims: Mapping[Ke
 
 
 def _repeated_addresses(keys: Mapping[str, Key], claims: Mapping[Key, Claim], *, one_per_node: bool) -> Iterator[Fault]:
+    """Yield a warning for each fixed address that all replicas of a workload would ask for."""
     for name, key in keys.items():
         if key[0] != "ResourceClaimTemplate":
             continue
@@ -139,6 +149,7 @@ def _repeated_addresses(keys: Mapping[str, Key], claims: Mapping[Key, Claim], *,
 
 
 def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: PodTemplate) -> Iterator[Fault]:
+    """Yield a warning for each fixed MAC that two pods of a workload could have on the same network."""
     unshared = {"pod", "node"} if template.per_node else {"pod"}
     for name, key in keys.items():
         for request in claims[key].ours if key[0] == "ResourceClaimTemplate" else ():
@@ -165,7 +176,7 @@ def _clashing_addresses(request: Request, *, one_per_node: bool) -> Sequence[str
     if reaches <= unshared:
         return ()
     if "pod" in reaches:
-        return [each for each in addresses if not each.endswith("/128" if ":" in each else "/32")]
+        return [address for address in addresses if not address.endswith("/128" if ":" in address else "/32")]
     return addresses
 
 
@@ -175,16 +186,18 @@ def _repeated(claim: str, parameter: str, address: str) -> Fault:
 
 
 def _name_clashes(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
+    """Yield an error where two claims of a pod could give their links the same name."""
     owners: dict[str, str] = {}
     for name, key in keys.items():
-        for interface in (interface for each in claims[key].ours for interface in each.interfaces):
+        for interface in (interface for request in claims[key].ours for interface in request.interfaces):
             other = owners.setdefault(interface, name)
             # A template that is named twice generates two claims; a claim that is named twice is one.
             if other != name and not (key[0] == "ResourceClaim" and keys[other] == key):
                 yield Fault("resourceClaims", f"claims {other} and {name} both set podIfName {interface}")
+
     # Claims are prepared in any order, so a number may be given out before the claim that names it is known.
     for name, key in keys.items():
-        patterns = [each.new_interface for each in claims[key].ours]
+        patterns = [request.new_interface for request in claims[key].ours]
         for pattern, (interface, other) in itertools.product(patterns, owners.items()):
             if keys[other] != key and link_names.may_become(pattern, interface):
                 text = f"podIfName {pattern} of claim {name} can become {interface}, which claim {other} sets"

@@ -1,4 +1,4 @@
-"""Follows the names between the given objects.
+"""Warns of references that seem to miss their target, such as a claim that misspells the name of its class.
 
 The input may be only part of a cluster, so a name that it merely lacks is no mistake. A warning needs a sign that the
 target is in the input after all: under nearly that name, in another namespace, or as another kind.
@@ -69,12 +69,14 @@ class References:
         namespace = "" if kind == kinds.DEVICE_CLASSES.kind else text_at(body, "metadata", "namespace")
         self._define(kind, text_at(body, "metadata", "name"), namespace)
         self._define("Namespace", namespace)
+
         for entry in objects_at(body, "spec", "config"):
             for served in map(str, list_at(entry, "opaque", "parameters", "namespaces")):
                 self.add(manifest, [Reference(path="spec.config", name=served, kinds=("Namespace",))])
             # A class stands for the definition that it reports.
             reported_namespace, _, name = text_at(entry, "opaque", "parameters", "reportAs", "name").partition("/")
             self._define(kinds.NETWORK_DEFINITIONS.kind, name, reported_namespace)
+
         for template in pod_templates(body):
             for key, value in object_at(template.body, "metadata", "labels").items():
                 self._define(f"{key} label", str(value), namespace)
@@ -147,6 +149,7 @@ class References:
 
 
 def _is_near(name: str, known: str) -> bool:
+    """Return whether ``name`` is probably meant to be ``known``: a typing error, or another suffix such as ``-net``."""
     if is_typo(name, known):
         # vlan100 and vlan200 are two things, as are team-a and team-b, but vlan010 has swapped digits.
         return _COUNTER.sub("0", name) != _COUNTER.sub("0", known) or sorted(name) == sorted(known)

@@ -1,4 +1,8 @@
-"""What each request of a claim gets once the parameters of its class are merged in."""
+"""Resolves and checks the requests of a claim.
+
+``resolve`` picks the requests that are for the driver, and merges the parameters of class and claim for each.
+``errors_by_key`` then checks those parameters, and the names that the links would get in the pod.
+"""
 
 from __future__ import annotations
 
@@ -32,14 +36,20 @@ class Class:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Request:
-    """A request or ``request/subrequest`` for devices of the driver; ``count`` is 0 for all that match."""
+    """A claim's request or subrequest for devices of the driver, with its merged parameters."""
 
     name: str
+    """``request`` or ``request/subrequest``."""
     path: str
+    """Where it is in the claim, below ``devices``."""
     count: int
+    """The number of devices; 0 for all that match."""
     class_known: bool
+    """Whether its class is in the input, and valid."""
     configs: Sequence[OpaqueConfig]
+    """The entries that apply to it: those of its class, then those of the claim."""
     values: JsonObject
+    """The merged parameters."""
     candidates: Candidates
     selection: Selection
     """What the selectors of its class, and its own, ask for."""
@@ -60,16 +70,18 @@ def resolve(
     devices: ClaimDevices, own: Sequence[OpaqueConfig], classes: Mapping[str, Class], driver: str, plugins: Plugins
 ) -> Iterator[Request]:
     """Yield the requests that the text shows to be for ``driver``; ``own`` are the claim's entries for it."""
-    every = list(parts(devices))
-    for path, name, part in every:
+    all_parts = list(parts(devices))
+    for path, name, part in all_parts:
         of_class = classes.get(part.device_class_name, Class((), ()))
         selection = selection_of([*of_class.selectors, *(part.selectors or ())], driver)
-        configs = [*of_class.configs, *(each for each in own if covers(each, name))]
+        configs = [*of_class.configs, *(entry for entry in own if covers(entry, name))]
+
         # An entry for all requests says nothing about which of several classes are the driver's.
-        one_class = all(other.device_class_name == part.device_class_name for _, _, other in every)
-        addressed = of_class.configs or any(one_class or each.requests for each in configs)
+        one_class = all(other.device_class_name == part.device_class_name for _, _, other in all_parts)
+        addressed = of_class.configs or any(one_class or entry.requests for entry in configs)
         if not (selection.names_driver or (addressed and selection.allows({}))):
             continue
+
         values, candidates = merge(configs, driver, name), plugins.selected(selection)
         for config in configs:
             candidates = plugins.for_parameters(candidates, config.parameters)
@@ -83,7 +95,7 @@ def resolve(
             candidates=candidates,
             selection=selection,
             new_interface="" if _in_place(part, candidates) else values.get("podIfName") or "",
-            others=[other for _, other, _ in every if base_request(other) != base_request(name)],
+            others=[other for _, other, _ in all_parts if base_request(other) != base_request(name)],
         )
 
 
@@ -104,14 +116,20 @@ def errors_by_key(
         faults = [*_name_errors(request, _beside(request, requests[:index]), taken), *_unknown_requests(request)]
         if request.configs:
             faults += _parameter_errors(request, _beside(request, requests), plugins, namespace)
+
         for fault in faults:
-            setting = [
+            # Report the fault at the claim's last entry that sets the parameter, or else at the request.
+            entry_paths = [
                 path
-                for path, each in entries.items()
-                if covers(each, request.name) and key_of(fault) in each.parameters
+                for path, entry in entries.items()
+                if covers(entry, request.name) and key_of(fault) in entry.parameters
             ]
             kind = ConfigWarning if isinstance(fault, ConfigWarning) else Fault
-            placed = kind(below(setting[-1], fault.path), fault.message) if setting else kind(request.path, str(fault))
+            placed = (
+                kind(below(entry_paths[-1], fault.path), fault.message)
+                if entry_paths
+                else kind(request.path, str(fault))
+            )
             yield placed, key_of(fault)
 
 
@@ -140,8 +158,8 @@ def parts(devices: ClaimDevices) -> Iterator[tuple[str, str, ExactRequest | Devi
 
 
 def _beside(request: Request, requests: Iterable[Request]) -> list[Request]:
-    """Subrequests of one request are alternatives, so they never meet in a pod."""
-    return [each for each in requests if base_request(each.name) != base_request(request.name)]
+    """Return the requests that can be in a pod together with this one. Its fellow subrequests are alternatives."""
+    return [other for other in requests if base_request(other.name) != base_request(request.name)]
 
 
 def _in_place(part: ExactRequest | DeviceSubRequest, candidates: Candidates) -> bool:
@@ -155,6 +173,7 @@ def _in_place(part: ExactRequest | DeviceSubRequest, candidates: Candidates) -> 
 
 
 def _unknown_requests(request: Request) -> Iterator[Fault]:
+    """Yield a finding for each parameter that should name another request of the claim, and does not."""
     known = [*request.others, *map(base_request, request.others)]
     # If nothing names the manager, the key may mean something else to one that only the nodes have.
     finding = ConfigWarning if request.candidates.is_open else Fault
@@ -167,12 +186,13 @@ def _unknown_requests(request: Request) -> Iterator[Fault]:
 
 
 def _name_errors(request: Request, earlier: Sequence[Request], taken: Sequence[str]) -> Iterator[Fault]:
+    """Yield the first error in the names of the request's links, if there is one."""
     for name in request.interfaces:
         if name in taken:
             yield Fault("podIfName", f"the pod already has an interface {name}; choose another name, such as net1")
         elif name != request.new_interface and len(name) > INTERFACE_NAME_BYTES:
             yield Fault("podIfName", f"a device of request {request.name} would be {name}, which is too long a name")
-        elif other := next((each for each in earlier if name in each.interfaces), None):
+        elif other := next((previous for previous in earlier if name in previous.interfaces), None):
             advice = "give each its own, or write {n} for a number"
             yield Fault("podIfName", f"requests {other.name} and {request.name} would both be {name}; {advice}")
         else:

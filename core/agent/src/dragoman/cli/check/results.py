@@ -1,4 +1,4 @@
-"""What a check has found."""
+"""Collects the errors, warnings and notes of one run of ``dragoman config check``, each with its file and object."""
 
 from __future__ import annotations
 
@@ -15,11 +15,14 @@ from dragoman_kit.schema import below
 
 @dataclass(slots=True)
 class Results:
-    """The number of documents checked, their errors, notes on what could not be checked, and warnings."""
+    """Everything that a run of the check reports."""
 
     checked: int = 0
+    """The number of documents that were checked."""
     faults: list[LayeredFault] = field(default_factory=list)
+    """The errors."""
     notes: list[str] = field(default_factory=list)
+    """Remarks, mostly on what could not be checked."""
     warnings: list[str] = field(default_factory=list)
     is_repository: bool = False
     """Only folders were given, so their files may be templates, and most are for other programs."""
@@ -37,6 +40,7 @@ class Results:
             patch = self.patches.get(id(place.body)) if isinstance(place, Manifest) else None
             if patch and not patches.is_certain(patch.body, replace(fault, path=path)):
                 continue
+
             placed = LayeredFault(path, fault.message, _named(place, Fault(path, "", location=fault.location)))
             if isinstance(fault, ConfigWarning):
                 self.warnings.append(str(placed))

@@ -1,4 +1,8 @@
-"""Stacks settings files as a node does, and checks NodeConfigs and ClusterConfigs on top of them."""
+"""Checks the settings in the input of ``dragoman config check``.
+
+It groups the settings files by node and merges each group as an agent would. NodeConfigs, ClusterConfigs and
+ConfigFragments are then checked on top of the files.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +35,7 @@ from dragoman_kit.labels import LabelSelector
 
 @dataclass(slots=True)
 class Found:
-    """The valid settings as they were written, and their driver names and pools."""
+    """The settings that passed the check, as they were written, and their driver names and pools."""
 
     settings: list[JsonObject] = field(default_factory=list)
     drivers: set[str] = field(default_factory=set)
@@ -39,7 +43,7 @@ class Found:
 
 
 class SettingsInputs:
-    """Collects files and objects, because a layer can be judged only together with those below it."""
+    """Collects settings files and objects, and checks them last: a layer depends on those below it."""
 
     def __init__(self, results: Results, references: References, installed: Installed) -> None:
         self._references = references
@@ -95,21 +99,25 @@ class SettingsInputs:
         sources = [self._source] * len(of_files) + [replace(self._source, environ={})] * len(self._embedded)
         with_sources = list(zip(sources, nodes, strict=True))
         below = with_sources[0] if len(nodes) == 1 else None
+
         self._results.checked += len(self._objects) + len(self._fragments)
-        reports = [(place, check_document(each, self._installed, below)) for place, each in self._objects]
+        reports = [(place, check_document(document, self._installed, below)) for place, document in self._objects]
         if not (below and any(report.verdict.loaded for _, report in reports)):
             reports = [*(("", check_files(source, node, installed)) for source, node in with_sources), *reports]
         for place, report in reports:
             self._add(place, report)
+
         self._check_fragments(nodes, reports)
         for patch, path, settings in self._patches:
             self._results.add(patch, check_document(settings, installed).faults, path)
         for place, warning in overlaps.warnings(self._cluster_configs()):
             self._results.add(place, [warning])
+
         self._results.faults = list(dict.fromkeys(self._results.faults))
         return self._found
 
     def _add_names(self, nodes: Sequence[Files]) -> None:
+        """Pass the names that the settings define, such as those of pools, to the check of references."""
         documents = [*self._objects, *self._fragments]
         for node in nodes:
             documents += [(layer.name, layer.data) for layer in (*node.layers, *node.fragments)]
@@ -118,7 +126,7 @@ class SettingsInputs:
             self._references.add_settings(place, settings)
 
     def _cluster_configs(self) -> list[overlaps.Config]:
-        """Return those whose selector is valid."""
+        """Return the ClusterConfigs whose selector is valid."""
         configs = []
         for place, document in self._objects:
             if document.get("kind") == CLUSTER_CONFIG:
@@ -128,7 +136,7 @@ class SettingsInputs:
         return configs
 
     def _check_fragments(self, nodes: Sequence[Files], reports: list[tuple[str, Report]]) -> None:
-        """A node's drop-ins meet the cluster's fragments, but not the files of another node."""
+        """Check the fragments. A node's drop-ins meet the cluster's fragments, but not the files of another node."""
         if len(nodes) == 1:
             rounds = [(nodes[0].fragments, reports)]
         else:
@@ -149,52 +157,58 @@ class SettingsInputs:
         ]
 
     def _add(self, place: str, report: Report) -> None:
+        """Add one report to the results. If its settings loaded, also add their warnings, and keep them."""
         self._results.add(place, report.faults)
         for fault in report.other_layers:
             locate = self._locators.get(fault.layer)
             self._results.faults.append(locate(fault) if locate else fault)
         self._results.notes += [*report.notes, *report.verdict.unchecked]
         self._results.warnings += report.verdict.warnings
+
         if loaded := report.verdict.loaded:
             self._results.notes += block_effects(loaded.settings.blocked_plugins)
             self._results.warnings += ineffective_blocks(loaded.settings.blocked_plugins, self._installed)
-            warnings = [(loaded.origin(found.path), found) for found in values.invisible_characters(loaded.raw)]
+
+            warnings = [(loaded.origin(fault.path), fault) for fault in values.invisible_characters(loaded.raw)]
             for loss in loaded.losses:
                 warnings.append((loss.layer, ConfigWarning(schema.dotted(loss.path), loss.message)))
             blocked = loaded.settings.blocked_plugins
-            for found in _unread_sections(loaded.raw, blocked, self._installed):
-                warnings.append((loaded.origin(found.path), found))
+            for unread in _unread_sections(loaded.raw, blocked, self._installed):
+                warnings.append((loaded.origin(unread.path), unread))
             for name, document in self._fragments:
                 added = object_at(document, "spec", "spec")
                 self._results.add(name, _unread_sections(added, blocked, self._installed), "spec.spec")
             for origin, warning in warnings:
                 self._results.add(place if origin == layer_name({"kind": NODE_CONFIG}) else origin, [warning])
+
             self._found.settings.append(loaded.raw)
             self._found.drivers.add(loaded.settings.driver_name)
             self._found.pools += loaded.raw.get("pools", ())
 
     def _stacks(self) -> list[list[Path]]:
-        """Group the files by node. Named ones are merged in order, but a node has only one main file."""
+        """Group the files by node. Files named on the command line merge in order, but a node has one main file."""
         named: list[list[Path]] = []
-        found: list[list[Path]] = []
+        from_folders: list[list[Path]] = []
         for file, _ in self._given.values():
             if files.is_drop_in(file.path):
                 continue
             if file.in_folder:
                 beside_main = (main := _main_in(file.path.parent)) != file.path and main.exists()
-                found.append([file.path] if beside_main else self._with_drop_ins(file.path))
+                from_folders.append([file.path] if beside_main else self._with_drop_ins(file.path))
             elif named and not (files.is_main(file.path) and any(map(files.is_main, named[-1]))):
-                named[-1] += [each for each in self._with_drop_ins(file.path) if not _contains(named[-1], each)]
+                named[-1] += [path for path in self._with_drop_ins(file.path) if not _contains(named[-1], path)]
             else:
                 named.append(self._with_drop_ins(file.path))
+
+        # What remains are the drop-ins whose main file is not in the input.
         for file, _ in self._given.values():
-            if not any(_contains(stack, file.path) for stack in (*named, *found)):
+            if not any(_contains(stack, file.path) for stack in (*named, *from_folders)):
                 main = _main_in(file.path.absolute().parent.parent)
                 if named and not file.in_folder and not main.exists():
                     named[-1].append(file.path)
                 else:
-                    found.append([each for each in self._with_drop_ins(main) if each.exists()])
-        return [*named, *found]
+                    from_folders.append([path for path in self._with_drop_ins(main) if path.exists()])
+        return [*named, *from_folders]
 
     def _with_drop_ins(self, main: Path) -> list[Path]:
         if main == manifests.STDIN:
@@ -209,7 +223,7 @@ class SettingsInputs:
 
     def _read(self, paths: list[Path]) -> Files:
         self._results.checked += len(paths)
-        found = Files(())
+        contents = Files(())
         for path in paths:
             try:
                 if path.absolute() in self._given:
@@ -217,13 +231,14 @@ class SettingsInputs:
                     name = file.name if files.is_fragment(document) else _place(file.name, document)
                 else:
                     name, document = str(path), files.read(path)
-                found = found.plus(name, document, is_drop_in=files.is_drop_in(path))
+                contents = contents.plus(name, document, is_drop_in=files.is_drop_in(path))
             except SettingsError as error:
                 self._results.faults += error.faults
-        return found
+        return contents
 
 
 def _unread_sections(settings: JsonObject, blocked: Sequence[str], installed: Installed) -> Iterator[Fault]:
+    """Yield a warning for each enabled section whose plugin is blocked."""
     for name in blocked:
         for descriptor in installed.named([name]):
             part = section_part(descriptor)

@@ -1,4 +1,4 @@
-"""Recognizes what a repository holds for other programs, and sums it up in one line."""
+"""Recognizes the files and objects that a repository holds for other programs, and sums up what was skipped."""
 
 from __future__ import annotations
 
@@ -24,14 +24,17 @@ _KINDS_SHOWN: Final = 4
 
 @dataclass(slots=True)
 class Skipped:
-    """The objects that were not checked by kind, and the places of the rest."""
+    """What the check has skipped."""
 
     kinds: Counter[str] = field(default_factory=Counter)
+    """The number of unchecked objects of each kind."""
     not_objects: list[str] = field(default_factory=list)
+    """The places of documents that are not Kubernetes objects."""
     unreadable: list[str] = field(default_factory=list)
+    """The files that cannot be parsed, such as templates."""
 
     def summary(self) -> str:
-        """Return the line, or "" if all was checked."""
+        """Return a one-line summary, or "" if nothing was skipped."""
         parts = []
         if common := self.kinds.most_common(_KINDS_SHOWN):
             listed = ", ".join(f"{count} {kind}" for kind, count in common)

@@ -1,4 +1,8 @@
-"""Finds values that pass their own checks but will not work, and explains those that Kubernetes refuses tersely."""
+"""Finds single values that are not what their author meant.
+
+These are texts with invisible characters, unquoted texts that kubectl reads as numbers, and capacity requests that are
+no Kubernetes quantities.
+"""
 
 from __future__ import annotations
 
@@ -22,8 +26,8 @@ _OUR_GROUPS: Final = ("resource.k8s.io/", "dragoman.dev/")
 def invisible_characters(settings: JsonObject) -> Iterator[Fault]:
     """Yield a warning for each text with a character that cannot be seen. The text may be secret, and is not shown."""
     for path, text in _strings(settings):
-        if found := next((each for each in text if not each.isprintable() and not each.isascii()), None):
-            name = f"{unicodedata.name(found, 'character').lower()} (U+{ord(found):04X})"
+        if invisible := next((char for char in text if not char.isprintable() and not char.isascii()), None):
+            name = f"{unicodedata.name(invisible, 'character').lower()} (U+{ord(invisible):04X})"
             yield ConfigWarning(dotted(path), f"contains a {name}; delete it unless it is meant")
         elif text != text.strip(" "):
             yield ConfigWarning(dotted(path), "begins or ends with a space; delete it unless it is meant")
@@ -32,7 +36,7 @@ def invisible_characters(settings: JsonObject) -> Iterator[Fault]:
 def unquoted_numbers(content: bytes) -> set[str]:
     """Return the unquoted values in a YAML file that are text to Dragoman's reader, but numbers to kubectl."""
     # Without its zero bytes, UTF-16 can be searched too.
-    return {each.decode() for each in _UNQUOTED_NUMBER.findall(content.replace(b"\0", b""))}
+    return {number.decode() for number in _UNQUOTED_NUMBER.findall(content.replace(b"\0", b""))}
 
 
 def changed_by_kubectl(body: JsonObject, unquoted: Collection[str]) -> Iterator[Fault]:

@@ -1,4 +1,7 @@
-"""Finds the values that Flux, envsubst or a template engine has yet to fill in."""
+"""Finds the values that Flux, envsubst or a template engine has yet to fill in, such as ``${VLAN}``.
+
+In a repository, ``dragoman config check`` reports such a value as not checked instead of as an error.
+"""
 
 from __future__ import annotations
 
