@@ -109,7 +109,8 @@ class Plugins:
     def for_parameters(self, candidates: Candidates, parameters: Mapping[str, Any]) -> Candidates:
         """Add the missing plugins that declare one of these parameters, if the selectors leave the manager open."""
         used = {*parameters, *object_at(parameters, "allowed"), *map(str, list_at(parameters, "locked"))}
-        unknown = {key.partition(".")[0] for key in used} - {key for kind in candidates.kinds for key in kind.keys}
+        known_keys = {key for kind in candidates.kinds for key in kind.keys}
+        unknown = {key.partition(".")[0] for key in used} - known_keys
         owners = [name for name, keys in self.elsewhere.items() if not unknown.isdisjoint(keys)]
         return replace(candidates, missing=[*candidates.missing, *owners]) if candidates.is_open else candidates
 

@@ -123,8 +123,10 @@ class Charts:
 
     def _add_classes(self, values: chart.Values, place: str) -> list[Fault]:
         """Have the classes in the values checked as DeviceClasses. Return the errors of those that are malformed."""
-        driver, faults = text_at(values.data, "driverName") or Settings().driver_name, list[Fault]()
+        driver = text_at(values.data, "driverName") or Settings().driver_name
         self._settings.add_driver(driver)
+
+        faults: list[Fault] = []
         for name, class_values in object_at(values.data, "deviceClasses").items():
             try:
                 decoded = schema.decode(_ClassValues, _without_nulls(class_values or {}), f"deviceClasses.{name}")
@@ -157,11 +159,15 @@ def _misplaced(values: JsonObject) -> Iterator[Fault]:
 def _layer(values: JsonObject, name: str, installed: Installed) -> Layer:
     """Return the settings that the values lead to. Raises ``SettingsError``."""
     own: JsonObject = {"driverName": values["driverName"]} if values.get("driverName") else {}
-    if sections := {key: _without_nulls(values[key]) for key in sorted(chart.SECTION_KEYS) if object_at(values, key)}:
+    sections = {key: _without_nulls(values[key]) for key in sorted(chart.SECTION_KEYS) if object_at(values, key)}
+    if sections:
         own[PLUGIN_PART] = sections
+
     for plugin, entry in object_at(values, "plugins").items():
-        if object_at(entry).get("enabled") is False and installed.named([package := f"{chart.NAME}-{plugin}"]):
+        package = f"{chart.NAME}-{plugin}"
+        if object_at(entry).get("enabled") is False and installed.named([package]):
             own.setdefault("blockedPlugins", [*list_at(values, "settings", "blockedPlugins")]).append(package)
+
     # Unlike a file, the values cannot have dynaconf_merge: the chart's schema refuses it.
     parts = [Layer(name, files.spec(part, name), is_file=False) for part in (object_at(values, "settings"), own)]
     return Layer(name, Stack(parts).values(), is_file=False)

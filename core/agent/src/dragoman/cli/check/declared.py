@@ -45,5 +45,6 @@ class Declared:
     def add_agents(self, daemon_set: JsonObject) -> None:
         """Add the plugins that the rendered chart installs from images."""
         for container in objects_at(daemon_set, "spec", "template", "spec", "initContainers"):
-            if (name := text_at(container, "name")).startswith(_CONTAINER_PREFIX):
+            name = text_at(container, "name")
+            if name.startswith(_CONTAINER_PREFIX):
                 self.parameters.setdefault(name.removeprefix(_CONTAINER_PREFIX), set())

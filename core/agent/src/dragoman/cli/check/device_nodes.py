@@ -24,7 +24,10 @@ def check(spec: JsonObject, requests: Iterable[tuple[Sequence[str], Request]]) -
 
     if problem := device_nodes.unused(spec, certain):
         yield ConfigWarning("resourceClaims", f"{problem.message}; {problem.advice}")
-    elif _locks_memory(spec) and (problem := device_nodes.unused(spec, possible)):
+        return
+
+    problem = device_nodes.unused(spec, possible) if _locks_memory(spec) else None
+    if problem:
         condition = "if the devices have RDMA, as IPC_LOCK suggests"
         yield ConfigWarning("resourceClaims", f"{condition}, {problem.message}; {problem.advice}")
 

@@ -153,7 +153,8 @@ class _Checker:
                     self.results.add(manifest, values.changed_by_kubectl(manifest.body, unquoted))
         except manifests.Unreadable as error:
             is_settings = is_settings_path or "kind" not in file.text
-            if is_settings and (faults := _syntax_errors(file)):
+            faults = _syntax_errors(file) if is_settings else ()
+            if faults:
                 self.results.faults += faults
             else:
                 self._unreadable(file, error)
@@ -180,16 +181,17 @@ class _Checker:
         elif contents.error:
             self.skipped.unreadable.append(file.name)
 
-        if is_wanted and (count := sum(map(self.plugin_kinds.add_matching, contents.others))):
-            self.results.checked += count
+        matched = sum(map(self.plugin_kinds.add_matching, contents.others)) if is_wanted else 0
+        if matched:
+            self.results.checked += matched
         else:
             self.skipped.not_objects += contents.skipped
         return contents.objects
 
-    def _settings_or_values(self, file: manifests.File, found: Sequence[manifests.Manifest]) -> None:
+    def _settings_or_values(self, file: manifests.File, documents: Sequence[manifests.Manifest]) -> None:
         """Check a file without a kind as settings, unless it has a plugin's annotation, as other charts' values do."""
         is_ours = _is_settings_path(file.path) or _SETTINGS_KEY.search(file.content)
-        if not is_ours and len(found) == 1 and self.plugin_kinds.add_matching(found[0]):
+        if not is_ours and len(documents) == 1 and self.plugin_kinds.add_matching(documents[0]):
             self.results.checked += 1
         else:
             self._settings_file(file)
@@ -206,10 +208,10 @@ class _Checker:
         else:
             self.settings.add_file(file, document)
 
-    def _manifests(self, file: manifests.File, found: Iterable[manifests.Manifest]) -> None:
+    def _manifests(self, file: manifests.File, documents: Iterable[manifests.Manifest]) -> None:
         """Hand each Kubernetes object of a file to its check."""
         name, is_wanted = file.name, self.plugin_kinds.is_wanted(file.text)
-        for manifest in found:
+        for manifest in documents:
             body = manifest.body
             # Copies that differ, as in overlays, are each checked.
             copies = self._seen.setdefault(title(body), [])
@@ -251,7 +253,8 @@ class _Checker:
     def _patch(self, manifest: manifests.Manifest, *, is_wanted: bool) -> None:
         """Check what a patch sets as a whole. The object that it leads to is only known to Kustomize."""
         kind = str(manifest.body.get("kind"))
-        if not json_errors(manifest.body) and self._add_own_patch(patch := patches.written_values(manifest)):
+        patch = None if json_errors(manifest.body) else patches.written_values(manifest)
+        if patch is not None and self._add_own_patch(patch):
             self.results.patches[id(patch.body)] = patch
             self.results.note(patch, "is a patch; to check the whole object, pipe in the output of `kustomize build`")
         elif is_wanted and self.plugin_kinds.add_matching(manifest):
@@ -292,10 +295,11 @@ def _may_be_ours(body: JsonObject) -> bool:
     return "." not in group or bool(closest(group, [API_VERSION.partition("/")[0]]))
 
 
-def _holds_settings(found: Sequence[manifests.Manifest]) -> bool:
-    if any(each.in_list for each in found):
+def _holds_settings(documents: Sequence[manifests.Manifest]) -> bool:
+    """Return whether a file's documents are to be read as a settings file instead of as Kubernetes objects."""
+    if any(document.in_list for document in documents):
         return False
-    bodies = [each.body for each in found]
+    bodies = [document.body for document in documents]
     bare = any({"kind", "apiversion"}.isdisjoint(map(str.lower, body)) for body in bodies)
     return bare or all(
         body.get("kind") == NODE_CONFIG and (len(bodies) == 1 or "apiVersion" not in body) for body in bodies

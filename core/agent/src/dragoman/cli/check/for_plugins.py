@@ -34,19 +34,22 @@ def check(
 ) -> ParameterFindings:
     """Check a claim's parameters with the installed plugins. This implements ``CheckParameters``."""
     plugins = _plugins()
-    decoded, given = decode(ResourceClaim, claim), [decode(DeviceClass, each) for each in classes]
-    own = dict(opaque_configs(decoded.spec.devices.config, "FromClaim"))
-    entries = {path: each for path, each in own.items() if each.driver == driver}
-    warnings = list(_misspelt(decoded, own, given, driver))
+    decoded_claim = decode(ResourceClaim, claim)
+    decoded_classes = [decode(DeviceClass, body) for body in classes]
+    all_entries = dict(opaque_configs(decoded_claim.spec.devices.config, "FromClaim"))
+    entries = {path: entry for path, entry in all_entries.items() if entry.driver == driver}
+    warnings = list(_misspelt(decoded_claim, all_entries, decoded_classes, driver))
+
     try:
-        resolved = list(_requests(decoded, given, list(entries.values()), driver, plugins))
+        resolved = list(_requests(decoded_claim, decoded_classes, list(entries.values()), driver, plugins))
     except InvalidConfig as error:
         return ParameterFindings(errors=error.faults, warnings=warnings)
     for index, request in enumerate(resolved):
         if types := managers.get(request.name):
             resolved[index] = replace(request, candidates=plugins.named(types))
-    found = _findings(decoded, resolved, entries, plugins)
-    return replace(found, warnings=[*warnings, *found.warnings])
+
+    findings = _findings(decoded_claim, resolved, entries, plugins)
+    return replace(findings, warnings=[*warnings, *findings.warnings])
 
 
 def _findings(
@@ -88,20 +91,28 @@ def _plugins() -> Plugins:
     return Plugins.of(descriptors.find(), ())
 
 
-def _link_plugins_only_on_nodes(found: Sequence[requests.Request], plugins: Plugins) -> bool:
-    """Whether the requests name a link plugin that is not installed here, which the nodes may have."""
-    return bool({name for each in found for name in link_plugins.named(each.values)} - {e.type for e in plugins.links})
+def _link_plugins_only_on_nodes(resolved: Sequence[requests.Request], plugins: Plugins) -> bool:
+    """Return whether the requests name a link plugin that is not installed here, which the nodes may have."""
+    named = {name for request in resolved for name in link_plugins.named(request.values)}
+    installed = {plugin.type for plugin in plugins.links}
+    return bool(named - installed)
 
 
 def _requests(
-    claim: ResourceClaim, given: Sequence[DeviceClass], own: Sequence[OpaqueConfig], driver: str, plugins: Plugins
+    claim: ResourceClaim,
+    device_classes: Sequence[DeviceClass],
+    own: Sequence[OpaqueConfig],
+    driver: str,
+    plugins: Plugins,
 ) -> Iterator[requests.Request]:
     """Yield the driver's requests. An allocation has the chosen ones, and a copy of their classes' parameters."""
-    classes = {
-        each.metadata.name: requests.Class(each.spec.selectors or (), _of_class(each.spec.config, driver))
-        for each in given
-    }
-    if (allocation := claim.status.allocation) is None:
+    classes = {}
+    for device_class in device_classes:
+        spec = device_class.spec
+        classes[device_class.metadata.name] = requests.Class(spec.selectors or (), _of_class(spec.config, driver))
+
+    allocation = claim.status.allocation
+    if allocation is None:
         yield from requests.resolve(claim.spec.devices, own, classes, driver, plugins)
         return
 
@@ -130,8 +141,10 @@ def _misspelt(
 ) -> Iterator[Fault]:
     """Yield a fault for each entry, of the claim or its classes, whose driver is a near miss of ours."""
     entries = dict(own)
-    for each in classes:
-        entries |= {f"class {each.metadata.name}: {path}": one for path, one in opaque_configs(each.spec.config, "")}
+    for device_class in classes:
+        for path, entry in opaque_configs(device_class.spec.config, ""):
+            entries[f"class {device_class.metadata.name}: {path}"] = entry
+
     results = claim.status.allocation.devices.results if claim.status.allocation else None
     used = {driver, *(result.driver for result in results or ())}
     for path, entry in entries.items():

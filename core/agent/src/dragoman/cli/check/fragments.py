@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from dragoman.builtin.fragments.composition import compose
@@ -56,6 +56,9 @@ def check(
 
 def _sample_labels(selector: LabelSelector) -> frozenset[tuple[str, str]]:
     """Return the labels of a node that the selector matches. Fragments for different nodes may reuse a name."""
-    wanted = (each for each in selector.match_expressions if each.operator in {"In", "Exists"})
-    labels: Mapping[str, str] = {**{each.key: min(each.values, default="") for each in wanted}, **selector.match_labels}
+    labels = {}
+    for condition in selector.match_expressions:
+        if condition.operator in {"In", "Exists"}:
+            labels[condition.key] = min(condition.values, default="")
+    labels.update(selector.match_labels)
     return frozenset(labels.items())

@@ -51,7 +51,7 @@ class _Claim:
 
     @property
     def key(self) -> pods.Key:
-        return self.kind, self.metadata.namespace or "default", self.metadata.name
+        return pods.Key(self.kind, self.metadata.namespace or "default", self.metadata.name)
 
 
 class Objects:
@@ -287,8 +287,9 @@ def _for_driver(configs: Sequence[ClaimConfig] | None, source: str, driver: str)
 
 def opaque_configs(configs: Sequence[ClaimConfig] | None, source: str) -> Iterator[tuple[str, OpaqueConfig]]:
     """Yield the entries that have parameters, with the path to those."""
-    for index, each in enumerate(configs or ()):
-        if (opaque := each.opaque) is not None and isinstance(opaque.parameters, dict):
-            named = tuple(each.requests or ())
+    for index, entry in enumerate(configs or ()):
+        opaque = entry.opaque
+        if opaque is not None and isinstance(opaque.parameters, dict):
+            named = tuple(entry.requests or ())
             config = OpaqueConfig(source=source, driver=opaque.driver, parameters=opaque.parameters, requests=named)
             yield f"config[{index}].opaque.parameters", config

@@ -42,8 +42,10 @@ def unchecked_keys(config: OpaqueConfig, candidates: Candidates) -> list[str]:
 def entry_warnings(config: OpaqueConfig, plugins: Plugins) -> Iterator[Fault]:
     """Yield a warning for each name in a valid entry that nothing can have, or that is hardly meant."""
     for type_, source in (config.parameters.get("addressFrom") or {}).items():
-        check = provider.check_source if (provider := plugins.providers.get(type_)) else None
-        if check and isinstance(source, str) and (message := check(source)):
+        provider = plugins.providers.get(type_)
+        check = provider.check_source if provider else None
+        message = check(source) if check and isinstance(source, str) else None
+        if message:
             yield ConfigWarning(f"addressFrom.{type_}", message)
 
     written = str(config.parameters.get("podIfName"))
@@ -51,7 +53,8 @@ def entry_warnings(config: OpaqueConfig, plugins: Plugins) -> Iterator[Fault]:
         yield ConfigWarning("podIfName", f"only {link_names.NUMBER} stands for a number; {written!r} keeps its braces")
 
     for name in (config.parameters.get("ethtool") or {}).get("features") or ():
-        if name != (meant := name.strip().lower()):
+        meant = name.strip().lower()
+        if name != meant:
             yield ConfigWarning("ethtool.features", f"no link has a feature {name!r}; did you mean {meant}?")
 
 

@@ -142,7 +142,8 @@ class PluginKinds:
 
 
 def _is_for(check: KindCheck, body: JsonObject) -> bool:
-    if (header := (check.api_version, check.kind)) == _WORKLOADS:
+    header = (check.api_version, check.kind)
+    if header == _WORKLOADS:
         return bool(pod_templates(body, include_missing=True))
     return (body.get("apiVersion"), body.get("kind")) == header
 

@@ -6,7 +6,7 @@ import itertools
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Final, TypeAlias
+from typing import Final, NamedTuple
 
 from dragoman.cli.check import device_nodes
 from dragoman.cli.check.requests import Request
@@ -21,11 +21,16 @@ from dragoman_kit.commands.manifests import Manifest
 from dragoman_kit.commands.workloads import PodTemplate
 from dragoman_kit.json_access import objects_at, text_at
 
-Key: TypeAlias = tuple[str, str, str]
-"""Kind, namespace and name."""
-
 _LINK_KEYS: Final = COMMON_KEYS - {"vlan", "mac"}
 """Parameters that only a device with a link in the pod can take."""
+
+
+class Key(NamedTuple):
+    """Identifies a ResourceClaim or a ResourceClaimTemplate."""
+
+    kind: str
+    namespace: str
+    name: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,10 +87,10 @@ def check(pods: Iterable[tuple[Manifest, PodTemplate]], claims: Mapping[Key, Cla
         faults += _fixed_macs(keys, claims, template)
         results.add(place, map(template.finding, faults), template.spec_path)
 
-        for key in sorted({each for each in keys.values() if each[0] == "ResourceClaim" and claims[each].ours}):
+        for key in sorted({key for key in keys.values() if key.kind == "ResourceClaim" and claims[key].ours}):
             users[key] += 1
             if users[key] > 1 or template.count > 1:
-                results.note(place, f"several pods use claim {key[2]}, but only one at a time gets its links")
+                results.note(place, f"several pods use claim {key.name}, but only one at a time gets its links")
 
 
 def isolated_claims(pods: Iterable[tuple[Manifest, PodTemplate]]) -> set[Key]:
@@ -104,16 +109,16 @@ def _keys(place: Manifest, template: PodTemplate) -> dict[str, Key]:
     keys = {}
     for claim in objects_at(template.body, "spec", "resourceClaims"):
         if name := text_at(claim, "resourceClaimName"):
-            keys[claim["name"]] = "ResourceClaim", namespace, name
+            keys[claim["name"]] = Key("ResourceClaim", namespace, name)
         else:
-            keys[claim["name"]] = "ResourceClaimTemplate", namespace, text_at(claim, "resourceClaimTemplateName")
+            keys[claim["name"]] = Key("ResourceClaimTemplate", namespace, text_at(claim, "resourceClaimTemplateName"))
     return keys
 
 
 def _named_requests(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[tuple[list[str], Request]]:
     """Yield each request with the names of its claim in the pod. Each name of a template is another claim."""
     for name, key in keys.items():
-        names = [each for each in keys if keys[each] == key] if key[0] == "ResourceClaim" else [name]
+        names = [alias for alias in keys if keys[alias] == key] if key.kind == "ResourceClaim" else [name]
         yield from ((names, request) for request in claims[key].ours)
 
 
@@ -130,7 +135,10 @@ def _unknown_requests(spec: PodSpec, keys: Mapping[str, Key], claims: Mapping[Ke
     for field, containers in (("containers", spec.containers), ("initContainers", spec.init_containers)):
         for index, container in enumerate(containers or ()):
             for position, use in enumerate(container.resources.claims or ()):
-                if use.request and use.name in keys and use.request not in (names := claims[keys[use.name]].names):
+                if not use.request or use.name not in keys:
+                    continue
+                names = claims[keys[use.name]].names
+                if use.request not in names:
                     path = f"{field}[{index}].resources.claims[{position}].request"
                     yield Fault(path, f"claim {use.name} has no request {use.request}, only {', '.join(names)}")
 
@@ -138,7 +146,7 @@ def _unknown_requests(spec: PodSpec, keys: Mapping[str, Key], claims: Mapping[Ke
 def _repeated_addresses(keys: Mapping[str, Key], claims: Mapping[Key, Claim], *, one_per_node: bool) -> Iterator[Fault]:
     """Yield a warning for each fixed address that all replicas of a workload would ask for."""
     for name, key in keys.items():
-        if key[0] != "ResourceClaimTemplate":
+        if key.kind != "ResourceClaimTemplate":
             continue
         for request in claims[key].ours:
             if static := _clashing_addresses(request, one_per_node=one_per_node):
@@ -152,7 +160,7 @@ def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: 
     """Yield a warning for each fixed MAC that two pods of a workload could have on the same network."""
     unshared = {"pod", "node"} if template.per_node else {"pod"}
     for name, key in keys.items():
-        for request in claims[key].ours if key[0] == "ResourceClaimTemplate" else ():
+        for request in claims[key].ours if key.kind == "ResourceClaimTemplate" else ():
             if not (mac := request.values.get("mac")):
                 continue
             reaches = {manager.reach for manager in request.candidates.managers}
@@ -192,7 +200,7 @@ def _name_clashes(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Itera
         for interface in (interface for request in claims[key].ours for interface in request.interfaces):
             other = owners.setdefault(interface, name)
             # A template that is named twice generates two claims; a claim that is named twice is one.
-            if other != name and not (key[0] == "ResourceClaim" and keys[other] == key):
+            if other != name and not (key.kind == "ResourceClaim" and keys[other] == key):
                 yield Fault("resourceClaims", f"claims {other} and {name} both set podIfName {interface}")
 
     # Claims are prepared in any order, so a number may be given out before the claim that names it is known.

@@ -34,7 +34,7 @@ from dragoman_kit.labels import LabelSelector
 
 
 @dataclass(slots=True)
-class Found:
+class ValidSettings:
     """The settings that passed the check, as they were written, and their driver names and pools."""
 
     settings: list[JsonObject] = field(default_factory=list)
@@ -50,17 +50,17 @@ class SettingsInputs:
         self._results = results
         self._installed = installed
         self._source = Source(DEFAULT_FILE, environ=os.environ, sections=lambda: section_schemas(installed.descriptors))
-        self._given: dict[Path, tuple[manifests.File, Any]] = {}
+        self._files: dict[Path, tuple[manifests.File, Any]] = {}
         self._objects: list[tuple[str, Any]] = []
         self._fragments: list[tuple[str, Any]] = []
         self._patches: list[tuple[manifests.Manifest, str, JsonObject]] = []
         self._embedded: list[Files] = []
         self._locators: dict[str, Callable[[Fault], LayeredFault]] = {}
-        self._found = Found()
+        self._valid = ValidSettings()
 
     def add_file(self, file: manifests.File, document: Any) -> None:
         """Add a settings file with its only document."""
-        self._given[file.path.absolute()] = file, document
+        self._files[file.path.absolute()] = file, document
         main = _main_in(file.path.parent)
         if file.path in files.local_files(main) and main.exists():
             self._results.warnings.append(files.unread_local_file(file.path))
@@ -74,7 +74,7 @@ class SettingsInputs:
 
     def add_driver(self, name: str) -> None:
         """Add a driver name that is set outside the settings."""
-        self._found.drivers.add(name)
+        self._valid.drivers.add(name)
 
     def add_object(self, name: str, document: Any) -> None:
         """Add a NodeConfig, ClusterConfig or ConfigFragment from the file of that name."""
@@ -85,7 +85,7 @@ class SettingsInputs:
         """Add the part of the settings that a Kustomize patch has at this path."""
         self._patches.append((patch, path, settings))
 
-    def check(self, installed: Installed) -> Found:
+    def check(self, installed: Installed) -> ValidSettings:
         """Check each node's files. If all are those of one node, check each object merged over them instead.
 
         ``installed`` has the names that all inputs declare.
@@ -114,7 +114,7 @@ class SettingsInputs:
             self._results.add(place, [warning])
 
         self._results.faults = list(dict.fromkeys(self._results.faults))
-        return self._found
+        return self._valid
 
     def _add_names(self, nodes: Sequence[Files]) -> None:
         """Pass the names that the settings define, such as those of pools, to the check of references."""
@@ -145,7 +145,7 @@ class SettingsInputs:
         for drop_ins, below in rounds:
             if drop_ins or self._fragments:
                 bases = self._bases(below)
-                self._found.pools += fragments.check(drop_ins, self._fragments, bases, self._installed, self._results)
+                self._valid.pools += fragments.check(drop_ins, self._fragments, bases, self._installed, self._results)
 
     def _bases(self, reports: list[tuple[str, Report]]) -> list[tuple[LabelSelector, Settings]]:
         """Return the valid settings, each with the nodes that it is for."""
@@ -181,19 +181,20 @@ class SettingsInputs:
             for origin, warning in warnings:
                 self._results.add(place if origin == layer_name({"kind": NODE_CONFIG}) else origin, [warning])
 
-            self._found.settings.append(loaded.raw)
-            self._found.drivers.add(loaded.settings.driver_name)
-            self._found.pools += loaded.raw.get("pools", ())
+            self._valid.settings.append(loaded.raw)
+            self._valid.drivers.add(loaded.settings.driver_name)
+            self._valid.pools += loaded.raw.get("pools", ())
 
     def _stacks(self) -> list[list[Path]]:
         """Group the files by node. Files named on the command line merge in order, but a node has one main file."""
         named: list[list[Path]] = []
         from_folders: list[list[Path]] = []
-        for file, _ in self._given.values():
+        for file, _ in self._files.values():
             if files.is_drop_in(file.path):
                 continue
             if file.in_folder:
-                beside_main = (main := _main_in(file.path.parent)) != file.path and main.exists()
+                main = _main_in(file.path.parent)
+                beside_main = main != file.path and main.exists()
                 from_folders.append([file.path] if beside_main else self._with_drop_ins(file.path))
             elif named and not (files.is_main(file.path) and any(map(files.is_main, named[-1]))):
                 named[-1] += [path for path in self._with_drop_ins(file.path) if not _contains(named[-1], path)]
@@ -201,7 +202,7 @@ class SettingsInputs:
                 named.append(self._with_drop_ins(file.path))
 
         # What remains are the drop-ins whose main file is not in the input.
-        for file, _ in self._given.values():
+        for file, _ in self._files.values():
             if not any(_contains(stack, file.path) for stack in (*named, *from_folders)):
                 main = _main_in(file.path.absolute().parent.parent)
                 if named and not file.in_folder and not main.exists():
@@ -226,8 +227,8 @@ class SettingsInputs:
         contents = Files(())
         for path in paths:
             try:
-                if path.absolute() in self._given:
-                    file, document = self._given[path.absolute()]
+                if path.absolute() in self._files:
+                    file, document = self._files[path.absolute()]
                     name = file.name if files.is_fragment(document) else _place(file.name, document)
                 else:
                     name, document = str(path), files.read(path)
