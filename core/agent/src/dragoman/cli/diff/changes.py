@@ -1,4 +1,7 @@
-"""Compares the merged settings of a group of nodes. Pools and entries are compared one by one, not as lists."""
+"""Lists the settings that change for a group of nodes, for ``dragoman config diff``.
+
+It compares the merged settings before and after. Pools and entries are compared one by one, not as whole lists.
+"""
 
 from __future__ import annotations
 
@@ -21,10 +24,11 @@ from dragoman_kit.schema import dotted
 
 
 class _Difference(NamedTuple):
-    """``item`` is the label of a pool or entry in the list at ``path``. None is a value that is not set."""
+    """A value that differs. None stands for a value that is not set."""
 
     path: Path
     item: str
+    """The label of a pool or entry in the list at ``path``, or "" if the whole value differs."""
     before: Any
     after: Any
 
@@ -37,6 +41,7 @@ def compare(before: Merged, after: Merged) -> Group:
     waiting = set(map(json_key, after.loaded.settings.need_restart(before.loaded.settings)))
     of_fragments = _fragment_origins(after)
     deleted = {key: f"without {title}" for key, title in _fragment_origins(before).items()}
+
     for path, item, old, new in _differences(_values(before), _values(after)):
         fragment = (deleted if new is None else of_fragments).get((path, item))
         setting = Setting(
@@ -47,6 +52,7 @@ def compare(before: Merged, after: Merged) -> Group:
             needs_restart=path[0] in waiting,
         )
         group.settings.append(setting)
+
         if item and new is None and path[0] == MANAGER_PART:
             group.removed_entries.append(f"{path[1]} {item}")
         elif item and new is None:
@@ -55,6 +61,7 @@ def compare(before: Merged, after: Merged) -> Group:
 
 
 def _values(node: Merged) -> JsonObject:
+    """Return a node's settings, including the pools that its fragments add."""
     added = {pool.name: schema.encode(pool) for entry in node.composition.added.values() for pool in entry.pools}
     values = node.values()
     return values | {"pools": [*values["pools"], *added.values()]}
@@ -63,6 +70,7 @@ def _values(node: Merged) -> JsonObject:
 def _differences(before: Any, after: Any, path: Path = ()) -> Iterator[_Difference]:
     if before == after:
         return
+
     parts: list[_Difference] = []
     if isinstance(before, Mapping | None) and isinstance(after, Mapping | None):
         old, new = before or {}, after or {}
@@ -81,6 +89,7 @@ def _layer(node: Merged, path: Path) -> str:
 
 
 def _fragment_origins(node: Merged) -> dict[tuple[Path, str], str]:
+    """Return the title of the fragment that adds each entry and pool, by the path of its list and its name."""
     origins: dict[tuple[Path, str], str] = {}
     for added in node.composition.added.values():
         entry = added.entry
@@ -102,6 +111,7 @@ def _overridden(before: Merged, after: Merged) -> Iterator[Overridden]:
 
 
 def _problems(before: Merged, after: Merged) -> Iterator[str]:
+    """Yield the layers and fragments that the agent would newly refuse."""
     if after.rejection and after.rejection != before.rejection:
         yield f"the agent rejects a layer, and keeps its last good version: {after.rejection}"
     known = {fragment.name: faults for fragment, faults in before.composition.left_out.items()}
@@ -111,7 +121,7 @@ def _problems(before: Merged, after: Merged) -> Iterator[str]:
 
 
 def _redacted(path: Path, value: Any) -> Any:
-    """Any key on the way to a value may mark it as a secret."""
+    """Hide the secrets in a value. Any key on the path to it may mark it as a secret."""
     for key in () if value is None else path:
         (value,) = redact({key: value}).values()
     return value

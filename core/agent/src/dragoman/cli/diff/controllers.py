@@ -1,4 +1,7 @@
-"""Asks the installed controllers what they would do about the change."""
+"""Asks the installed controller plugins what they would do about a change, for ``dragoman config diff``.
+
+For example, a changed ClusterConfig reaches the nodes only as the NodeConfigs that its controller writes.
+"""
 
 from __future__ import annotations
 
@@ -39,6 +42,7 @@ def preview(
     for controller in installed.descriptors:
         if not isinstance(controller, Controller) or controller.preview is None:
             continue
+
         request = PreviewChange(
             driver=driver,
             objects_before=objects[0],
@@ -53,6 +57,7 @@ def preview(
             raise
         except Exception as error:
             raise DragomanError(f"the preview of {controller.settings_key} failed with {described(error)}") from error
+
         for record in records:
             if isinstance(record, PlannedNodeConfig):
                 previews.node_configs[record.node] = record

@@ -1,4 +1,7 @@
-"""Follows a published device into a node's new settings, as far as its attributes allow.
+"""Predicts what becomes of a published device under a node's new settings, for ``dragoman config diff``.
+
+Only the device's attributes in its ResourceSlice are known. An *entry* is one item in a manager's settings, such as a
+macvlan parent, and a *form* is the device with one possible set of attributes, such as its new ``pool``.
 
 Managers do not run here. A device is gone if its manager is turned off, no longer names it, or loses its entry. It
 stays if neither its entry nor the rest of the section changes. Hardware outlives its entry, so another one may take it.
@@ -49,23 +52,29 @@ class _Answer(Enum):
 
 
 class Fate(NamedTuple):
-    """The ``forms`` in which a device may be offered afterwards, and whether it ``may_go``."""
+    """What may become of a device after the change."""
 
     forms: Sequence[JsonObject]
+    """Each form in which it may be offered. Empty if it is certainly withdrawn."""
     may_go: bool
+    """Whether it may be withdrawn."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Section:
-    """A manager's settings: the ``entries`` in all its lists, the ``rest``, and the devices' ``names`` if known."""
+    """A manager's settings, split into the parts that decide which devices it offers."""
 
     runs: bool
+    """Whether the manager is usable and not blocked."""
     entries: Sequence[JsonObject]
+    """The entries in all its lists."""
     rest: Mapping[str, Any]
+    """The other keys, without ``enabled``."""
     names: frozenset[str] | None
+    """The names of its devices, or None if the settings alone do not decide them."""
 
     def entries_of(self, device: JsonObject) -> list[JsonObject]:
-        """Return those that may offer the device."""
+        """Return the entries that may offer the device."""
         name, parent = attribute(device, ENTRY), attribute(device, _PARENT)
         return [
             entry
@@ -75,7 +84,7 @@ class _Section:
 
 
 class Transition:
-    """The way from one node's present settings to its new ones."""
+    """Compares a node's present and new settings, to predict which devices stay, move, go or appear."""
 
     def __init__(self, before: Merged, after: Merged, installed: Installed, driver: str) -> None:
         self._before, self._after, self._driver = before, after, driver
@@ -95,6 +104,7 @@ class Transition:
         if self._has_unseen_entry(device):
             same_pools = self._before.loaded.settings.pools == self._after.loaded.settings.pools
             return Fate([device], may_go=not (stays and same_pools))
+
         own = Fate([], may_go=True) if offered is _Answer.NO else self._placed(device, device, labels)
         forms = list(own.forms)
         for entry in self._other_takers(device, stays=stays):
@@ -107,6 +117,7 @@ class Transition:
         """Yield the known attributes of each kind of device that may be published for the first time."""
         if self.unknown_sections:
             yield {}
+
         for manager, (old, new) in self._sections.items():
             is_reconfigured = (old.runs, old.rest) != (new.runs, new.rest)
             entries = [entry for entry in new.entries if is_reconfigured or entry not in old.entries]
@@ -114,6 +125,7 @@ class Transition:
                 entries = [{}]
             for entry in entries if new.runs and new.names != frozenset() else ():
                 yield from self._prospects_of(manager, entry)
+
         if old_pools := self._before.loaded.settings.pools:  # they may have kept devices unpublished
             for pool in self._after.loaded.settings.pools or [_NO_POOLS]:
                 if all(pool.filter != known.filter for known in old_pools):
@@ -144,8 +156,10 @@ class Transition:
         old, new = self._pools(self._before, published), self._pools(self._after, device)
         if old == new:
             return Fate([device], may_go=False)
+
         present = next((pool for pool in old if pool.name == attribute(published, "pool")), None)
         passed_over = [pool.filter for pool in old[: old.index(present)]] if present else []
+
         forms = []
         for pool in new:
             verdict = _Answer.NO if pool.filter in passed_over else _matches(pool.filter, device, present)
@@ -167,11 +181,13 @@ class Transition:
         return set(map(_name, new.entries)) | ({""} if new.rest else set())
 
     def _is_still_offered(self, name: str, device: JsonObject) -> _Answer:
+        """Return whether the device's manager still offers it under the new settings, whatever the pools do."""
         if (sections := self._sections.get(attribute(device, "deviceManager"))) is None:
             return _Answer.UNKNOWN if self.unknown_sections else _Answer.YES
         old, new = sections
         if old == new:
             return _Answer.YES
+
         had, has = old.entries_of(device), new.entries_of(device)
         if not new.runs or (had and not has) or (new.names is not None and name not in new.names):
             return _Answer.NO
@@ -188,6 +204,7 @@ class Transition:
         return sorted(node.loaded.settings.pools, key=lambda pool: pool.name) or [_NO_POOLS]
 
     def _moved(self, device: JsonObject, old: PoolConfig | None, new: PoolConfig, labels: Labels) -> JsonObject:
+        """Return the device with the name and attributes of the ``new`` pool in place of those of the ``old`` one."""
         domain = f"{self._driver}/"
         outdated = {name.removeprefix(domain) for name in old.attributes} if old else set()
         attributes = {name: value for name, value in device["attributes"].items() if name not in outdated}
@@ -210,13 +227,13 @@ def _name(entry: JsonObject) -> str:
 def _unread_sections(node: Merged, managers: Sequence[DeviceManager]) -> dict[str, list[object]]:
     """Return what the settings and the fragments have for other managers than these, by settings key."""
     own = node.loaded.settings.device_manager_configs
-    found: dict[str, list[object]] = {
+    sections: dict[str, list[object]] = {
         key: [own[key]] for key in own.keys() - {manager.settings_key for manager in managers}
     }
     for fragment in node.fragments:
         for key in fragment.unknown:
-            found.setdefault(key, []).append(object_at(fragment.source, "spec", "spec", MANAGER_PART, key))
-    return found
+            sections.setdefault(key, []).append(object_at(fragment.source, "spec", "spec", MANAGER_PART, key))
+    return sections
 
 
 def _without_numbers(*parts: Mapping[str, Any]) -> list[JsonObject]:
@@ -243,12 +260,14 @@ def _matches(pool_filter: PoolFilter | None, device: JsonObject, present: PoolCo
     """Return whether a filter takes a device that is in the ``present`` pool, as far as its attributes show."""
     if pool_filter is None:
         return _Answer.NO
+
     verdict = _Answer.YES
     for field in fields(pool_filter):
         wanted, key = getattr(pool_filter, field.name), json_key(field.name)
         matched = getattr(present.filter, field.name) if present and present.filter else ()
         if not wanted or (matched and set(matched) <= set(wanted)):
             continue
+
         values = frozenset(attribute(device, name) for name in _FILTERED[key]) - {""}
         probe = Device(name="probe", identity="probe", filter_values={key: values})
         # A link on a parent shows the PCI address of that parent, which is not its own.

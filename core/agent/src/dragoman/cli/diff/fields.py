@@ -1,4 +1,7 @@
-"""Compares objects field by field, apart from what the API server adds, drops or respells."""
+"""Compares a manifest with the stored object field by field, for ``dragoman config diff``.
+
+What the API server adds, drops or respells, such as a default or the notation of a quantity, is no difference.
+"""
 
 from __future__ import annotations
 
@@ -72,6 +75,7 @@ def _differences(before: Any, after: Any, path: _Path = ()) -> Iterator[Field]:
 
 
 def _content(body: JsonObject) -> JsonObject:
+    """Return the parts of an object that are compared: its labels, annotations and normalized spec."""
     spec = object_at(body, "spec")
     with contextlib.suppress(InvalidInput):  # only DRA's kinds can be read
         text = json.dumps({"apiVersion": body["apiVersion"], "kind": body["kind"], "spec": spec})

@@ -1,4 +1,7 @@
-"""Runs the steps of the comparison, and collects their results."""
+"""Runs the steps of ``dragoman config diff`` in order, and collects their results in one ``Report``.
+
+The package's docstring lists the steps.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +32,10 @@ from dragoman_kit.wording import some
 
 
 class Forecast:
-    """One comparison of the ``inputs``, among which are the ``given`` parts of a release. Raises ``DragomanError``."""
+    """One comparison of a cluster with the same cluster after a change. Raises ``DragomanError``.
+
+    ``inputs`` are the user's files. ``given`` are the objects among them that belong to a release of the chart.
+    """
 
     def __init__(self, reader: ClusterReader, inputs: Inputs, given: Parts, installed: Installed, driver: str) -> None:
         self._reader = reader
@@ -51,21 +57,25 @@ class Forecast:
         self._deletes = True
 
     def run(self, local: Source) -> Report:
-        """Compare. In a cluster without the chart, the ``local`` files stand for those of the nodes."""
+        """Return what the change would do. Without the chart, the ``local`` files stand for those of the nodes."""
         reader, proposed, report = self._reader, self._proposed, self._report
         for kind in CONFIG_KINDS:
             required(reader.list(kind), kind)
+
         old, new = self._releases(local)
         self._compare_releases(old, new)
+
         previews = controllers.preview((old, new), (reader, proposed), self._installed, self._driver)
         classes = by_name(reader, kinds.DEVICE_CLASSES), by_name(proposed, kinds.DEVICE_CLASSES)
         consequences = [*previews.consequences, *usage.barred_namespaces(*classes, self._driver)]
         report.consequences += [redact_text(consequence.text) for consequence in consequences]
         if previews != controllers.Previews() and AGENT in new.parts and CONTROLLER not in new.parts:
             report.notes.append("the release has no controller, but this forecast assumes that one runs")
+
         before = State(old, reader, (), self._installed)
         after = State(new, proposed, previews.node_configs.values(), self._installed)
         self._compare_nodes(before, after)
+
         for change in proposed.changes():
             report.objects[change.title] = change.action
             if change.fields:
@@ -78,12 +88,14 @@ class Forecast:
         return report
 
     def _releases(self, local: Source) -> tuple[Release, Release]:
+        """Return the release now and after the change. Raises ``SettingsError`` if changed files are invalid."""
         parts = installed_parts(self._reader, self._driver)
         files = Files(()) if SETTINGS in parts else local.read_files()
         if SETTINGS not in parts:
             assumed = f"to be like {local.main}" if any(layer.data for layer in files.layers) else "to be empty"
             note = f"the cluster has no ConfigMap of the chart, so the nodes' files are taken {assumed} (--config)"
             self._report.notes.append(note)
+
         old = Release({}, files).with_parts(parts)
         new = old.with_parts(self._given, self._inputs.main)
         if _contents(new) != _contents(old):
@@ -101,14 +113,17 @@ class Forecast:
                     self._proposed.delete(kinds.DEVICE_CLASSES, name)
 
     def _compare_nodes(self, before: State, after: State) -> None:
+        """Report the changes of settings and devices. Nodes with the same layers are merged only once."""
         labels = self._nodes_with_agents(before.release, after.release)
         alike: dict[tuple[Layers, Layers], list[str]] = defaultdict(list)
         for node in sorted(labels):
             alike[before.layers(node, labels[node]), after.layers(node, labels[node])].append(node)
+
         classes = [
             Classes(by_name(objects, kinds.DEVICE_CLASSES), self._driver) for objects in (self._reader, self._proposed)
         ]
         devices = usage.published(list_slices(self._reader, self._driver, None) or (), classes, self._driver)
+
         groups: dict[bytes, Group] = {}
         for (old_layers, new_layers), nodes in alike.items():
             old = before.merge(old_layers)
@@ -116,12 +131,14 @@ class Forecast:
             if old.rejection:
                 note = f"only node {some(nodes)} knows its last good settings, so this invalid layer is left out"
                 self._report.notes.append(f"{note}: {redact_text(old.rejection)}")
+
             transition = Transition(old, new, self._installed, self._driver)
             for key in transition.unknown_sections:
                 note = f"{MANAGER_PART}.{key} is not checked: no manager with this key {self._installed.availability}"
                 self._report.notes.append(note)
             impacts = usage.impacts(transition, {node: labels[node] for node in nodes}, devices, *classes)
             self._impacts |= impacts
+
             group = changes.compare(old, new)
             group.may_add_devices = bool(list(transition.prospects()))
             if group != Group():
@@ -130,26 +147,29 @@ class Forecast:
         self._report.groups = sorted(groups.values(), key=lambda group: -len(group.nodes))
 
     def _nodes_with_agents(self, old: Release, new: Release) -> dict[str, Labels]:
-        found: dict[str, Labels] = {}
+        """Return the labels of the nodes that have an agent afterwards, and report the nodes that lose theirs."""
+        labels_by_node: dict[str, Labels] = {}
         abandoned = []
         for node in required(self._reader.list(kinds.NODES), kinds.NODES):
             name, labels = node["metadata"]["name"], object_at(node, "metadata", "labels")
             if new.node_selector.items() <= labels.items():
-                found[name] = labels
+                labels_by_node[name] = labels
             elif old.node_selector.items() <= labels.items():
                 abandoned.append(name)
         if abandoned:
             self._report.consequences.append(f"nodes that lose their agent, and all devices: {some(sorted(abandoned))}")
-        return found
+        return labels_by_node
 
     def _note_gaps(self) -> None:
+        """Add notes on what was not compared. Raises ``DragomanError`` if that is the whole input."""
         report, unused = self._report, self._proposed.unused
         counts = Counter(str(body.get("kind")) for body in unused)
         skipped = some([f"{count} {kind}" for kind, count in counts.most_common()])
         denied = ", ".join(kind.plural for kind in self._reader.denied)
         if len(unused) == len(self._inputs.objects) and not (self._inputs.main or self._deletes):
-            found = f"no installed and enabled plugin reads {skipped}" if unused else "the input has no object"
-            raise DragomanError(f"nothing to compare: {f'you may not list {denied}' if denied else found}")
+            reason = f"no installed and enabled plugin reads {skipped}" if unused else "the input has no object"
+            raise DragomanError(f"nothing to compare: {f'you may not list {denied}' if denied else reason}")
+
         if unread := [kind.kind for kind in CONFIG_KINDS if kind in self._proposed.unread]:
             report.notes.append(f"no plugin that is installed here and enabled reads a {' or '.join(unread)}")
         if unused:

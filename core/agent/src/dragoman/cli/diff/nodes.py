@@ -1,4 +1,8 @@
-"""Groups the nodes by their layers, and merges those of each group once, with the agent's own functions."""
+"""Works out the settings that each node runs with, before or after a change, for ``dragoman config diff``.
+
+All nodes share the chart's files and environment, and differ only in their NodeConfig and fragments (``Layers``). So
+the settings are merged once for each group of alike nodes, with the agent's own functions.
+"""
 
 from __future__ import annotations
 
@@ -26,32 +30,38 @@ _NO_FILES: Final = Files(())
 
 
 class Layers(NamedTuple):
-    """What sets a node apart: its NodeConfig's ``spec`` as JSON, what that comes from, and its fragments."""
+    """The settings that set a node apart from others. Nodes with equal ``Layers`` form a group."""
 
     spec: str | None
+    """The ``spec`` of its NodeConfig as JSON, or None if it has none."""
     origin: str
+    """What messages call that NodeConfig, such as the ClusterConfig that it comes from."""
     fragments: tuple[Fragment, ...]
+    """The fragments that select the node."""
 
     @property
     def node_config(self) -> JsonObject | None:
-        """The object, without a name."""
+        """A NodeConfig with this spec, without a name."""
         return None if self.spec is None else {"kind": NODE_CONFIG, "spec": json.loads(self.spec)}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Merged:
-    """The settings that an agent runs with, and the ``files`` and ``node_config`` that it has accepted.
-
-    ``rejection``: why it has not accepted the newest. ``origin``: what to call the NodeConfig's layer.
-    """
+    """The settings that an agent runs with, and the layers that they come from."""
 
     loaded: Loaded
+    """The settings without the fragments."""
     composition: Composition
+    """The result of adding the fragments."""
     fragments: tuple[Fragment, ...]
     files: Files
+    """The files that the agent has accepted."""
     node_config: JsonObject | None
+    """The NodeConfig that the agent has accepted."""
     origin: str
+    """What messages call the NodeConfig's layer."""
     rejection: str
+    """Why the agent has not accepted the newest files or NodeConfig; empty if it has."""
 
     def values(self) -> JsonObject:
         """Return all settings, with the defaults and the entries of fragments."""
@@ -69,6 +79,7 @@ class State:
         self._source = release.source(AGENT, installed)
         self._node_configs: dict[str, tuple[str | None, str]] = {}
         self._fragments: list[Fragment] = []
+
         blocked = only(merged(Stack(release.files.layers)), "blockedPlugins").blocked_plugins
         if not is_blocked("builtin.node_config", blocked):
             for node, body in by_name(objects, NODE_CONFIGS).items():
@@ -78,6 +89,7 @@ class State:
             stored = by_name(objects, kinds.CONFIG_FRAGMENTS).values()
             sources = [*map(of_drop_in, release.files.fragments), *map(essentials, stored)]
             self._fragments = sorted((parse(source, installed) for source in sources), key=lambda parsed: parsed.age)
+
         self._label_keys = sorted(set(_label_keys(self._fragments)))
         self._selected: dict[tuple[str | None, ...], tuple[Fragment, ...]] = {}
 
@@ -94,6 +106,7 @@ class State:
         old_files, old_config = (running.files, running.node_config) if running else (_NO_FILES, None)
         new_files, new_config = self.release.files, layers.node_config
         in_force = [running.loaded.raw] if running else []
+
         rejection = ""
         attempts = (new_files, new_config), (new_files, old_config), (old_files, new_config), (old_files, old_config)
         for files, node_config in attempts:
@@ -101,6 +114,7 @@ class State:
             if not verdict.faults:
                 break
             rejection = rejection or "; ".join(map(str, verdict.faults))
+
         loaded = verdict.accepted()
         return Merged(
             loaded=loaded,

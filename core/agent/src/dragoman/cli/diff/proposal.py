@@ -1,4 +1,8 @@
-"""Reads the given files, and shows the cluster as it would be once they are applied."""
+"""Reads the input files of ``dragoman config diff``, and models the cluster as it would be once they are applied.
+
+``Proposed`` lists objects like the real cluster, with the input laid over them. So the same code can read the state
+before and after the change, and nothing is written.
+"""
 
 from __future__ import annotations
 
@@ -41,11 +45,13 @@ _Key = tuple[str, str]
 
 @dataclass(slots=True)
 class Inputs:
-    """The given ``objects``, their default ``namespace``, and the settings for every node's ``main`` file."""
+    """The content of the user's files."""
 
     namespace: str
+    """The namespace of the objects that name none."""
     objects: list[JsonObject] = field(default_factory=list)
     main: Layer | None = None
+    """A plain settings file, which stands for every node's main file."""
 
 
 class Change(NamedTuple):
@@ -58,26 +64,29 @@ class Change(NamedTuple):
 
 def read(given: Iterable[manifests.File], installed: Installed, namespace: str) -> Inputs:
     """Sort the files into objects and settings. Raises ``DragomanError`` for input that cannot be compared."""
-    inputs, found = Inputs(namespace), list[manifests.Manifest]()
+    inputs, documents = Inputs(namespace), list[manifests.Manifest]()
     skipped: list[manifests.Contents] = []
     for file in given:
         if file.in_folder and file.path.suffix.lower() not in manifests.SUFFIXES:
             continue
         if files.is_drop_in(file.path):
             raise DragomanError(f"{file.name}: the cluster does not show a node's conf.d; use dragoman config check")
+
         is_toml = file.path.suffix == ".toml"
         contents = manifests.Contents() if is_toml else file.contents({kind.kind for kind in CONFIG_KINDS})
         _refuse_unusable(file, contents, installed)
         skipped.append(contents)
+
         objects = contents.objects
         if not is_toml and all("kind" in manifest.body for manifest in objects):
-            found += objects
+            documents += objects
         elif inputs.main:
             raise DragomanError(f"a node has one main file, but {inputs.main.name} and {file.name} are both settings")
         else:
             inputs.main = Layer(file.name, files.spec(files.parse(file.content, file.name), file.name))
     manifests.note_skipped(skipped)
-    for manifest in manifests.unique(found, namespace):
+
+    for manifest in manifests.unique(documents, namespace):
         is_ours = _group(text_at(manifest.body, "apiVersion")) == _group(API_VERSION)
         if is_ours and not text_at(manifest.body, "metadata", "name"):
             raise DragomanError(f"{manifest.source}: metadata.name: is required")
@@ -86,7 +95,7 @@ def read(given: Iterable[manifests.File], installed: Installed, namespace: str) 
 
 
 def _refuse_unusable(file: manifests.File, contents: manifests.Contents, installed: Installed) -> None:
-    """Skipping our values or settings would hide their changes."""
+    """Raise ``DragomanError`` for chart values or settings that would be skipped, which would hide their changes."""
     for manifest in (*contents.objects, *contents.others):
         if chart.find_values(manifest.body, installed, is_named=not file.in_folder and "kind" not in manifest.body):
             advice = "helm template RELEASE CHART -f VALUES | dragoman config diff -"
@@ -119,6 +128,7 @@ class Proposed:
         stored = self._cluster.list(kind, namespace)
         if stored is None or not (given := self._of_kind(kind)):
             return stored
+
         objects = {_key(kind, body): body for body in stored}
         for key, body in given.items():
             if body is None:
@@ -148,6 +158,7 @@ class Proposed:
         return None if listed is None else {body["metadata"]["name"]: body for body in listed}
 
     def _of_kind(self, kind: ObjectKind) -> dict[_Key, JsonObject | None]:
+        """Return the input's objects of a kind, taking them out of ``unused``. None marks a deleted object."""
         if kind not in self._given:
             self._given[kind] = {_key(kind, body, self._namespace): body for body in self.unused if _is_of(kind, body)}
             self.unused = [body for body in self.unused if not _is_of(kind, body)]
@@ -167,6 +178,7 @@ def required(listed: Sequence[JsonObject] | None, kind: ObjectKind) -> Sequence[
 
 
 def _applied(given: JsonObject, stored: JsonObject | None, namespace: str) -> JsonObject:
+    """Return the object as the cluster would have it once the manifest is applied."""
     metadata = dict(stored["metadata"] if stored else _OF_NEW_OBJECTS, name=given["metadata"]["name"])
     if any(_is_of(kind, given) for kind in _ANNOTATED_KINDS):
         metadata["annotations"] = _annotations_of_others(metadata)
@@ -178,7 +190,7 @@ def _applied(given: JsonObject, stored: JsonObject | None, namespace: str) -> Js
 
 
 def _annotations_of_others(metadata: JsonObject) -> JsonObject:
-    """Return those that stay when the manifest lacks them, such as one from ``kubectl annotate``."""
+    """Return the annotations that stay when the manifest lacks them, such as one from ``kubectl annotate``."""
     kept = {STATUS_ANNOTATION}
     for manager in objects_at(metadata, "managedFields"):
         if "f:spec" not in (owned := object_at(manager, "fieldsV1")):

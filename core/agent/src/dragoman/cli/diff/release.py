@@ -1,4 +1,8 @@
-"""The layers that all nodes share: the chart's ConfigMap, and the variables in its pod templates."""
+"""Finds Dragoman's Helm release, in the cluster and in the input of ``dragoman config diff``.
+
+A release has the settings that all nodes share: the main file in its ConfigMap, and the variables in its pod templates.
+Its *parts* are that ConfigMap, the agents' DaemonSet and the controller's Deployment.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +41,7 @@ class Release:
     files: Files
 
     def with_parts(self, parts: Parts, main: Layer | None = None) -> Release:
-        """Return it with other objects, or another main file. Raises ``SettingsError``."""
+        """Return a copy with other objects, or another main file. Raises ``SettingsError``."""
         if main is None and SETTINGS in parts:
             main = chart.settings_layer(parts[SETTINGS], f"ConfigMap {text_at(parts[SETTINGS], 'metadata', 'name')}")
         layers = (main, *self.files.layers[1:]) if main else self.files.layers

@@ -1,4 +1,4 @@
-"""The result, whose records are also the JSON output, and its text."""
+"""The result of ``dragoman config diff``: its records, which are also the JSON output, and its text for people."""
 
 from __future__ import annotations
 
@@ -47,13 +47,18 @@ class Group(_Record):
     nodes: list[str] = field(default_factory=list)
     settings: list[Setting] = field(default_factory=list)
     overridden: list[Overridden] = field(default_factory=list)
+    """Edits that a higher layer hides."""
     problems: list[str] = field(default_factory=list)
+    """Layers and fragments that the agents would newly refuse."""
     removed_pools: list[str] = field(default_factory=list)
     removed_entries: list[str] = field(default_factory=list)
     withdrawn_devices: list[str] = field(default_factory=list)
     moved_devices: dict[str, str] = field(default_factory=dict)
+    """The new pool of each device that changes its pool."""
     undecided_devices: list[str] = field(default_factory=list)
+    """Devices of which only the node can know whether they stay, and in which pool."""
     undecided_classes: list[str] = field(default_factory=list)
+    """Classes that may be left without a device."""
     may_add_devices: bool = False
 
 
@@ -67,20 +72,23 @@ class EmptiedClass(_Record):
 
 
 class Report(_Record):
-    """``objects``: what happens to each that differs. ``notes``: what was not compared.
-
-    ``fields`` and ``users`` (pods) are by object too. ``unknown``: changes whose effect is not worked out.
-    """
+    """Everything that a change would do to the cluster."""
 
     objects: dict[str, str] = field(default_factory=dict)
+    """For each object that differs, whether it is ``created``, ``changed`` or ``deleted``."""
     fields: dict[str, list[Field]] = field(default_factory=dict)
+    """The changed fields, by object."""
     users: dict[str, list[str]] = field(default_factory=dict)
+    """The pods that use each object that differs."""
     unknown: list[str] = field(default_factory=list)
+    """Changes whose effect is not worked out."""
     groups: list[Group] = field(default_factory=list)
     classes: list[EmptiedClass] = field(default_factory=list)
     consequences: list[str] = field(default_factory=list)
     pods: list[str] = field(default_factory=list)
+    """The pods that keep their devices, but could not get them again."""
     notes: list[str] = field(default_factory=list)
+    """What was not compared."""
 
     @property
     def differs(self) -> bool:
@@ -96,6 +104,7 @@ def lines(report: Report) -> Iterator[str]:
             yield from _field(changed)
         if pods := report.users.get(title):
             yield f"  pods that use it: {some(pods, 10)}"
+
     sections = [(_nodes(group.nodes), list(_settings(group))) for group in report.groups]
     sections += [("Consequences", list(_consequences(report))), ("Only the nodes can know", list(_unknowns(report)))]
     sections.append(("Changes whose effect is unknown", report.unknown))
@@ -133,18 +142,20 @@ def _settings(group: Group) -> Iterator[str]:
 def _consequences(report: Report) -> Iterator[str]:
     for group in report.groups:
         moved = [f"{device} to {pool or 'no pool'}" for device, pool in group.moved_devices.items()]
-        for what, names in (
+        for heading, names in (
             ("pools that go", group.removed_pools),
             ("entries that go", group.removed_entries),
             ("devices no longer offered", group.withdrawn_devices),
             ("devices that change their pool", moved),
         ):
             if names:
-                yield f"{what} on {_nodes(group.nodes)}: {some(names, 6)}"
+                yield f"{heading} on {_nodes(group.nodes)}: {some(names, 6)}"
+
     for emptied in report.classes:
-        what = "loses all its present devices" if emptied.may_get_others else "is left without devices"
+        effect = "loses all its present devices" if emptied.may_get_others else "is left without devices"
         rest = f"other nodes that have some: {emptied.other_nodes}" if emptied.other_nodes else "no other node has any"
-        yield f"class {emptied.name} {what} on {_nodes(emptied.nodes)}; {rest}"
+        yield f"class {emptied.name} {effect} on {_nodes(emptied.nodes)}; {rest}"
+
     yield from report.consequences
     if report.pods:
         yield f"pods that keep their devices, but could not get them again: {some(report.pods, 10)}"

@@ -1,4 +1,4 @@
-"""Finds the devices, classes and pods that a change concerns.
+"""Finds the devices, classes and pods that a change concerns, for ``dragoman config diff``.
 
 Most nodes publish the same devices, apart from attributes that nothing selects by. So a device is reduced to its
 *shape*, the JSON of what matters here, and selectors run once for each shape.
@@ -28,11 +28,11 @@ from dragoman_kit.json_access import object_at, objects_at, text_at
 from dragoman_kit.wording import some
 
 Shapes = Mapping[str, str]
-"""A node's devices by name."""
+"""The shape of each of a node's devices, by device name."""
 
 
 class Classes:
-    """The DeviceClasses, either now or after the change."""
+    """The DeviceClasses, either now or after the change. ``selecting(shape)`` returns those that select a device."""
 
     def __init__(self, bodies: Mapping[str, JsonObject], driver: str) -> None:
         self.expressions = {
@@ -60,9 +60,10 @@ class Classes:
 
 
 def published(slices: Iterable[JsonObject], classes: Sequence[Classes], driver: str) -> dict[str, Shapes]:
-    """Return the newest devices of each node."""
+    """Return the shapes of each node's devices, from the newest generation of its slices."""
     selectors = json.dumps([group.expressions for group in classes])
     matters = functools.cache(lambda name: name in READ_ATTRIBUTES or name.rpartition("/")[2] in selectors)
+
     generations: dict[str, dict[int, dict[str, str]]] = defaultdict(dict)
     for body in slices:
         pool = body["spec"]["pool"]
@@ -78,19 +79,22 @@ def published(slices: Iterable[JsonObject], classes: Sequence[Classes], driver: 
 
 @dataclass(slots=True, eq=False)
 class Impact:
-    """What becomes of one node's devices, by name.
-
-    ``served``: the classes that select one now. ``lost``: by device, the classes that no longer select it.
-    ``emptied``: the classes that keep none, and whether they may get new ones. ``at_risk``: those that may keep none.
-    """
+    """What becomes of one node's devices, and of the classes that select them. Both are listed by name."""
 
     withdrawn: list[str] = field(default_factory=list)
+    """The devices that are no longer offered."""
     moved: dict[str, str] = field(default_factory=dict)
+    """The new pool of each device that changes its pool."""
     undecided: list[str] = field(default_factory=list)
+    """The devices of which only the node can know whether they stay, and in which pool."""
     served: set[str] = field(default_factory=set)
+    """The classes that select a device now."""
     lost: dict[str, frozenset[str]] = field(default_factory=dict)
+    """By device, the classes that no longer select it."""
     emptied: dict[str, bool] = field(default_factory=dict)
+    """The classes that keep no device, and whether each may get new ones."""
     at_risk: set[str] = field(default_factory=set)
+    """The classes that may keep no device."""
 
 
 def impacts(
@@ -114,6 +118,7 @@ def _impact(transition: Transition, shapes: Shapes, labels: Labels, before: Clas
     for name, shape in sorted(shapes.items()):
         device = json.loads(shape)
         forms, may_go = transition.fate(name, device, labels)
+
         by_form = [after.selecting(json.dumps(form, sort_keys=True)) for form in forms]
         result.served |= before.selecting(shape)
         if lost := before.selecting(shape).difference(*by_form):
@@ -121,12 +126,14 @@ def _impact(transition: Transition, shapes: Shapes, labels: Labels, before: Clas
         possible.update(*by_form)
         if not may_go:
             certain |= frozenset.intersection(*by_form)
+
         if not forms:
             result.withdrawn.append(name)
         elif may_go or len(forms) > 1:
             result.undecided.append(name)
         elif attribute(forms[0], "pool") != attribute(device, "pool"):
             result.moved[name] = attribute(forms[0], "pool")
+
     prospects = list(transition.prospects())
     for name in result.served - possible:
         result.emptied[name] = any(after.may_select(name, known) for known in prospects)
@@ -146,7 +153,7 @@ def barred_namespaces(
 
 
 def _namespaces(device_class: JsonObject, driver: str) -> set[str] | None:
-    """Return those that it serves, or None for all."""
+    """Return the namespaces that a class serves, or None for all."""
     lists = []
     for entry in objects_at(device_class, "spec", "config"):
         names = object_at(entry, "opaque", "parameters").get("namespaces")
@@ -184,6 +191,7 @@ def pods(
 
 
 def _used_objects(claim: Claim, result: AllocationResult) -> Iterator[str]:
+    """Yield the titles of the class, address pool and definition that an allocated device uses."""
     yield f"{kinds.DEVICE_CLASSES.kind} {result.device_class}"
     try:
         parameters = merge(claim.config, result.driver, result.request)

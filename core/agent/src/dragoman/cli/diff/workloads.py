@@ -1,4 +1,4 @@
-"""Compares two states of the chart's release, apart from the settings.
+"""Compares the chart's DaemonSet, Deployment and values before and after a change, for ``dragoman config diff``.
 
 The API server fills a workload with defaults, so a field that Helm no longer renders cannot be told from one of
 those. And most of the chart's objects take rights to read that the user may lack. So the chart puts a checksum of each
@@ -32,21 +32,24 @@ def compare(old: Release, new: Release, report: Report) -> None:
     if CONTROLLER in old.parts.keys() - new.parts.keys():
         report.objects[title(old.parts[CONTROLLER])] = "deleted"
         report.consequences.append("the controller stops, and with it the cluster-wide part of every plugin")
+
     before, after = checksums(old.parts), checksums(new.parts)
     # Classes are compared as objects.
     sections = [key for key in sorted(before | after) if before.get(key) != after.get(key) and key != "deviceClasses"]
     if sections and SETTINGS in old.parts:
         report.objects[new.files.layers[0].name] = "changed"
-        what = f"the chart changes in {', '.join(sections)}"
+        change = f"the chart changes in {', '.join(sections)}"
         if not (before and after):
-            what = "only one of the two charts records its values, so any of them may differ"
-        report.unknown.append(f"{what}; kubectl diff shows all of its objects")
+            change = "only one of the two charts records its values, so any of them may differ"
+        report.unknown.append(f"{change}; kubectl diff shows all of its objects")
 
 
 def _compare_workloads(component: str, old: JsonObject, new: JsonObject, report: Report) -> None:
+    """Report whether the agents or the controller would restart, and whether they might run on other nodes."""
     before, after = _without_defaults(old), _without_defaults(new)
     causes = [name for name in after if before[name] != after[name]]
     paths = list(fields.not_stored(new.get("spec"), old.get("spec"), ("spec",)))
+
     if causes or paths:
         report.objects[title(old)] = "changed"
     if causes or any("template" in path for path in paths):

@@ -1,4 +1,4 @@
-"""The init container's program."""
+"""The program of the init container that installs plugins from their images. The package's docstring explains it."""
 
 from __future__ import annotations
 
@@ -27,13 +27,14 @@ def main(target: Path, folders: Sequence[Path]) -> None:
     for plugin in plugins:
         if plugin.error:
             click.echo(f"plugin {plugin.name} is left out: {plugin.error}", err=True)
+
     if selection.wheels:
         _unpack([wheel.path for wheel in selection.wheels], target)
     (target / LIST_FILE).write_bytes(msgspec.json.encode(plugins))
 
 
 def _empty(folder: Path) -> None:
-    """After a reboot, init containers run again on the volumes that they filled before."""
+    """Delete a folder's content. After a reboot, init containers run again on the volumes that they filled before."""
     for path in folder.iterdir():
         if path.is_dir():
             shutil.rmtree(path)

@@ -1,4 +1,4 @@
-"""Chooses the wheels to install, by following each plugin's requirements.
+"""Chooses which of the wheels in the plugins' images to install, by following each plugin's requirements.
 
 Nothing is resolved here: pip did that when the plugin's image was built. A requirement is met by our image if that has
 the package, else by an earlier plugin, else by the plugin's own wheels. So the copies of our packages that a plugin's
@@ -56,6 +56,7 @@ class Selection:
             raise Rejected(f"the image of plugin {earlier.plugin} has another build of it, {earlier.path.name}")
 
     def _take_requirements(self, plugin: Distribution, folder: Path) -> None:
+        """Choose the wheels of all direct and indirect requirements of a plugin. Raises ``Rejected``."""
         pending, seen = [(plugin, "")], set[tuple[str, str]]()
         while pending:
             dependent, extra = pending.pop()
@@ -67,6 +68,7 @@ class Selection:
                 pending += [(provider, wanted) for wanted in ("", *sorted(requirement.extras))]
 
     def _provider(self, dependent: Distribution, requirement: Requirement, folder: Path) -> Distribution:
+        """Return the distribution that meets a requirement, and choose its wheel if needed. Raises ``Rejected``."""
         need = f"{_title(dependent)} requires {requirement.name}{requirement.specifier}"
         if ours := _in_our_image(requirement.name):
             provider, source = ours, "Dragoman's image"
@@ -77,6 +79,7 @@ class Selection:
             provider, source = wheel.distribution, "the plugin's image"
         else:
             raise Rejected(f"{need}, which is in neither the plugin's image nor Dragoman's")
+
         if not requirement.specifier.contains(provider.version, prereleases=True):
             raise Rejected(f"{need}, but {source} has {provider.version}")
         return provider
@@ -85,10 +88,12 @@ class Selection:
         return next((wheel for wheel in self.wheels if distribution_name(wheel.path) == canonicalize_name(name)), None)
 
     def _take(self, wheel: Wheel) -> None:
+        """Choose a wheel. Raises ``Rejected`` if its modules clash with our image's or with a chosen wheel's."""
         title = _title(wheel.distribution)
         for module in wheel.modules():
             if ours := _colliding_module(module):
                 raise Rejected(f"{title} contains the module {ours}, which Dragoman's image has already")
+
         for other in self.wheels:
             for file in sorted(wheel.checksums.keys() & other.checksums.keys()):
                 # Careless packages put a README or LICENSE at the top, which harms nobody.

@@ -1,4 +1,4 @@
-"""Finds and reads a wheel among those of a plugin's image."""
+"""Finds and reads the Python wheels that a plugin's image has supplied, without installing them."""
 
 from __future__ import annotations
 
@@ -20,11 +20,12 @@ from dragoman.plugins.importing import Rejected
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wheel:
-    """``checksums`` has the CRC of each file, by its path in site-packages."""
+    """A wheel file, with its metadata and the list of its files."""
 
     path: Path
     distribution: Distribution
     checksums: Mapping[str, int]
+    """The CRC of each file, by its path in site-packages."""
 
     @property
     def plugin(self) -> str:
@@ -45,6 +46,7 @@ def find_wheel(folder: Path, name: str) -> Wheel | None:
     paths = [path for path in sorted(folder.glob("*.whl")) if distribution_name(path) == canonicalize_name(name)]
     if not paths:
         return None
+
     versions = {}
     for path in paths:
         _, version, _, tags = parse_wheel_filename(path.name)
@@ -53,6 +55,7 @@ def find_wheel(folder: Path, name: str) -> Wheel | None:
     python = platform.python_version()
     if not versions:
         raise Rejected(f"{paths[0].name} is not built for Dragoman's image: Python {python} on {platform.machine()}")
+
     wheel = _read(versions[max(versions)])
     for required in wheel.distribution.metadata.get_all("Requires-Python") or ():
         if not SpecifierSet(required).contains(python, prereleases=True):
@@ -80,6 +83,7 @@ def _read(path: Path) -> Wheel:
         raise Rejected(f"{path.name} is damaged: {error}") from error
     if damaged:
         raise Rejected(f"{path.name} is damaged: {damaged} has a wrong checksum")
+
     checksums = {_installed_path(file.filename): file.CRC for file in archive.infolist()}
     for folder in zipfile.Path(archive).iterdir():
         if folder.name.endswith(".dist-info") and (folder / "METADATA").exists():

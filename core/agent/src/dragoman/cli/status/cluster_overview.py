@@ -57,6 +57,7 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
     nodes = _nodes(found, pods, devices, driver)
     down = DownNodes(found, nodes, pods)
     running = {name: node for name, node in nodes.items() if name not in down}
+
     of_nodes = _node_problems(running, found, pods)
     problems = [
         *down.problems(),
@@ -72,9 +73,10 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
         message = f"no node has an agent or a device of {driver}"
         advice = "install Dragoman, or pass --driver if the driver has another name"
         problems.append(ProblemView(reason="NoDevices", message=message, advice=advice))
+
     return ClusterOverview(
         driver=driver,
-        nodes=len({each.node for each in devices}),
+        nodes=len({device_id.node for device_id in devices}),
         claims=len(claims),
         unreported_nodes=tuple(sorted(name for name, node in running.items() if node.is_unreported)),
         pools=pool_usage((), devices.values()),
@@ -84,13 +86,14 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
 
 
 def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverview:
-    """As ``overview``, for a node whose slices and claims were read. Raises ``DragomanError`` for an unknown one."""
+    """Return the overview of one node, whose slices and claims were read. Raises ``DragomanError`` if it is unknown."""
     usage = found.usage(driver)
     claims, devices = usage.claims, usage.devices
     pods = [pod for pod in decode(found.pods, Pod) if pod.serves(driver)]
     nodes = _nodes(found, pods, devices, driver)
     if name not in nodes and not found.unreadable:
         raise DragomanError(f"node {name} has no agent or device of {driver}{suggestion(name, sorted(nodes))}")
+
     node = nodes.get(name, _Node())
     down = DownNodes(found, [name], list(node.pods.values()))
     running = {} if name in down else {name: node}
@@ -124,10 +127,14 @@ class _Node:
     """All that the API server has about the agent of one node."""
 
     report: ReportStatus | None = None
+    """The status of its NodeReport."""
     heartbeat: Heartbeat = field(default_factory=Heartbeat)
     candidate_heartbeat: Heartbeat = field(default_factory=Heartbeat)
+    """The heartbeat of a new agent that is waiting to take over."""
     config: Config | None = None
+    """Its NodeConfig."""
     pods: dict[str, Pod] = field(default_factory=dict)
+    """The agent's pods, by UID."""
     devices: list[DeviceView] = field(default_factory=list)
 
     @property
@@ -146,6 +153,7 @@ class _Node:
 def _nodes(
     found: ClusterObjects, pods: Sequence[Pod], devices: Mapping[cluster_devices.DeviceId, DeviceView], driver: str
 ) -> Mapping[str, _Node]:
+    """Group the reports, NodeConfigs, agent pods and devices by node."""
     nodes: dict[str, _Node] = defaultdict(_Node)
     for body, report in zip(found.reports, decode(found.reports, NodeReport), strict=True):
         if report.spec.driver == driver:
@@ -164,7 +172,7 @@ def _nodes(
 
 
 def _node_notes(nodes: Mapping[str, _Node]) -> tuple[str, ...]:
-    """Equal notes of many nodes become one."""
+    """Return the agents' notes. Equal notes of many nodes become one."""
     names: dict[str, list[str]] = defaultdict(list)
     for name, node in sorted(nodes.items()):
         if report := node.active:
@@ -187,12 +195,13 @@ def _node_problems(nodes: Mapping[str, _Node], found: ClusterObjects, pods: Sequ
 
 
 def _merged(of_nodes: _ByNode) -> Iterator[ProblemView]:
-    """Equal problems of many nodes become one, which has facts if all of them report the same."""
+    """Merge the equal problems of many nodes into one, which has facts if all of them report the same."""
     groups: dict[ProblemView, dict[str, OptionalFacts]] = defaultdict(dict)
     for name, problems in of_nodes.items():
         for problem in problems:
             groups[problem.without_facts()][name] = problem.facts
-    for problem in sorted(groups, key=lambda each: each.reason != "AgentDown"):
+
+    for problem in sorted(groups, key=lambda group: group.reason != "AgentDown"):
         facts, *differing = set(groups[problem].values())
         message = f"node {some(sorted(groups[problem]))}: {problem.message}"
         yield msgspec.structs.replace(problem, message=message, facts=NO_FACTS if differing else facts)
@@ -236,7 +245,7 @@ def _why_down(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> str:
 
 
 def _why_down_unreported(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> str:
-    """For an agent that writes no report: one of an older release, or without the right to."""
+    """Return why an agent without a report is down, or "". Such an agent is older, or may not write a report."""
     if node.config is None or not node.config.observed:
         return ""
     if runs_in_pods and not node.pods:
@@ -248,6 +257,7 @@ def _why_down_unreported(node: _Node, found: ClusterObjects, *, runs_in_pods: bo
 
 
 def _of_node(node: _Node, down: ProblemView | None) -> Iterator[ProblemView]:
+    """Yield a node's problems from the best source that it has: its report, its NodeConfig, or its devices' taints."""
     if node.config and not node.config.observed:
         advice = "check the node's name and that its agent runs"
         yield ProblemView(reason="NotObserved", message="no agent has read the NodeConfig", advice=advice)
@@ -264,7 +274,10 @@ def _of_node(node: _Node, down: ProblemView | None) -> Iterator[ProblemView]:
 
 
 def _candidate_problems(node: _Node, found: ClusterObjects, *, alone: bool) -> Sequence[ProblemView]:
-    """A candidate that gave up cannot withdraw its report, which counts until the node is served without it."""
+    """Return the problems of a *candidate*: a new agent that is waiting to take over the node.
+
+    A candidate that gave up cannot withdraw its report, which counts until the node is served without it.
+    """
     candidate = node.report.candidate if node.report else None
     if not isinstance(candidate, AgentReport):
         return ()
@@ -288,16 +301,20 @@ def _pod_problems(pods: Sequence[Pod]) -> Iterator[ProblemView]:
 
 @dataclass(frozen=True, slots=True)
 class _Election:
-    """What a Lease of the controller shows. ``age`` is the seconds since its renewal."""
+    """What a Lease of the controller shows about its leader election."""
 
     has_holder: bool
     age: float
+    """Seconds since the Lease was renewed."""
     compares_two_clocks: bool
     problems: Sequence[ProblemView]
 
 
 def _controller_problems(found: ClusterObjects, pods: Sequence[Pod], down: DownNodes) -> Iterator[ProblemView]:
-    """Without a Lease or a pod there is no trace of a controller: none is installed, or it runs without election."""
+    """Yield the problems that the leading controller reports, or that there is no leader.
+
+    Without a Lease or a pod there is no trace of a controller: none is installed, or it runs without election.
+    """
     controllers = [pod for pod in pods if pod.component == "controller"]
     leases = list(_controller_leases(found, controllers))
     if held := [lease for lease in leases if lease.has_holder and lease.age <= _RENEW_DEADLINE]:
@@ -308,7 +325,7 @@ def _controller_problems(found: ClusterObjects, pods: Sequence[Pod], down: DownN
 
 
 def _controller_leases(found: ClusterObjects, controllers: Sequence[Pod]) -> Iterator[_Election]:
-    """Anyone may create a Lease of this name in their own namespace, so only those beside the pods count."""
+    """Yield the Leases beside the controller's pods. Anyone may create one of this name in their own namespace."""
     namespaces = {pod.metadata.namespace for pod in controllers}
     for body, lease in zip(found.leases, decode(found.leases, Lease), strict=True):
         if not namespaces or lease.metadata.namespace in namespaces:
@@ -328,6 +345,7 @@ def _without_leader(
     needs_no_lease = all(pod.has_argument("--no-leader-elect") for pod in ready)
     if ready and (needs_no_lease or "leases" in found.unreadable):
         return
+
     awaits_takeover = any(lease.age <= _TAKEOVER for lease in leases)
     if ready and not awaits_takeover:
         reason = "NoLeaderElection"
@@ -337,6 +355,7 @@ def _without_leader(
         reason = "NoController"
         message = "no controller runs, so changes to ClusterConfigs do not reach the nodes and their status is stale"
         advice = "start dragoman controller; if none is wanted, delete the Lease dragoman-controller"
+
     if any(lease.has_holder and lease.compares_two_clocks for lease in leases):
         message = f"unless a clock is off, {message}"
         advice = f"{_COMPARE_CLOCKS}; if they agree, {advice}"
@@ -356,11 +375,12 @@ def _config_problems(configs: Sequence[Config]) -> Iterator[ProblemView]:
 
 
 def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: _ByNode) -> Iterator[ProblemView]:
-    """Add the failing claims that no node's report names: it is cut short, or its agent writes none."""
-    reported = [each for problems in of_nodes.values() for each in problems if each.reason == "ClaimFailing"]
-    uids = {each.facts.claim_uid for each in reported if each.facts}
+    """Yield the failing claims that no node's report names, because it is cut short or its agent writes none."""
+    reported = [problem for problems in of_nodes.values() for problem in problems if problem.reason == "ClaimFailing"]
+    uids = {problem.facts.claim_uid for problem in reported if problem.facts}
     # Without facts, only a report that says exactly the same is known to be about the claim.
-    shown = {each.message for each in reported}
+    shown = {problem.message for problem in reported}
+
     for claim in claims:
         failure = next((entry.failure for entry in claim.entries_of(driver) if entry.failure), "")
         message = f"{claim.ref}: {failure}"

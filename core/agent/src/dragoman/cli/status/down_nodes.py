@@ -1,4 +1,8 @@
-"""The nodes that are down, in ``dragoman status``. One problem replaces all that their stale objects suggest."""
+"""Reports the nodes that are down, for ``dragoman status``.
+
+The objects of such a node are stale, and suggest many problems: an agent that is down, pods that are not ready, failing
+claims. One problem about the node replaces them all.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,7 @@ _SYMPTOMS = ("PodNotReady", "AgentDown")
 
 
 class DownNodes:
-    """Those that are among the ``known`` nodes of the driver, or have one of its ``pods``."""
+    """The nodes that are down, among the driver's ``known`` nodes and those that have one of its ``pods``."""
 
     def __init__(self, found: ClusterObjects, known: Collection[str], pods: Sequence[Pod]) -> None:
         self._is_checked = found.down_nodes is not None
@@ -43,7 +47,7 @@ class DownNodes:
         return [claim for claim in claims if not any(result.pool in self for result in claim.results_of(driver))]
 
     def problems(self) -> Iterator[ProblemView]:
-        """Nodes in the same state share a problem."""
+        """Yield one problem for each group of nodes that are in the same state."""
         groups: dict[str, list[NodeState]] = defaultdict(list)
         for _, state in sorted(self._states.items()):
             groups[state.summary].append(state)
@@ -56,7 +60,7 @@ class DownNodes:
             yield ProblemView(reason=NODE_DOWN, message=message, advice=example.advice)
 
     def notes(self, problems: Sequence[ProblemView]) -> Iterator[str]:
-        """Say so if a problem may come from a node whose state is unknown."""
+        """Yield a note if the user may not list Nodes, and a problem could come from a node that is down."""
         if not self._is_checked and any(problem.reason in _SYMPTOMS for problem in problems):
             yield "whether a whole node is down was not checked: you may not list nodes"
 

@@ -1,4 +1,7 @@
-"""Adds to an overview what the plugins know: networks, problems and notes."""
+"""Adds to the overview of ``dragoman status`` what the plugins know: networks, problems and notes.
+
+A plugin registers a *status explainer*: a function that reads the cluster's objects and yields such records.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +40,10 @@ class _Nearby:
 
 
 class StatusPlugins:
-    """Loads the plugins at their first use. One that fails, or may not read what it needs, leaves a note."""
+    """Runs the plugins' status explainers, which it loads at their first use.
+
+    An explainer that fails, or may not read what it needs, leaves a note.
+    """
 
     def __init__(self) -> None:
         self._load = functools.cache(command_plugins.status_explainers)
@@ -53,14 +59,14 @@ class StatusPlugins:
 
     def of_agent(self, overview: NodeOverview, own: Sequence[DeviceView], reader: CompactReader) -> Overview:
         """Extend the overview of the agent on this machine, which has these devices."""
-        devices = {DeviceId(overview.node, each.device): each for each in own if each.published}
+        devices = {DeviceId(overview.node, device.device): device for device in own if device.published}
         request = replace(_request(reader, overview.driver, overview.node), is_local=True)
         return self._extended(overview, reader, DeviceUsage(devices, claims=()), request)
 
     def _extended(
         self, overview: Overview, reader: CompactReader, usage: DeviceUsage, request: ExplainStatus
     ) -> Overview:
-        reported, denied = {each.reason for each in overview.problems}, set(reader.denied)
+        reported, denied = {problem.reason for problem in overview.problems}, set(reader.denied)
         networks, problems, notes = [], list(overview.problems), list(overview.notes)
         waiting: set[str] = set()
         for record in self._records(request):
@@ -74,6 +80,7 @@ class StatusPlugins:
                     problems.append(ProblemView(reason=record.reason, message=message, advice=advice))
                 case Cause():
                     notes.append(f"{record.text}; {record.advice}" if record.advice else record.text)
+
         if waiting:
             notes.append(f"pods that wait for a node that is down: {len(waiting)}; dragoman explain names them")
         if unread := [kind.plural for kind in reader.denied if kind not in denied]:
@@ -81,16 +88,17 @@ class StatusPlugins:
             if request.is_local:
                 note += f"; an agent's pod lacks this right, so run dragoman status {request.node} on your workstation"
             notes.insert(0, note)
+
         return msgspec.structs.replace(
             overview,
-            networks=tuple(sorted(networks, key=lambda each: each.name)),
+            networks=tuple(sorted(networks, key=lambda network: network.name)),
             problems=without_failed_prepares(problems, waiting, usage.claims),
             notes=tuple(map(redact_text, notes)),
         )
 
     def _records(self, request: ExplainStatus) -> Iterator[NetworkSummary | Problem | Cause]:
         explainers, warnings = self._load()
-        yield from (Cause(text=each) for each in warnings)
+        yield from (Cause(text=warning) for warning in warnings)
         with status_line() as show:
             for owner, explainer in explainers:
                 show(f"running the checks of {owner}")
@@ -112,7 +120,7 @@ def _request(reader: CompactReader, driver: str, node: str) -> ExplainStatus:
 
 def _pod_events(reader: CompactReader, uids: set[str]) -> list[JsonObject]:
     events = reader.list(EVENTS, fields={"source": "dragoman-controller"}) or ()
-    return [each for each in events if each["involvedObject"].get("uid") in uids]
+    return [event for event in events if event["involvedObject"].get("uid") in uids]
 
 
 def _running_pods(reader: CompactReader, node: str, labels: str) -> Sequence[JsonObject] | None:
@@ -124,11 +132,11 @@ def _running_pods(reader: CompactReader, node: str, labels: str) -> Sequence[Jso
 
 
 def _usage(network: NetworkSummary, devices: Mapping[DeviceId, DeviceView], *, knows_claims: bool) -> NetworkUsage:
-    own = {DeviceId(*each) for each in network.devices} & devices.keys()
-    counts = [link_counts(devices[each]) for each in own]
+    device_ids = {DeviceId(*device) for device in network.devices} & devices.keys()
+    counts = [link_counts(devices[device_id]) for device_id in device_ids]
     return NetworkUsage(
         name=network.name,
-        nodes=len({each.node for each in own}),
+        nodes=len({device_id.node for device_id in device_ids}),
         links=sum(total for _, total in counts),
         free_links=sum(free for free, _ in counts) if knows_claims else None,
         addresses=network.addresses,

@@ -1,4 +1,8 @@
-"""Stops the agents of a DaemonSet, has each node cleaned, and deletes the driver's slices and reports."""
+"""``dragoman uninstall cluster``: stops all agents, cleans their nodes, and deletes the driver's slices and reports.
+
+To reach every node, it changes the agents' DaemonSet so that its pods run ``dragoman uninstall node`` and then idle.
+The original spec is kept in an annotation, and is restored if the uninstall fails or is undone.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +42,7 @@ class Uninstaller:
     name: str
 
     async def run(self, seconds: float, stopped: asyncio.Event) -> list[str]:
-        """Return descriptions of the nodes that were not cleaned within ``seconds``.
+        """Run the uninstall, and return descriptions of the nodes that were not cleaned within ``seconds``.
 
         Raises ``DragomanError``, with the agents running, if a claim is in use, a node refuses or ``stopped`` is set.
         """
@@ -46,18 +50,22 @@ class Uninstaller:
         spec = json.loads(await self.client.get(self._path))["spec"]
         saved = _saved_spec(spec)
         original, replaced = saved or spec, bool(saved)
+
         try:
             drivers = await self._drivers(original)
             await self._require_no_claims(drivers)
             nodes = {_node(pod) for pod in await self._pods(original) if pod["spec"].get("nodeName")}
             _raise_if_stopped(stopped)
+
             replaced = True
             await self._replace_spec(cleanup_spec(original))
             left = await self._wait(nodes, seconds, stopped)
+
             for driver in drivers:
                 query = {"fieldSelector": field_selector({"spec.driver": driver})}
                 await self.client.request("DELETE", f"{dra}/resourceslices", query=query)
             await self._delete_reports(drivers)
+
             # The scheduler could allocate devices for as long as there were slices.
             await self._require_no_claims(drivers)
         except BaseException:
@@ -74,7 +82,10 @@ class Uninstaller:
         return bool(saved)
 
     async def _delete_reports(self, drivers: list[str]) -> None:
-        """They would still say Healthy. The hook of an earlier chart lacks the right, and its CRD goes next anyway."""
+        """Delete the NodeReports, which would still say Healthy.
+
+        The Helm hook of an earlier chart lacks the right to, and its CRD is deleted next anyway.
+        """
         try:
             for report in await asyncio.to_thread(self.reader.list, kinds.NODE_REPORTS) or ():
                 if report["spec"]["driver"] in drivers:
@@ -85,7 +96,10 @@ class Uninstaller:
 
     async def _drivers(self, spec: JsonObject) -> list[str]:
         """Return the agents' driver names. The chart sets one in their environment, which overrides NodeConfigs."""
-        env = {each["name"]: each.get("value") for each in spec["template"]["spec"]["containers"][0].get("env", ())}
+        env = {
+            variable["name"]: variable.get("value")
+            for variable in spec["template"]["spec"]["containers"][0].get("env", ())
+        }
         if name := env.get("DRAGOMAN_DRIVER_NAME"):
             return [name]
         names = {self.driver}
@@ -114,17 +128,22 @@ class Uninstaller:
             )
 
     async def _wait(self, nodes: set[str], seconds: float, stopped: asyncio.Event) -> list[str]:
-        """Wait for the cleanup pods. ``nodes`` had an agent, so they can be named even if they get no pod."""
+        """Wait for the cleanup pods, and describe the nodes that were not cleaned.
+
+        ``nodes`` had an agent, so they can be named even if they get no pod.
+        """
         deadline = self.clock.monotonic() + seconds
         while True:
             await self.clock.sleep(_POLL)
             _raise_if_stopped(stopped)
+
             daemon_set = json.loads(await self.client.get(self._path))
             desired = daemon_set["status"]["desiredNumberScheduled"]
             states = [(_node(pod), _has_cleaned(pod)) for pod in await self._pods(daemon_set["spec"])]
             with_pod, pending = {node for node, _ in states}, {node for node, cleaned in states if not cleaned}
             if (not pending and len(with_pod) >= desired) or self.clock.monotonic() >= deadline:
                 break
+
         left = [f"node {node}" for node in sorted(pending | (nodes - with_pod))]
         if (unnamed := desired - len(nodes | with_pod)) > 0:
             left.append(f"{unnamed} {'node' if unnamed == 1 else 'nodes'} without an agent pod")
@@ -141,6 +160,7 @@ def cleanup_spec(original: JsonObject) -> JsonObject:
     spec["updateStrategy"] = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": "100%"}}
     annotations = spec["template"].setdefault("metadata", {}).setdefault("annotations", {})
     annotations[SPEC_BEFORE_UNINSTALL] = json.dumps(original)
+
     pod = spec["template"]["spec"]
     agent = {key: value for key, value in pod["containers"][0].items() if not key.endswith("Probe")}
     pod["initContainers"] = [agent | {"name": _CLEANER, "command": ["dragoman"], "args": ["uninstall", "node"]}]

@@ -1,4 +1,4 @@
-"""Removes the files that agents have left on this node."""
+"""``dragoman uninstall node``: removes the files that agents have left on this node."""
 
 from __future__ import annotations
 
@@ -21,6 +21,7 @@ async def remove_files(settings: Settings, clock: Clock, seconds: float) -> None
     lock = NodeLock(settings.paths.state_dir, clock, also=wiring.driver_lock(settings))
     if not await lock.acquire(seconds):
         raise DragomanError("an agent runs on this node: stop it first")
+
     try:
         with contextlib.closing(Ledger.open(settings.paths.state_dir, wiring.boot_id(settings))) as ledger:
             if ledger.allocations():
@@ -36,6 +37,7 @@ async def remove_files(settings: Settings, clock: Clock, seconds: float) -> None
 def _delete(settings: Settings) -> None:
     paths, driver = settings.paths, settings.driver_name
     last_good.remove(paths.state_dir)
+
     # By name, because each of these folders is a setting and may hold other programs' files.
     for folder, patterns in (
         (paths.cdi_dir, [f"{driver}-{kind}_*" for kind in ("device", "guard", "metadata")]),
