@@ -31,9 +31,12 @@ _CRD_DEFAULTS: Final = {"protocol": "TCP", "limit": normal.LIMIT}
 def changed(before: JsonObject, after: JsonObject) -> list[Field]:
     """Return the fields that differ, without secrets."""
     old, new = _content(before), _content(after)
-    if not (found := list(_differences(old, new))):
+    differences = list(_differences(old, new))
+    if not differences:
         return []
-    return list(_differences(redact(old), redact(new))) or [Field(field.path, None, None) for field in found]
+
+    # If only secrets differ, name the fields without their values.
+    return list(_differences(redact(old), redact(new))) or [Field(field.path, None, None) for field in differences]
 
 
 def not_stored(given: Any, stored: Any, path: _Path = ()) -> Iterator[_Path]:

@@ -40,7 +40,7 @@ class Forecast:
     def __init__(self, reader: ClusterReader, inputs: Inputs, given: Parts, installed: Installed, driver: str) -> None:
         self._reader = reader
         self._inputs = inputs
-        self._given = given
+        self._given_parts = given
         self._installed = installed
         self._driver = driver
         others = [body for body in inputs.objects if body not in given.values()]
@@ -97,7 +97,7 @@ class Forecast:
             self._report.notes.append(note)
 
         old = Release({}, files).with_parts(parts)
-        new = old.with_parts(self._given, self._inputs.main)
+        new = old.with_parts(self._given_parts, self._inputs.main)
         if _contents(new) != _contents(old):
             evaluate(new.source(AGENT, self._installed), new.files, None, self._installed).accepted()
         return old, new
@@ -107,7 +107,7 @@ class Forecast:
         if _contents(new) != _contents(old):
             report.objects[new.files.layers[0].name] = "changed"
         workloads.compare(old, new, report)
-        if prunes(self._given, old.parts, "deviceClasses"):
+        if prunes(self._given_parts, old.parts, "deviceClasses"):
             for name, body in by_name(self._reader, kinds.DEVICE_CLASSES).items():
                 if chart.component(body) and chart.instance(body) == chart.instance(old.parts[AGENT]):
                     self._proposed.delete(kinds.DEVICE_CLASSES, name)

@@ -126,7 +126,10 @@ class Proposed:
         """Return the objects, or None if the user may not list them."""
         self.unread.discard(kind)
         stored = self._cluster.list(kind, namespace)
-        if stored is None or not (given := self._of_kind(kind)):
+        if stored is None:
+            return None
+        given = self._of_kind(kind)
+        if not given:
             return stored
 
         objects = {_key(kind, body): body for body in stored}
@@ -193,7 +196,8 @@ def _annotations_of_others(metadata: JsonObject) -> JsonObject:
     """Return the annotations that stay when the manifest lacks them, such as one from ``kubectl annotate``."""
     kept = {STATUS_ANNOTATION}
     for manager in objects_at(metadata, "managedFields"):
-        if "f:spec" not in (owned := object_at(manager, "fieldsV1")):
+        owned = object_at(manager, "fieldsV1")
+        if "f:spec" not in owned:
             kept.update(key.removeprefix("f:") for key in object_at(owned, "f:metadata", "f:annotations"))
     annotations = object_at(metadata, "annotations").items()
     return {key: text for key, text in annotations if key in kept or not key.partition("/")[0].endswith(_DOMAINS)}

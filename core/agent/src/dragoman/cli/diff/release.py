@@ -103,6 +103,7 @@ def prunes(given: Parts, installed: Parts, section: str) -> bool:
 def _releases(objects: Iterable[JsonObject]) -> list[Parts]:
     releases: dict[tuple[str, str], dict[str, JsonObject]] = defaultdict(dict)
     for body in objects:
-        if (component := chart.component(body)) in COMPONENTS:
+        component = chart.component(body)
+        if component in COMPONENTS:
             releases[text_at(body, "metadata", "namespace"), chart.instance(body)][component] = body
     return list(releases.values())

@@ -114,7 +114,10 @@ def impacts(
 
 
 def _impact(transition: Transition, shapes: Shapes, labels: Labels, before: Classes, after: Classes) -> Impact:
-    result, possible, certain = Impact(), set[str](), set[str]()
+    result = Impact()
+    # The classes that may keep a device, and those that are sure to.
+    possible: set[str] = set()
+    certain: set[str] = set()
     for name, shape in sorted(shapes.items()):
         device = json.loads(shape)
         forms, may_go = transition.fate(name, device, labels)

@@ -57,7 +57,9 @@ class Selection:
 
     def _take_requirements(self, plugin: Distribution, folder: Path) -> None:
         """Choose the wheels of all direct and indirect requirements of a plugin. Raises ``Rejected``."""
-        pending, seen = [(plugin, "")], set[tuple[str, str]]()
+        # Each item is a distribution and one of its extras, or "" for its base requirements.
+        pending = [(plugin, "")]
+        seen: set[tuple[str, str]] = set()
         while pending:
             dependent, extra = pending.pop()
             if (dependent.name, extra) in seen:

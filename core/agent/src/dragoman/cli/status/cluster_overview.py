@@ -117,8 +117,8 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
     )
 
 
-def _forbidden(found: ClusterObjects) -> ProblemView:
-    message = f"this view is incomplete: you may not list {', '.join(found.unreadable)}"
+def _forbidden(objects: ClusterObjects) -> ProblemView:
+    message = f"this view is incomplete: you may not list {', '.join(objects.unreadable)}"
     return ProblemView(reason="Forbidden", message=message, advice="use an account that may")
 
 
@@ -151,17 +151,17 @@ class _Node:
 
 
 def _nodes(
-    found: ClusterObjects, pods: Sequence[Pod], devices: Mapping[cluster_devices.DeviceId, DeviceView], driver: str
+    objects: ClusterObjects, pods: Sequence[Pod], devices: Mapping[cluster_devices.DeviceId, DeviceView], driver: str
 ) -> Mapping[str, _Node]:
     """Group the reports, NodeConfigs, agent pods and devices by node."""
     nodes: dict[str, _Node] = defaultdict(_Node)
-    for body, report in zip(found.reports, decode(found.reports, NodeReport), strict=True):
+    for body, report in zip(objects.reports, decode(objects.reports, NodeReport), strict=True):
         if report.spec.driver == driver:
             node = nodes[report.spec.node_name]
             node.report = report.status
             node.heartbeat = Heartbeat.of(body, "status")
             node.candidate_heartbeat = Heartbeat.of(body, "status", "candidate")
-    for config in decode(found.node_configs, Config):
+    for config in decode(objects.node_configs, Config):
         nodes[config.metadata.name].config = config
     for pod in pods:
         if pod.component == "agent" and pod.spec.node_name:
@@ -181,15 +181,15 @@ def _node_notes(nodes: Mapping[str, _Node]) -> tuple[str, ...]:
     return tuple(f"node {some(affected)}: {note}" for note, affected in names.items())
 
 
-def _node_problems(nodes: Mapping[str, _Node], found: ClusterObjects, pods: Sequence[Pod]) -> _ByNode:
+def _node_problems(nodes: Mapping[str, _Node], objects: ClusterObjects, pods: Sequence[Pod]) -> _ByNode:
     problems = {}
     runs_in_pods = any(pod.component == "agent" and pod.spec.node_name for pod in pods)
     for name, node in sorted(nodes.items()):
         if stopped := _stopped_for_uninstall(node):
             problems[name] = [stopped]
             continue
-        down = _agent_down(node, found, runs_in_pods=runs_in_pods)
-        of_candidate = _candidate_problems(node, found, alone=bool(down) or not node.active)
+        down = _agent_down(node, objects, runs_in_pods=runs_in_pods)
+        of_candidate = _candidate_problems(node, objects, alone=bool(down) or not node.active)
         problems[name] = [*of_candidate, *_of_node(node, down)]
     return problems
 
@@ -220,37 +220,37 @@ def _stopped_for_uninstall(node: _Node) -> ProblemView | None:
     )
 
 
-def _agent_down(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> ProblemView | None:
-    message = _why_down(node, found, runs_in_pods=runs_in_pods)
+def _agent_down(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> ProblemView | None:
+    message = _why_down(node, objects, runs_in_pods=runs_in_pods)
     advice = "check the agent and its way to the API server; if the node needs none, delete its NodeReport"
-    if not message and node.active and node.heartbeat.age(found.read_at) > node.active.valid_seconds:
+    if not message and node.active and node.heartbeat.age(objects.read_at) > node.active.valid_seconds:
         message = "the agent has stopped reporting"
-        if _compares_two_clocks(node.heartbeat, found):
+        if _compares_two_clocks(node.heartbeat, objects):
             message += ", or a clock is off"
             advice = f"check the agent and its way to the API server, and {_COMPARE_CLOCKS}"
     return ProblemView(reason="AgentDown", message=message, advice=advice) if message else None
 
 
-def _compares_two_clocks(heartbeat: Heartbeat, found: ClusterObjects) -> bool:
-    return not (heartbeat.is_server_time and found.has_server_time)
+def _compares_two_clocks(heartbeat: Heartbeat, objects: ClusterObjects) -> bool:
+    return not (heartbeat.is_server_time and objects.has_server_time)
 
 
-def _why_down(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> str:
+def _why_down(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> str:
     if report := node.active:
         pod = node.pods.get(report.pod_uid)
-        if report.pod_uid and pod is None and "pods" not in found.unreadable:
+        if report.pod_uid and pod is None and "pods" not in objects.unreadable:
             return "the agent's pod is gone"
         return "the agent has exited" if pod and pod.exited else ""
-    return _why_down_unreported(node, found, runs_in_pods=runs_in_pods)
+    return _why_down_unreported(node, objects, runs_in_pods=runs_in_pods)
 
 
-def _why_down_unreported(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> str:
+def _why_down_unreported(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> str:
     """Return why an agent without a report is down, or "". Such an agent is older, or may not write a report."""
     if node.config is None or not node.config.observed:
         return ""
     if runs_in_pods and not node.pods:
         return "the agent's pod is gone"
-    withdrawn = node.config.status.devices.published and not node.devices and "resourceslices" not in found.unreadable
+    withdrawn = node.config.status.devices.published and not node.devices and "resourceslices" not in objects.unreadable
     if withdrawn and not node.config.status.problems:
         return "the devices that the NodeConfig counts are not published; the kubelet withdraws those of a dead agent"
     return ""
@@ -273,7 +273,7 @@ def _of_node(node: _Node, down: ProblemView | None) -> Iterator[ProblemView]:
         )
 
 
-def _candidate_problems(node: _Node, found: ClusterObjects, *, alone: bool) -> Sequence[ProblemView]:
+def _candidate_problems(node: _Node, objects: ClusterObjects, *, alone: bool) -> Sequence[ProblemView]:
     """Return the problems of a *candidate*: a new agent that is waiting to take over the node.
 
     A candidate that gave up cannot withdraw its report, which counts until the node is served without it.
@@ -281,10 +281,10 @@ def _candidate_problems(node: _Node, found: ClusterObjects, *, alone: bool) -> S
     candidate = node.report.candidate if node.report else None
     if not isinstance(candidate, AgentReport):
         return ()
-    if candidate.pod_uid and "pods" not in found.unreadable:
+    if candidate.pod_uid and "pods" not in objects.unreadable:
         pod = node.pods.get(candidate.pod_uid)
         return candidate.problems if pod and not pod.ready else ()
-    is_valid = node.candidate_heartbeat.age(found.read_at) <= candidate.valid_seconds
+    is_valid = node.candidate_heartbeat.age(objects.read_at) <= candidate.valid_seconds
     return candidate.problems if alone or is_valid else ()
 
 
@@ -310,40 +310,40 @@ class _Election:
     problems: Sequence[ProblemView]
 
 
-def _controller_problems(found: ClusterObjects, pods: Sequence[Pod], down: DownNodes) -> Iterator[ProblemView]:
+def _controller_problems(objects: ClusterObjects, pods: Sequence[Pod], down: DownNodes) -> Iterator[ProblemView]:
     """Yield the problems that the leading controller reports, or that there is no leader.
 
     Without a Lease or a pod there is no trace of a controller: none is installed, or it runs without election.
     """
     controllers = [pod for pod in pods if pod.component == "controller"]
-    leases = list(_controller_leases(found, controllers))
+    leases = list(_controller_leases(objects, controllers))
     if held := [lease for lease in leases if lease.has_holder and lease.age <= _RENEW_DEADLINE]:
         for lease in held:
             yield from lease.problems
     elif (leases or controllers) and not down.have_every_controller:
-        yield from _without_leader(found, controllers, leases)
+        yield from _without_leader(objects, controllers, leases)
 
 
-def _controller_leases(found: ClusterObjects, controllers: Sequence[Pod]) -> Iterator[_Election]:
+def _controller_leases(objects: ClusterObjects, controllers: Sequence[Pod]) -> Iterator[_Election]:
     """Yield the Leases beside the controller's pods. Anyone may create one of this name in their own namespace."""
     namespaces = {pod.metadata.namespace for pod in controllers}
-    for body, lease in zip(found.leases, decode(found.leases, Lease), strict=True):
+    for body, lease in zip(objects.leases, decode(objects.leases, Lease), strict=True):
         if not namespaces or lease.metadata.namespace in namespaces:
             heartbeat = Heartbeat.of(body, "spec")
             yield _Election(
                 has_holder=bool(lease.spec.holder_identity),
-                age=heartbeat.age(found.read_at),
-                compares_two_clocks=_compares_two_clocks(heartbeat, found),
+                age=heartbeat.age(objects.read_at),
+                compares_two_clocks=_compares_two_clocks(heartbeat, objects),
                 problems=lease.problems,
             )
 
 
 def _without_leader(
-    found: ClusterObjects, controllers: Sequence[Pod], leases: Sequence[_Election]
+    objects: ClusterObjects, controllers: Sequence[Pod], leases: Sequence[_Election]
 ) -> Iterator[ProblemView]:
     ready = [pod for pod in controllers if pod.ready and not pod.metadata.deletion_timestamp]
     needs_no_lease = all(pod.has_argument("--no-leader-elect") for pod in ready)
-    if ready and (needs_no_lease or "leases" in found.unreadable):
+    if ready and (needs_no_lease or "leases" in objects.unreadable):
         return
 
     awaits_takeover = any(lease.age <= _TAKEOVER for lease in leases)

@@ -140,12 +140,14 @@ class Uninstaller:
             daemon_set = json.loads(await self.client.get(self._path))
             desired = daemon_set["status"]["desiredNumberScheduled"]
             states = [(_node(pod), _has_cleaned(pod)) for pod in await self._pods(daemon_set["spec"])]
-            with_pod, pending = {node for node, _ in states}, {node for node, cleaned in states if not cleaned}
+            with_pod = {node for node, _ in states}
+            pending = {node for node, cleaned in states if not cleaned}
             if (not pending and len(with_pod) >= desired) or self.clock.monotonic() >= deadline:
                 break
 
         left = [f"node {node}" for node in sorted(pending | (nodes - with_pod))]
-        if (unnamed := desired - len(nodes | with_pod)) > 0:
+        unnamed = desired - len(nodes | with_pod)
+        if unnamed > 0:
             left.append(f"{unnamed} {'node' if unnamed == 1 else 'nodes'} without an agent pod")
         return left
 
