@@ -1,4 +1,7 @@
-"""Derives from the checkout what tox.ini would have to list: the distributions, and an environment for each plugin."""
+"""A tox plugin that finds the distributions in the checkout, so that tox.ini need not list them.
+
+It sets what each environment installs, and adds an environment ``isolated-<plugin>`` that tests one plugin alone.
+"""
 
 from __future__ import annotations
 
@@ -12,9 +15,9 @@ from tox.session.state import State
 
 from tools import distributions
 
-_PLUGIN_FOLDERS = {f"isolated-{name}": each.folder for name, each in distributions.plugins().items()}
+_PLUGIN_FOLDERS = {f"isolated-{name}": plugin.folder for name, plugin in distributions.plugins().items()}
 _PROJECTS = {
-    "all": [f"{each.folder}{each.all_extras}" for each in distributions.members()],
+    "all": [f"{member.folder}{member.all_extras}" for member in distributions.members()],
     "isolated": ["core/testkit"],
     **{name: ["core/testkit", str(folder)] for name, folder in _PLUGIN_FOLDERS.items()},
 }
@@ -33,7 +36,7 @@ def tox_add_core_config(core_conf: ConfigSet, state: State) -> None:
     for name in _PLUGIN_FOLDERS:
         state.conf.memory_seed_loaders[name].append(MemoryLoader(base=["plugin", "testenv"]))
     core_conf.add_constant("python", "the interpreter that runs tox", sys.executable)
-    sources = os.pathsep.join(str(folder) for each in distributions.members() for folder in each.source_folders)
+    sources = os.pathsep.join(str(folder) for member in distributions.members() for folder in member.source_folders)
     core_conf.add_constant("source_folders", "the distributions' source folders, as a search path", sources)
 
 
@@ -42,6 +45,7 @@ def tox_add_env_config(env_conf: EnvConfigSet, state: State) -> None:
     """Install all distributions where ``deps`` is not set, or a plugin's own, and define ``{plugin_folder}``."""
     if folder := _PLUGIN_FOLDERS.get(env_conf.name):
         env_conf.add_constant("plugin_folder", "the folder of the plugin under test", str(folder))
+
     name = env_conf.name if env_conf.name in _PROJECTS else "all"
     # uv builds a project again for each environment if the command line names it, but not if a file does.
     file = state.conf.core["work_dir"] / ".requirements" / f"{name}.txt"

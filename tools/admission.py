@@ -82,20 +82,22 @@ _VALUES: Mapping[str, Check] = {
     **dict.fromkeys(["gsoMaxSize", "groMaxSize", "gsoIPv4MaxSize", "groIPv4MaxSize"], _between(1, 8 * 65535)),
     **dict.fromkeys(["interfaceSysctlIPv4", "interfaceSysctlIPv6"], _SYSCTLS),
 }
+"""Checks beyond the type, by path. ``[]`` is an item of a list."""
 _CEL_TYPES = {"boolean": ["bool"], "integer": ["int"], "number": ["int", "double"]}
 
 
 def render() -> str:
-    """Return the content of the file."""
+    """Return the content of ``parameters.yaml``."""
     hints: dict[str, list[Any]] = {}
     plugins = list(_standard_plugins())
-    own = [each.parameters for each in plugins if isinstance(each, DeviceManager) and each.parameters]
+    own = [plugin.parameters for plugin in plugins if isinstance(plugin, DeviceManager) and plugin.parameters]
     for schema in (Parameters, *own, Policy):
         for key, hint in field_types(schema).items():
             hints.setdefault(key, []).extend(annotations_at(hint))
     del hints["own"]
-    checks = {key: _check(found, key, f'p["{key}"]') for key, found in hints.items()}
-    checks[link_plugins.KEY] = link_plugins_check(each for each in plugins if isinstance(each, LinkPlugin))
+
+    checks = {key: _check(key_hints, key, f'p["{key}"]') for key, key_hints in hints.items()}
+    checks[link_plugins.KEY] = link_plugins_check(plugin for plugin in plugins if isinstance(plugin, LinkPlugin))
     content = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
     return "# Written by tools/admission.py. Do not edit.\n" + yaml.safe_dump(content, width=110)
 
@@ -132,11 +134,13 @@ def _check(hints: list[Any], path: str, value: str) -> Check:
 
 
 def _shape(annotation: Any, path: str, value: str) -> Check:
+    """Return the check that ``value`` has one type, including the types of its items or fields."""
     (hint,) = types_at(annotation)
     if path in {"allowed.*.min", "allowed.*.max"}:  # they are read like their parameter, which may be a rate
         return _spelling(values.MEGABITS, int)[0], "an integer or a rate"
     if format_ := format_of(annotation):
         return _spelling(format_, hint)
+
     origin, arguments = get_origin(hint), get_args(hint)
     variable = f"v{path.count('[') + path.count('*')}"
     if origin in {tuple, list, frozenset}:
@@ -157,7 +161,8 @@ def _spelling(format_: values.Format[Any], base: Any) -> Check:
         return f"type(@) == string && {condition}", " or ".join(format_.choices)
     if format_ in _ADDRESSES:
         return f"type(@) == string && {_ADDRESSES[format_][0]}", _ADDRESSES[format_][1]
-    as_text = ["string", *(name for each in format_.types for name in _CEL_TYPES[each])]
+
+    as_text = ["string", *(name for json_type in format_.types for name in _CEL_TYPES[json_type])]
     as_text += ["double"] if base is int else []  # JSON may have 1500.0
     native = base.__name__ if base in (int, bool) else None
     types = " || ".join(f"type(@) == {name}" for name in as_text if name != native)
@@ -166,6 +171,7 @@ def _spelling(format_: values.Format[Any], base: Any) -> Check:
 
 
 def _object(cls: type, path: str, value: str) -> Check:
+    """Return the check of a dataclass: a map with only its keys, each of the right type."""
     hints = field_types(cls)
     conditions, texts = ["type(@) == map", f"@.all(k, k in {json.dumps(list(hints))})"], []
     for field in dataclasses.fields(cls):

@@ -144,7 +144,7 @@ def _closed(schema: JsonObject) -> JsonObject:
     }
     if "properties" not in schema:
         return schema | below
-    properties = {key: _closed(each) for key, each in schema["properties"].items()}
+    properties = {key: _closed(child) for key, child in schema["properties"].items()}
     return {"type": "object", "additionalProperties": False} | schema | below | {"properties": properties}
 
 
@@ -152,19 +152,22 @@ def _settings(schema: JsonObject, path: str, *, nullable: bool = False) -> JsonO
     """Return the schema without its descriptions, with ``_RULES``, and accepting null where the agent does."""
     result = spellings(schema) | {key: schema[key] for key in ("required", "additionalProperties") if key in schema}
     if "anyOf" in schema:
-        result["type"] = [each["type"] for each in schema["anyOf"]]
+        result["type"] = [choice["type"] for choice in schema["anyOf"]]
     if "items" in schema:
         result["items"] = _settings(schema["items"], f"{path}[]")
     if isinstance(values := schema.get("additionalProperties"), dict):
         result["additionalProperties"] = _settings(values, f"{path}.{{}}", nullable="[]" not in path)
-    for key, each in schema.get("properties", {}).items():
+
+    for key, child in schema.get("properties", {}).items():
         # Null resets a key to its default. Lists are not merged, so in them only an optional field may be null.
-        optional = key not in schema.get("required", ()) and "default" not in each and not _is_collection(each)
-        below = _settings(each, f"{path}.{key}".removeprefix("."), nullable="[]" not in path or optional)
+        optional = key not in schema.get("required", ()) and "default" not in child and not _is_collection(child)
+        below = _settings(child, f"{path}.{key}".removeprefix("."), nullable="[]" not in path or optional)
         result.setdefault("properties", {})[key] = below
+
     for pattern, keywords in _RULES.items():
         if fnmatchcase(path, pattern.replace("[]", "[[]]")):
             result |= keywords
+
     if nullable and "type" in result:
         result["type"] = [*(result["type"] if isinstance(result["type"], list) else [result["type"]]), "null"]
         result |= {"enum": [*result["enum"], None]} if "enum" in result else {}
@@ -176,6 +179,7 @@ def _is_collection(schema: JsonObject) -> bool:
 
 
 def _names() -> str:
+    """Return ``names.yaml``: the settings keys, manager types and names of the standard plugins."""
     sections = {part: sorted(settings_schema()["properties"][part]["properties"]) for part in _SECTIONS}
     plugins = sorted(path.parent.name for path in WORKSPACE.glob("plugins/*/pyproject.toml"))
     names = sections | {"managerTypes": sorted(manager_types().values()), "plugins": plugins}

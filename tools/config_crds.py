@@ -1,4 +1,7 @@
-"""Builds the CRDs of NodeConfig, ClusterConfig and ConfigFragment from the schema of the settings."""
+"""Builds the CRDs of NodeConfig, ClusterConfig and ConfigFragment from the schema of the settings.
+
+``tools/docs.py`` writes them to ``deploy/crds``.
+"""
 
 from __future__ import annotations
 
@@ -57,8 +60,8 @@ def _structural(schema: JsonObject) -> JsonObject:
     if "items" in schema:
         return result | {"items": _structural(schema["items"])}
     if "properties" in schema:
-        allowed = {key: each for key, each in schema["properties"].items() if HOST_ONLY not in each}
-        properties = {key: _structural(each) | {"nullable": True} for key, each in allowed.items()}
+        allowed = {key: child for key, child in schema["properties"].items() if HOST_ONLY not in child}
+        properties = {key: _structural(child) | {"nullable": True} for key, child in allowed.items()}
         return result | _KEEP_UNKNOWN | {"properties": properties}
     if schema.get("additionalProperties"):
         return result | {"additionalProperties": _structural(schema["additionalProperties"])}
@@ -72,6 +75,7 @@ def _scalar(schema: JsonObject) -> JsonObject:
         keywords = {"type": keywords["type"]}
     if not isinstance(types := keywords.get("type"), list):
         return keywords
+
     # A structural schema has one type, or integer and string, or none.
     del keywords["type"]
     return keywords | ({"x-kubernetes-int-or-string": True} if types == ["integer", "string"] else _KEEP_UNKNOWN)
@@ -80,11 +84,13 @@ def _scalar(schema: JsonObject) -> JsonObject:
 def _crd(
     kind: str, short: str, description: str, spec: JsonObject, status: JsonObject, columns: list[tuple[str, str, str]]
 ) -> str:
+    """Return the CRD of a kind with a status. Each of the ``columns`` has its name, type and JSON path."""
     generation = _typed("integer", "observedGeneration")
     conditions = _list(_typed("string", "type status reason message lastTransitionTime") | generation)
     conditions["items"]["required"] = ["type", "status", "reason", "lastTransitionTime"]
     conditions |= {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
     root = _object({"spec": _structural(spec), "status": _object(generation | {"conditions": conditions} | status)})
+
     columns = [
         *columns,
         ("State", "string", f"{_APPLIED}.reason"),
@@ -116,6 +122,7 @@ def _definition(kind: str, short: str, content: JsonObject) -> str:
         "metadata": {"name": f"{plural}.{group}"},
         "spec": {"group": group, "scope": "Cluster", "names": names, "versions": [served]},
     }
+
     # Through JSON, so that shared objects do not become YAML anchors.
     text = yaml.safe_dump(json.loads(json.dumps(crd)), sort_keys=False, width=120, allow_unicode=True)
     return f"# Generated from the settings classes by tools/docs.py. Do not edit.\n{text}"

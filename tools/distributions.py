@@ -51,12 +51,12 @@ def version() -> str:
 def members() -> list[Distribution]:
     """Return all distributions but the root project."""
     patterns = _pyproject(WORKSPACE)["tool"]["uv"]["workspace"]["members"]
-    return [_read(path.parent) for each in patterns for path in sorted(WORKSPACE.glob(f"{each}/pyproject.toml"))]
+    return [_read(path.parent) for pattern in patterns for path in sorted(WORKSPACE.glob(f"{pattern}/pyproject.toml"))]
 
 
 def plugins() -> dict[str, Distribution]:
     """Return the standard plugins by the name of their folder."""
-    return {each.folder.name: each for each in members() if each.folder.parent.name == "plugins"}
+    return {member.folder.name: member for member in members() if member.folder.parent.name == "plugins"}
 
 
 def needed_by(member: Distribution) -> list[Distribution]:
@@ -77,13 +77,15 @@ def in_image(names: Sequence[str] = ()) -> list[Distribution]:
     known = plugins()
     if unknown := [name for name in names if name not in known]:
         sys.exit(f"no such plugin: {', '.join(unknown)}; choose from {', '.join(known)}")
-    core = [each for each in members() if each not in known.values() and each.name != "dragoman-testkit"]
+    core = [member for member in members() if member not in known.values() and member.name != "dragoman-testkit"]
     return [*core, *(known[name] for name in names or known)]
 
 
 def requirements(names: Sequence[str] = ()) -> list[str]:
     """Return what an image with these plugins needs from a package index."""
-    return sorted({text for each in in_image(names) for text in each.dependencies if not text.startswith("dragoman")})
+    return sorted(
+        {text for member in in_image(names) for text in member.dependencies if not text.startswith("dragoman")}
+    )
 
 
 def _read(folder: Path) -> Distribution:
@@ -104,7 +106,7 @@ def _pyproject(folder: Path) -> dict[str, Any]:
 if __name__ == "__main__":
     match " ".join(sys.argv[1:]).replace(",", " ").split():
         case ["folders", *selected]:
-            sys.stdout.writelines(f"{WORKSPACE / each.folder}\n" for each in in_image(selected))
+            sys.stdout.writelines(f"{WORKSPACE / member.folder}\n" for member in in_image(selected))
         case ["requirements", *selected]:
             sys.stdout.writelines(f"{text}\n" for text in requirements(selected))
         case _:

@@ -46,11 +46,13 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser = argparse.ArgumentParser(description="write the generated parts of the documentation")
     parser.add_argument("--check", action="store_true", help="compare with what is there and write nothing")
     options = parser.parse_args(arguments)
+
     wanted = {WORKSPACE / name: make() for name, make in FILES.items()}
     wanted |= chart_files.files(wanted)
     pages = sorted([*FOLDER.rglob("*.md"), *FOLDER.parent.glob("plugins/*/README.md")])
     wanted |= {page: updated(page.read_text("utf-8")) for page in pages}
     wanted |= workspace_files.files(wanted)
+
     stale = [path for path, text in wanted.items() if not path.exists() or path.read_text("utf-8") != text]
     for path in stale:
         sys.stdout.write(f"{'differs' if options.check else 'written'}: {path.relative_to(WORKSPACE)}\n")
@@ -91,9 +93,11 @@ def chapter(hook: Callable[..., Any]) -> str:
     signature = inspect.signature(hook)
     result = str(signature.return_annotation).replace("req.", "")
     arguments = ", ".join(
-        f"{each.name}: {str(each.annotation).replace('req.', '')}" for each in signature.parameters.values()
+        f"{parameter.name}: {str(parameter.annotation).replace('req.', '')}"
+        for parameter in signature.parameters.values()
     )
     purpose, answers = answers_of(inspect.getdoc(hook) or "")
+
     lines = [
         f"### `{hook.__name__}`\n",
         "```python",
@@ -101,13 +105,13 @@ def chapter(hook: Callable[..., Any]) -> str:
         "```\n",
     ]
     lines += [f"{purpose}\n", *(f"- *{question}*: {answer}" for question, answer in answers), ""]
-    for each in signature.parameters.values():
-        lines.append(field_tables.describe(getattr(dragoman_hookspecs, str(each.annotation).removeprefix("req."))))
+    for parameter in signature.parameters.values():
+        lines.append(field_tables.describe(getattr(dragoman_hookspecs, str(parameter.annotation).removeprefix("req."))))
     return "\n".join(lines)
 
 
 def answers_of(docstring: str) -> tuple[str, list[tuple[str, str]]]:
-    """Split a docstring into its purpose and the answers to the five questions."""
+    """Split a hook's docstring into its purpose and its answers to the ``_QUESTIONS``."""
     pattern = re.compile(rf"^({'|'.join(_QUESTIONS)}): ", re.MULTILINE)
     purpose, *rest = pattern.split(docstring)
     pairs = zip(rest[::2], rest[1::2], strict=True)
@@ -116,14 +120,14 @@ def answers_of(docstring: str) -> tuple[str, list[tuple[str, str]]]:
 
 def values() -> str:
     """Describe what hooks take and return beside their requests, in alphabetical order."""
-    arguments = (each for hook in specs() for each in inspect.signature(hook).parameters.values())
-    requests = {str(each.annotation).removeprefix("req.") for each in arguments}
+    arguments = (parameter for hook in specs() for parameter in inspect.signature(hook).parameters.values())
+    requests = {str(parameter.annotation).removeprefix("req.") for parameter in arguments}
     kinds = (getattr(dragoman_hookspecs, name) for name in sorted(set(dragoman_hookspecs.__all__) - requests))
     return "\n".join(f"### `{kind.__name__}`\n\n{field_tables.describe(kind)}" for kind in kinds if is_value(kind))
 
 
 def is_value(kind: object) -> bool:
-    """Return whether it is a dataclass with fields."""
+    """Return whether ``kind`` is a dataclass with fields."""
     return isinstance(kind, type) and dataclasses.is_dataclass(kind) and bool(dataclasses.fields(kind))
 
 
@@ -143,7 +147,7 @@ def machine(kind: type[enum.StrEnum], transitions: Transitions) -> str:
 
 
 def node(state: enum.StrEnum | None) -> str:
-    """Return the name of a state in the diagram; no row is both the beginning and the end."""
+    """Return the name of a state in the diagram. None, for no row in the ledger, is both the start and the end."""
     return "[*]" if state is None else state.value
 
 
@@ -193,6 +197,7 @@ FILES: Mapping[str, Callable[[], str]] = {
     "deploy/settings.schema.json": settings_schema.editor_schema,
     "docs/images/explain.svg": screenshot.explain,
 }
+"""The files that are generated whole, each with the function that returns its content."""
 PARTS: Mapping[str, Callable[[], str]] = {
     "settings": settings_schema.reference,
     "distributions": workspace_files.table,
@@ -205,6 +210,7 @@ PARTS: Mapping[str, Callable[[], str]] = {
     "allocations": lambda: machine(states.AllocationState, states.ALLOCATION_TRANSITIONS),
     "attachments": lambda: machine(states.AttachmentState, states.ATTACHMENT_TRANSITIONS),
 }
+"""The generated parts of pages, by the name in their marker."""
 
 
 if __name__ == "__main__":

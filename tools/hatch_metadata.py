@@ -1,4 +1,4 @@
-"""Build hook of the root project: it depends on every distribution of the workspace."""
+"""A Hatch build hook that makes the root project depend on every distribution of the workspace."""
 
 from __future__ import annotations
 
@@ -24,6 +24,7 @@ class WorkspaceDependencies(MetadataHookInterface):
         }
         if not members:  # an sdist, whose PKG-INFO has the dependencies
             return
+
         if os.environ.get("DRAGOMAN_RELEASE"):
             metadata["dependencies"] = [f"{name}=={metadata['version']}" for name in members]
         else:

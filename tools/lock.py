@@ -1,4 +1,7 @@
-"""Writes the lock files of the image. Arguments go to ``uv pip compile``, such as ``--upgrade``."""
+"""Writes the lock files that pin the Python packages of Dragoman's image. Run it as ``tox run -e lock``.
+
+Arguments go to ``uv pip compile``, such as ``--upgrade``.
+"""
 
 from __future__ import annotations
 

@@ -27,7 +27,7 @@ SUFFIXES = ("_pb2.py", "_pb2.pyi")
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run the command; give its exit code."""
+    """Run the command and return its exit code."""
     parser = argparse.ArgumentParser(description="generate protobuf modules of the workspace")
     parser.add_argument("--check", action="store_true", help="compare with what is there and write nothing")
     options = parser.parse_args(arguments)
@@ -39,15 +39,15 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 def wrong_compiler() -> str | None:
-    """Say what is wrong if the installed compiler is not the pinned one."""
+    """Return an error message if the installed compiler is not the pinned one."""
     match = re.search(r"grpcio-tools==([\d.]+)", Path(__file__).read_text(encoding="utf-8"))
     wanted = match.group(1) if match else "?"
-    found = importlib.metadata.version("grpcio-tools")
-    return None if found == wanted else f"grpcio-tools {found} is installed; install grpcio-tools=={wanted}"
+    installed = importlib.metadata.version("grpcio-tools")
+    return None if installed == wanted else f"grpcio-tools {installed} is installed; install grpcio-tools=={wanted}"
 
 
 def fail(message: str) -> int:
-    """Write the message to standard error and give exit code 2."""
+    """Write the message to standard error and return exit code 2."""
     sys.stderr.write(f"protoc.py: {message}\n")
     return 2
 
@@ -60,17 +60,19 @@ def roots() -> Iterator[tuple[Path, list[Path]]]:
 
 
 def build(root: Path, protos: Sequence[Path], *, check: bool) -> Iterator[str]:
-    """Generate the files of one root; give a line for each that was, or with ``check`` would be, changed."""
+    """Generate the files of one root. Yield a line for each that was, or with ``check`` would be, changed."""
     with tempfile.TemporaryDirectory() as folder:
         compile_protos(root, protos, Path(folder))
-        made = {path.relative_to(folder): path.read_bytes() for path in Path(folder).rglob("*_pb2.py*")}
-    for name, content in sorted(made.items()):
+        generated = {path.relative_to(folder): path.read_bytes() for path in Path(folder).rglob("*_pb2.py*")}
+
+    for name, content in sorted(generated.items()):
         target = root / name
         if not target.exists() or target.read_bytes() != content:
             yield f"{'differs' if check else 'written'}: {target.relative_to(WORKSPACE)}"
             if not check:
                 target.write_bytes(content)
-    for target in leftovers(root, made.keys()):
+
+    for target in leftovers(root, generated.keys()):
         yield f"{'no proto' if check else 'removed'}: {target.relative_to(WORKSPACE)}"
         if not check:
             target.unlink()
@@ -78,8 +80,8 @@ def build(root: Path, protos: Sequence[Path], *, check: bool) -> Iterator[str]:
 
 def leftovers(root: Path, made: Collection[Path]) -> list[Path]:
     """List generated files whose ``.proto`` is gone."""
-    found = [path for suffix in SUFFIXES for path in root.glob(f"**/_proto/*{suffix}")]
-    return sorted(path for path in found if path.relative_to(root) not in made)
+    existing = [path for suffix in SUFFIXES for path in root.glob(f"**/_proto/*{suffix}")]
+    return sorted(path for path in existing if path.relative_to(root) not in made)
 
 
 def compile_protos(root: Path, protos: Sequence[Path], folder: Path) -> None:

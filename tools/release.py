@@ -48,6 +48,7 @@ def main() -> None:
         help="build and check the image for it; may be repeated (default: build this machine's, without the check)",
     )
     parser.add_argument("--tag", help="fail unless this git tag names the version")
+
     options = parser.parse_args()
     if options.tag not in (None, f"v{VERSION}"):
         parser.error(f"the tag is {options.tag}, but pyproject.toml has version {VERSION}")
@@ -107,7 +108,8 @@ def write_sbom(folder: Path, repository: str) -> None:
     install = (*_UV, "pip", "install", f"--python={python}")
     _run(*install, "--require-hashes", f"--requirements={lock.RUNTIME}")
     # By name, because the SBOM would record the path of a wheel.
-    _run(*install, "--no-index", f"--find-links={PACKAGES}", *(each.name for each in distributions.in_image()))
+    _run(*install, "--no-index", f"--find-links={PACKAGES}", *(member.name for member in distributions.in_image()))
+
     describe = (sys.executable, "-m", "cyclonedx_py", "environment", "--output-reproducible")
     _run(*describe, f"--output-file={path}", python, PYTHONPATH="")
     sbom = json.loads(path.read_text("utf-8"))
@@ -142,11 +144,12 @@ def check_image(image: str, architecture: str) -> None:
     if machine != agent_image.ARCHITECTURES[architecture]:
         raise Failed(f"the image for {architecture} has programs for {machine}; --base must exist for {architecture}")
     run("sh", "-c", "command -v nft")  # under QEMU it cannot start, for lack of its netlink family
-    run("python", "-c", _IMPORT_EVERYTHING, *(each.package for each in distributions.in_image()))
+    run("python", "-c", _IMPORT_EVERYTHING, *(member.package for member in distributions.in_image()))
+
     plugins = json.loads(run("dragoman", "plugins", "--output=json"))
-    failed = {each["distribution"] for each in plugins if each["state"] != "loaded"}
-    loaded = {each["distribution"] for each in plugins} - failed
-    if missing := sorted({each.name for each in distributions.plugins().values()} - loaded):
+    failed = {plugin["distribution"] for plugin in plugins if plugin["state"] != "loaded"}
+    loaded = {plugin["distribution"] for plugin in plugins} - failed
+    if missing := sorted({member.name for member in distributions.plugins().values()} - loaded):
         raise Failed(f"the image for {architecture} does not load {', '.join(missing)}")
 
 

@@ -1,4 +1,8 @@
-"""Derives a JSON schema, and the reference tables, from the settings classes of the agent and the standard plugins."""
+"""Derives a JSON schema, and the reference tables, from the settings classes of the agent and the standard plugins.
+
+The schema for editors, the CRDs, the chart's schema and ``docs/settings.md`` are all generated from it. An *entry* is
+the schema of one setting. Its *spellings* are the ways in which users may write the value, such as ``60`` or ``1m``.
+"""
 
 from __future__ import annotations
 
@@ -48,8 +52,9 @@ def settings_schema() -> JsonObject:
     entries = [entry for entry in entry_points(group="dragoman.plugins") if entry.name in names]
     if missing := names - {entry.name for entry in entries}:
         raise SystemExit(f"install these plugins first: {', '.join(sorted(missing))}")
+
     schema = schema_of(Settings)
-    installed = [each for each in descriptors.installed(entries) if not isinstance(each, Commands)]
+    installed = [plugin for plugin in descriptors.installed(entries) if not isinstance(plugin, Commands)]
     for part, classes in section_schemas(installed).items():
         sections = {key: schema_of(cls) for key, cls in sorted(classes.items())}
         for section in sections.values():
@@ -75,16 +80,17 @@ def spellings(entry: JsonObject) -> JsonObject:
         # Not a pattern, because the error for an enum lists what to write.
         cases = (case(name) for case in (str, str.lower, str.upper, str.capitalize) for name in format_.choices)
         return {"type": "string", "enum": list(dict.fromkeys(cases))}
-    found = {"type": [*format_.types, "string"] if format_.types else "string", "pattern": f"^({format_.pattern})$"}
-    return found | ({"minimum": 0, "maximum": 1} if format_ is values.BOOLEAN else {})
+    keywords = {"type": [*format_.types, "string"] if format_.types else "string", "pattern": f"^({format_.pattern})$"}
+    return keywords | ({"minimum": 0, "maximum": 1} if format_ is values.BOOLEAN else {})
 
 
 def _single(hint: Any) -> JsonObject:
+    """Return the schema of a type that is not a union."""
     origin, arguments = get_origin(hint), get_args(hint)
     if hint is Any:
         return {}
     if origin is Literal or isinstance(hint, enum.EnumType):
-        choices = list(arguments) or [each.value for each in hint]
+        choices = list(arguments) or [member.value for member in hint]
         return {"type": _SCALARS[type(choices[0])], "enum": choices}
     if origin is None:
         return _object(hint) if dataclasses.is_dataclass(hint) else {"type": _scalar(hint)}
@@ -98,6 +104,7 @@ def _scalar(cls: type) -> str:
 
 
 def _object(cls: Any) -> JsonObject:
+    """Return the schema of a dataclass, with the docstrings of its fields as descriptions."""
     properties: JsonObject = {}
     required, descriptions = [], field_docstrings(cls)
     for field in dataclasses.fields(cls):
@@ -111,6 +118,7 @@ def _object(cls: Any) -> JsonObject:
             required.append(key)
         if key in host_only_keys(cls):
             entry[HOST_ONLY] = True
+
     described = {"type": "object", "description": one_line(cls.__doc__), "additionalProperties": False}
     return described | ({"required": required} if required else {}) | {"properties": properties}
 
@@ -122,7 +130,8 @@ def editor_schema() -> str:
 
 
 def _with_spellings(entry: JsonObject) -> JsonObject:
-    result = {key: each for key, each in entry.items() if key != FORMAT} | spellings(entry)
+    """Return a schema as editors need it: with all spellings, and with the merge marker allowed in lists."""
+    result = {key: value for key, value in entry.items() if key != FORMAT} | spellings(entry)
     for key in ("items", "additionalProperties"):
         if isinstance(entry.get(key), dict):
             result[key] = _with_spellings(entry[key])
@@ -130,7 +139,7 @@ def _with_spellings(entry: JsonObject) -> JsonObject:
         # With anyOf, editors would show two errors for each wrong item.
         result["items"] = {"if": {"const": MERGE}, "else": result["items"]}
     if "properties" in entry:
-        result["properties"] = {key: _with_spellings(each) for key, each in entry["properties"].items()}
+        result["properties"] = {key: _with_spellings(child) for key, child in entry["properties"].items()}
     return result
 
 
@@ -140,10 +149,12 @@ def reference() -> str:
     own = [row for key, entry in top.items() for row in _rows(key, entry, () if key in live else ("restart",))]
     tables = {"Agent": [row for row in own if "Configs." not in row[0] and not row[0].startswith("`pools[]")]}
     tables["`pools`"] = [row for row in own if row[0].startswith("`pools[]")]
+
     for part in section_schemas(()):
         for name, section in top[part]["properties"].items():
             keys = {key: entry for key, entry in section["properties"].items() if key != "enabled"}
             tables[f"`{part}.{name}`"] = [row for key, entry in keys.items() for row in _rows(key, entry, ())]
+
     head = "| key | type | default | notes | meaning |\n|---|---|---|---|---|\n"
     return "\n".join(
         f"## {title}\n\n{head}" + "".join(f"| {' | '.join(row)} |\n" for row in rows)
@@ -153,10 +164,12 @@ def reference() -> str:
 
 
 def _rows(path: str, entry: JsonObject, notes: tuple[str, ...], *, required: bool = False) -> Iterator[list[str]]:
+    """Yield the table row of a setting, and those of the settings below it."""
     if entry.get(HOST_ONLY) and "host only" not in notes:
         notes = (*notes, "host only")
     default = f"`{json.dumps(entry['default'])}`" if "default" in entry else "required" if required else ""
     yield [f"`{path}`", _type_name(entry), default, ", ".join(notes), entry.get("description", "").replace("|", r"\|")]
+
     if "items" in entry:
         path, entry = f"{path}[]", entry["items"]
     elif "properties" not in entry and entry.get("additionalProperties"):

@@ -28,6 +28,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser = argparse.ArgumentParser(description="build the documentation site")
     parser.add_argument("--output", type=Path, default=WORKSPACE / "build" / "site", help="default: build/site")
     output = parser.parse_args(arguments).output
+
     source, html = output / "source", output / "html"
     for folder in (source, html):
         shutil.rmtree(folder, ignore_errors=True)
@@ -39,6 +40,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     for name, text in (pages | api_pages()).items():
         (source / name).parent.mkdir(parents=True, exist_ok=True)
         (source / name).write_text(text, "utf-8")
+
     options = ["-q", "-E", "-W", "--keep-going", "-c", WORKSPACE / "docs" / "site", "-d", source / ".doctrees"]
     command = [sys.executable, "-m", "sphinx", *map(str, (*options, source, html))]
     done = subprocess.run(command, check=False)  # noqa: S603  # no shell
@@ -56,6 +58,7 @@ def sources(root: Path) -> dict[str, str]:
         if path not in texts:
             texts[path] = _markdown(root, path)
             pending += _targets(path, texts[path]) if _has_links(path) else ()
+
     readme = root / "README.md"
     sections = navigation(readme, texts[readme])
     listed = {readme, *(page for pages in sections.values() for page in pages)}
@@ -63,6 +66,7 @@ def sources(root: Path) -> dict[str, str]:
     for path, text in texts.items():
         page = _with_graphs(_relinked(root, path, text)) if _has_links(path) else text
         files[_name(root, path)] = page if path in listed or path.suffix == ".svg" else _front_matter(path) + page
+
     with_api = [caption for caption in sections if caption.startswith(_API_SECTION)][-1:]
     for caption, pages in sections.items():
         files["index.md"] += _toctree(root, caption, pages, with_api=caption in with_api)
@@ -117,8 +121,8 @@ def _markdown(root: Path, path: Path) -> str:
     """Return a page or image as it is, a folder as a list of its files, and any other file as a code block."""
     title = f"# `{path.relative_to(root)}`\n\n"
     if path.is_dir():
-        found = (each.relative_to(path) for each in sorted(path.rglob("*")) if each.is_file())
-        names = (name for name in found if not any(part.startswith((".", "__pycache__")) for part in name.parts))
+        files = (child.relative_to(path) for child in sorted(path.rglob("*")) if child.is_file())
+        names = (name for name in files if not any(part.startswith((".", "__pycache__")) for part in name.parts))
         return title + "".join(f"- [`{name}`]({path.name}/{name})\n" for name in names)
     text = path.read_text("utf-8")
     if path.suffix in {".md", ".svg"}:

@@ -1,4 +1,8 @@
-"""What follows from the version and from the list of distributions, for the files that cannot look these up."""
+"""Keeps the version and the list of distributions up to date in the files that have to repeat them.
+
+Those are the ``pyproject.toml`` files, ``.importlinter``, the chart's version, image tags in the docs, tables of
+plugins, and the module ``dragoman.model.standard_plugins``. ``tools/docs.py`` writes the results.
+"""
 
 from __future__ import annotations
 
@@ -54,8 +58,8 @@ def files(generated: Mapping[Path, str]) -> dict[Path, str]:
 def table() -> str:
     """List the distributions for a page in docs/development."""
     rows = [
-        f"| `{each.name}` | [`{each.folder}`](../../{each.folder}) | {each.description} |"
-        for each in distributions.members()
+        f"| `{member.name}` | [`{member.folder}`](../../{member.folder}) | {member.description} |"
+        for member in distributions.members()
     ]
     return "\n".join(["| distribution | folder | what it is |", "|---|---|---|", *rows, ""])
 
@@ -64,44 +68,51 @@ def plugin_table() -> str:
     """List the names of each standard plugin, for a page in docs."""
     rows = ["| plugin | package | settings key | manager type |", "|---|---|---|---|"]
     for name, plugin in distributions.plugins().items():
-        found = list(descriptors.installed(list(entry_points(group="dragoman.plugins", name=name))))
-        keys = ", ".join(dict.fromkeys(f"`{each.settings_key}`" for each in found))
-        types = ", ".join(f"`{each.type}`" for each in found if isinstance(each, DeviceManager))
+        exported = list(descriptors.installed(list(entry_points(group="dragoman.plugins", name=name))))
+        keys = ", ".join(dict.fromkeys(f"`{descriptor.settings_key}`" for descriptor in exported))
+        types = ", ".join(f"`{descriptor.type}`" for descriptor in exported if isinstance(descriptor, DeviceManager))
         rows.append(f"| [`{name}`](../{plugin.folder}/README.md) | `{plugin.name}` | {keys} | {types} |")
     return "\n".join([*rows, ""])
 
 
 def manager_types() -> dict[str, str]:
     """Return the type of each standard device manager by its settings key."""
-    return {each.settings_key: each.type for each in _descriptors() if isinstance(each, DeviceManager)}
+    return {plugin.settings_key: plugin.type for plugin in _descriptors() if isinstance(plugin, DeviceManager)}
 
 
 def _versions() -> Iterator[tuple[Path, str, str]]:
+    """Yield a file, a pattern and its replacement for each place that repeats the version."""
     version = distributions.version()
     # Only distributions of one release are tested together, so each requires the others from that release on.
-    for each in distributions.members():
-        yield WORKSPACE / each.folder / "pyproject.toml", r'("dragoman[a-z-]*[>=]=)[^,"]+', rf"\g<1>{version}"
+    for member in distributions.members():
+        yield WORKSPACE / member.folder / "pyproject.toml", r'("dragoman[a-z-]*[>=]=)[^,"]+', rf"\g<1>{version}"
     yield WORKSPACE / "deploy" / "chart" / "Chart.yaml", r"^(version|appVersion): .*", rf"\1: {version}"
     for pattern in _WITH_IMAGE_TAG:
         yield from ((path, r"\bdragoman:\d+\.\d+\.\d+", f"dragoman:{version}") for path in WORKSPACE.glob(pattern))
 
 
 def _lists() -> Iterator[tuple[Path, str, str]]:
-    sources = "".join(f"{each.name} = {{ workspace = true }}\n" for each in distributions.members())
+    """Yield a file, a pattern and its replacement for each place that lists the distributions."""
+    sources = "".join(f"{member.name} = {{ workspace = true }}\n" for member in distributions.members())
     yield WORKSPACE / "pyproject.toml", r"^(dragoman\S* = \{ workspace = true \}\n)+", sources
-    roots = [folder for each in distributions.members() for folder in each.source_folders]
-    roots += [Path("tools"), *sorted(each.relative_to(WORKSPACE) for each in WORKSPACE.glob("docs/examples/*/src"))]
+
+    roots = [folder for member in distributions.members() for folder in member.source_folders]
+    roots += [
+        Path("tools"),
+        *sorted(example.relative_to(WORKSPACE) for example in WORKSPACE.glob("docs/examples/*/src")),
+    ]
     listed = "".join(f'    "{root}",\n' for root in roots)
     yield WORKSPACE / "pyproject.toml", r"^mypy_path = \[\n[^]]*", f"mypy_path = [\n{listed}"
+
     path = WORKSPACE / ".importlinter"
-    packages = "".join(f"    {each.package}\n" for each in distributions.members())
+    packages = "".join(f"    {member.package}\n" for member in distributions.members())
     yield path, r"^(root_packages|ancestors) =\n(?:    dragoman\w*\n)+", rf"\1 =\n{packages}"
-    plugins = " | ".join(each.package for each in distributions.plugins().values())
+    plugins = " | ".join(member.package for member in distributions.plugins().values())
     yield path, r"^    dragoman \| .*", f"    dragoman | {plugins}"
 
 
 def _standard_plugins() -> str:
-    others = {each.settings_key for each in _descriptors() if not isinstance(each, DeviceManager)}
+    others = {plugin.settings_key for plugin in _descriptors() if not isinstance(plugin, DeviceManager)}
     return _STANDARD_PLUGINS.format(
         types=_items(manager_types()),
         keys=_lines(map(json.dumps, others)),
