@@ -125,7 +125,9 @@ def _check(hints: list[Any], path: str, value: str) -> Check:
     """Return the check of the CEL expression ``value``, which may have any of these types."""
     choices = list(dict.fromkeys(member for hint in hints for member in annotations_at(hint)))
     shapes = [_shape(hint, path, value) for hint in choices if hint is not type(None)]
-    condition, text = " || ".join(cel for cel, _ in shapes), " or ".join(text for _, text in shapes)
+    condition = " || ".join(cel for cel, _ in shapes)
+    text = " or ".join(description for _, description in shapes)
+
     if path in _VALUES:
         condition, text = f"({condition}) && {_VALUES[path][0]}", _VALUES[path][1]
     if type(None) in choices:

@@ -155,7 +155,8 @@ def _settings(schema: JsonObject, path: str, *, nullable: bool = False) -> JsonO
         result["type"] = [choice["type"] for choice in schema["anyOf"]]
     if "items" in schema:
         result["items"] = _settings(schema["items"], f"{path}[]")
-    if isinstance(values := schema.get("additionalProperties"), dict):
+    values = schema.get("additionalProperties")
+    if isinstance(values, dict):
         result["additionalProperties"] = _settings(values, f"{path}.{{}}", nullable="[]" not in path)
 
     for key, child in schema.get("properties", {}).items():

@@ -73,7 +73,8 @@ def _scalar(schema: JsonObject) -> JsonObject:
     keywords = spellings(schema)
     if schema.get("type") == "string" and "enum" not in schema:
         keywords = {"type": keywords["type"]}
-    if not isinstance(types := keywords.get("type"), list):
+    types = keywords.get("type")
+    if not isinstance(types, list):
         return keywords
 
     # A structural schema has one type, or integer and string, or none.
@@ -107,7 +108,8 @@ def _crd(
 
 
 def _definition(kind: str, short: str, content: JsonObject) -> str:
-    (group, version), plural = API_VERSION.split("/"), f"{kind.lower()}s"
+    group, version = API_VERSION.split("/")
+    plural = f"{kind.lower()}s"
     served = {"name": version, "served": True, "storage": True} | content
     names = {
         "kind": kind,

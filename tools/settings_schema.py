@@ -69,12 +69,14 @@ def schema_of(hint: Any) -> JsonObject:
     choices = [_single(*types_at(member)) for member in members]
     if len(choices) > 1:
         return {"anyOf": choices}
-    return choices[0] | ({FORMAT: format_} if (format_ := format_of(members[0])) else {})
+    format_ = format_of(members[0])
+    return choices[0] | ({FORMAT: format_} if format_ else {})
 
 
 def spellings(entry: JsonObject) -> JsonObject:
     """Return the keywords that accept the spellings of an entry, in place of its ``type`` and ``enum``."""
-    if (format_ := entry.get(FORMAT)) is None:
+    format_ = entry.get(FORMAT)
+    if format_ is None:
         return {key: entry[key] for key in ("type", "enum") if key in entry}
     if format_.choices:
         # Not a pattern, because the error for an enum lists what to write.
