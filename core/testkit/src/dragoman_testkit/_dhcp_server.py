@@ -1,4 +1,7 @@
-"""A DHCP server whose answers a test changes at will. The lab runs the same cases against dnsmasq."""
+"""A minimal DHCP server for tests, which can change its offer at any time and inspect the messages that it received.
+
+The lab runs the same test cases against dnsmasq.
+"""
 
 from __future__ import annotations
 
@@ -18,10 +21,11 @@ _TYPES = {_DISCOVER: "DISCOVER", _REQUEST: "REQUEST", 4: "DECLINE", 7: "RELEASE"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Offer:
-    """What any client gets. ``routes`` are pairs of destination and gateway. A lease is renewed every second."""
+    """The lease that every client is offered. Clients are asked to renew it every second."""
 
     address: str = "192.0.2.50/24"
     routes: Sequence[tuple[str, str]] = ()
+    """Pairs of destination and gateway."""
     seconds: int = 60
     refuses_others: bool = True
     """Whether a request for another address gets a DHCPNAK, or a DHCPACK with this one."""
@@ -40,7 +44,7 @@ class Received:
 
 @dataclass(slots=True)
 class DhcpServer:
-    """Silent while ``offer`` is None."""
+    """The server's state: its current offer, and the messages received. It is silent while ``offer`` is None."""
 
     offer: Offer | None
     received: list[Received] = field(default_factory=list)
@@ -53,27 +57,31 @@ class DhcpServer:
 
     def answer(self, request: bytes) -> bytes | None:
         """Return the reply to a message, if it gets one."""
-        asked = dict(_options(request[240:]))
-        type_, named = asked[53][0], asked.get(50, request[12:16])
-        ip = socket.inet_ntoa(named) if any(named) else None
+        client_options = dict(_options(request[240:]))
+        type_, client_address = client_options[53][0], client_options.get(50, request[12:16])
+        ip = socket.inet_ntoa(client_address) if any(client_address) else None
         mac, secs = request[28:34].hex(":"), int.from_bytes(request[8:10])
-        host_name = asked[12].decode() if 12 in asked else None
+        host_name = client_options[12].decode() if 12 in client_options else None
         self.received.append(Received(_TYPES[type_], ip, mac, secs, host_name))
         self.transactions.add(request[4:8])
+
         # Read last, so that a message that is listed after a change gets the changed offer.
         offer = self.offer
         if offer is None or type_ not in (_DISCOVER, _REQUEST):
             return None
+
         address = ipaddress.IPv4Interface(offer.address)
         refused = offer.refuses_others and ip != str(address.ip)
         options = {
-            53: bytes([_OFFER if type_ == _DISCOVER else _NAK if refused else _ACK]),
-            54: socket.inet_aton(_ADDRESS),
-            51: offer.seconds.to_bytes(4),
-            58: (1).to_bytes(4),
-            1: address.netmask.packed,
-            121: b"".join(_route(*route) for route in offer.routes),
+            53: bytes([_OFFER if type_ == _DISCOVER else _NAK if refused else _ACK]),  # message type
+            54: socket.inet_aton(_ADDRESS),  # server identifier
+            51: offer.seconds.to_bytes(4),  # lease time
+            58: (1).to_bytes(4),  # renewal time
+            1: address.netmask.packed,  # subnet mask
+            121: b"".join(_route(*route) for route in offer.routes),  # classless static routes
         }
+
+        # An option that is longer than 255 bytes is split (RFC 3396).
         parts = [(code, value[at : at + 255]) for code, value in options.items() for at in range(0, len(value), 255)]
         header = b"\x02" + request[1:16] + address.ip.packed + request[20:240]
         return header + b"".join(bytes([code, len(value)]) + value for code, value in parts) + b"\xff"

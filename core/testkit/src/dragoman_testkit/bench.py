@@ -1,4 +1,8 @@
-"""Calls a manager's hooks as core does, and returns records as the ledger would."""
+"""A test bench that calls a device manager's hooks as the agent does, without an agent or a cluster.
+
+Each call has a timeout, and is checked for side effects on its arguments and on its thread's network namespace. State
+makes a round trip through JSON, so the records that the bench returns are what the ledger would return.
+"""
 
 from __future__ import annotations
 
@@ -60,19 +64,18 @@ class WrongNamespace(AssertionError):
 
 
 Strayed = WrongNamespace
-"""Its earlier name."""
+"""The earlier name of ``WrongNamespace``."""
 
 
 @dataclass(frozen=True, slots=True)
 class Bench:
-    """One run of a manager. ``limit`` is the timeout of each call in seconds.
-
-    For each of ``sibling_requests``, the claim has another device, whose link in the pod has the request's name.
-    """
+    """Calls the hooks of one manager object, which stands for one run of the agent."""
 
     manager: Any
     limit: float
+    """The timeout of each call, in seconds."""
     sibling_requests: Sequence[str] = field(default=(), kw_only=True)  # subclasses may add required fields
+    """The claim's other requests. Each has a device whose link in the pod has the request's name."""
 
     @classmethod
     def of(
@@ -93,10 +96,10 @@ class Bench:
 
         It must return in time, in the same namespace, with its arguments unchanged.
         """
-        given = repr(arguments)
+        arguments_before = repr(arguments)
         method = getattr(self.manager, hook)
         result = within(self.limit, hook, method, *(arguments if inspect.signature(method).parameters else ()))
-        assert repr(arguments) == given, f"{hook} modified its arguments"
+        assert repr(arguments) == arguments_before, f"{hook} modified its arguments"
         return result
 
     def scan(self) -> Inventory:
@@ -106,7 +109,7 @@ class Bench:
         return inventory
 
     def plan(self, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
-        """Plan; an empty object where the hook is absent."""
+        """Call ``plan_device``. Return an empty plan if the manager has no such hook."""
         request = PlanDevice(allocation=allocation, others=others)
         return durable(self.call("plan_device", request)) if self.has("plan_device") else {}
 
@@ -145,12 +148,14 @@ class Bench:
         devices = [Device(name=name, identity=f"tag:sibling/{name}") for name in self.sibling_requests]
         return [
             Record(
-                allocation=replace(allocation, request=each.name, device=each, share_id=None, parameters=Parameters()),
-                prepared=Prepared(target=Link(name=each.name, identity=each.identity)),
-                attached=Attached(interface=each.name) if netns else None,
+                allocation=replace(
+                    allocation, request=device.name, device=device, share_id=None, parameters=Parameters()
+                ),
+                prepared=Prepared(target=Link(name=device.name, identity=device.identity)),
+                attached=Attached(interface=device.name) if netns else None,
                 netns=netns,
             )
-            for each in devices
+            for device in devices
         ]
 
     def _finish_attach(self, request: AttachDevice) -> Attached:
@@ -188,7 +193,7 @@ class Bench:
         return answers
 
     def describe(self, hook: str, record: Record) -> object:
-        """Call one of the pure describing hooks."""
+        """Call ``device_metadata`` or ``container_edits``."""
         return self.call(hook, DescribeDevice(record=record))
 
 
@@ -218,16 +223,16 @@ def allocate(device: Device, parameters: Parameters, number: int = 0) -> Allocat
 
 def durable(value: Any) -> Any:
     """Assert that a value survives JSON, and return the copy."""
-    kept = json.loads(json.dumps(value))
-    assert kept == value, f"state must survive JSON unchanged: {value!r} became {kept!r}"
-    return kept
+    copy = json.loads(json.dumps(value))
+    assert copy == value, f"state must survive JSON unchanged: {value!r} became {copy!r}"
+    return copy
 
 
 def host_links() -> Mapping[str, tuple[object, ...]]:
     """Return the links of the calling thread's namespace with the properties that a manager must not change.
 
-    Index, kind, MAC, MTU, whether it is up, alias, master, and then its other settings. The policy rules are listed
-    with the loopback link.
+    Each tuple has the index, kind, MAC, MTU, whether the link is up, alias, master, and then its other settings. The
+    policy rules are listed with the loopback link.
     """
     with Netlink() as netlink:
         return {
@@ -242,7 +247,7 @@ def host_links() -> Mapping[str, tuple[object, ...]]:
 
 
 def _rules(netlink: Netlink) -> list[str]:
-    # Whether the link that a rule names is there is in its flags.
+    # The flags are left out: they show whether the link that a rule names exists.
     return sorted(repr({key: value for key, value in rule.items() if key != "flags"}) for rule in netlink.rules())
 
 
@@ -251,20 +256,23 @@ def _settings(link: LinkInfo) -> object:
 
 
 def _addresses(netlink: Netlink, link: LinkInfo) -> list[str]:
-    """Leave out link-local addresses, which the kernel adds asynchronously."""
+    """Return a link's addresses except the link-local ones, which the kernel adds asynchronously."""
     entries = [entry for entry in netlink.addresses(link.index) if entry["scope"] != _SCOPE_LINK]
     return sorted(f"{entry['address']}/{entry['prefixlen']}" for entry in entries)
 
 
 def _routes(netlink: Netlink, link: LinkInfo) -> list[str]:
-    """Leave out the routes that the kernel adds."""
+    """Return a link's routes except those that the kernel adds."""
     keys = ("family", "dst", "dst_len", "gateway", "table", "priority", "prefsrc")
     entries = [entry for entry in netlink.routes(link.index) if entry["proto"] != _PROTO_KERNEL]
     return sorted(repr([entry.get(key) for key in keys]) for entry in entries)
 
 
 def within(limit: float, what: str, function: Callable[..., T], *arguments: object) -> T:
-    """Run a function on a thread of its own; raise what it raises, or ``Blocked`` or ``WrongNamespace``."""
+    """Run a function on its own thread, with a timeout of ``limit`` seconds. ``what`` names it in errors.
+
+    Raises what the function raises, or ``Blocked`` or ``WrongNamespace``.
+    """
     results: list[T] = []
     errors: list[BaseException] = []
     namespaces: list[int] = []
@@ -280,6 +288,7 @@ def within(limit: float, what: str, function: Callable[..., T], *arguments: obje
     thread = threading.Thread(target=run, name=what, daemon=True)
     thread.start()
     thread.join(limit)
+
     if thread.is_alive():
         raise Blocked(f"{what} did not return within {limit} seconds")
     if namespaces[0] != namespaces[1]:

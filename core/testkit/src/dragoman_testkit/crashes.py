@@ -1,4 +1,8 @@
-"""Simulate ``kill -9`` within this process, at a chosen change to the kernel."""
+"""Simulates ``kill -9`` within this process, at a chosen change to the kernel's state.
+
+An audit hook (``sys.addaudithook``) counts netlink requests and writes to sysctls and sysfs. Once the allowed number
+is used up, each further change raises ``SimulatedCrash`` instead of taking effect.
+"""
 
 from __future__ import annotations
 
@@ -22,9 +26,10 @@ class SimulatedCrash(BaseException):
 
 @dataclass(slots=True)
 class _CrashInjector:
-    """``left``: the changes that are still allowed; None while no crash is planned."""
+    """The audit hook that counts changes and raises the crash."""
 
     left: int | None = None
+    """How many changes are still allowed. None while no crash is planned."""
 
     def audit(self, event: str, arguments: tuple[object, ...]) -> None:
         if self.left is None or is_exempt() or not _changes(event, arguments):

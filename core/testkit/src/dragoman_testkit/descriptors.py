@@ -16,8 +16,8 @@ def held() -> frozenset[tuple[str, str]]:
     garbage collector can close descriptors at any time.
     """
     gc.collect()
-    found = set()
+    descriptors = set()
     for number in os.listdir(_OWN):  # noqa: PTH208 - one of them is that of the listing, which is gone by now
         with contextlib.suppress(FileNotFoundError):
-            found.add((number, os.readlink(f"{_OWN}/{number}")))  # noqa: PTH115 - it is a text, and no path
-    return frozenset(found)
+            descriptors.add((number, os.readlink(f"{_OWN}/{number}")))  # noqa: PTH115 - the target need not be a path
+    return frozenset(descriptors)

@@ -11,7 +11,7 @@ from dragoman_kit import netns
 
 
 class Pod:
-    """A network namespace, and a path to it, that exist while this object holds them."""
+    """A network namespace that stands for a pod. The namespace and its path exist until ``end`` is called."""
 
     def __init__(self) -> None:
         self._handle = netns.fresh()
@@ -25,7 +25,7 @@ class Pod:
 
     @contextlib.contextmanager
     def entered(self) -> Iterator[None]:
-        """Run the body inside, in the calling thread."""
+        """Run the body in this namespace, in the calling thread."""
         with netns.entered(self._handle):
             yield
 

@@ -19,7 +19,7 @@ import pytest
 
 pytest.register_assert_rewrite("dragoman_testkit.bench", "dragoman_testkit.contract")
 
-# A network namespace of its own too: back into that of the machine no thread could go. Servers of tests listen on lo.
+# pytest gets a new network namespace too, because no thread could return to the machine's. Test servers listen on lo.
 _ENTER = ("unshare", "--map-root-user", "--net", "--mount", "sh", "-c", 'ip link set lo up && exec "$@"', "pytest")
 
 
@@ -42,8 +42,8 @@ def pytest_cmdline_main(config: pytest.Config) -> None:
         with contextlib.suppress(KeyError, OSError):  # a user without a name
             os.environ["LOGNAME"] = getpass.getuser()
         sys.stdout.flush()
-        again = (sys.executable, "-m", "pytest", *config.invocation_params.args)
-        os.execvp(_ENTER[0], (*_ENTER, *again))  # noqa: S606 - a command of the system, found as a shell would
+        command = (sys.executable, "-m", "pytest", *config.invocation_params.args)
+        os.execvp(_ENTER[0], (*_ENTER, *command))  # noqa: S606 - a command of the system, found as a shell would
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -57,15 +57,17 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 
 
 def _may_enter() -> bool:
+    """Return whether this Python can run in a user namespace."""
     if shutil.which(_ENTER[0]) is None:
         return False
-    # Not any program: to the root of a user namespace other users' folders are closed, and ours may lie in one.
+    # Probe with this interpreter: it may be in another user's folder, which is closed to the root of a user namespace.
     probe = (*_ENTER, sys.executable, "-c", "pass")
     return subprocess.run(probe, capture_output=True, check=False).returncode == 0  # noqa: S603 - fixed words
 
 
 @functools.cache
 def _obstacle() -> str | None:
+    """Return why network namespaces cannot be created, or None if they can."""
     from dragoman_kit import netns  # noqa: PLC0415 - not for sessions without kernel tests
 
     try:

@@ -17,19 +17,24 @@ _PORT_STATES = {"DOWN": 1, "INIT": 2, "ARMED": 3, "ACTIVE": 4}
 
 @dataclass(slots=True, kw_only=True)
 class _Device:
+    """The state of one simulated RDMA device."""
+
     function: Path
+    """The sysfs folder of its PCI function."""
     link_layer: str
     link: str | None
     guid: str
     state: str = "ACTIVE"
     uverbs: int = 0
+    """The number of its character device, ``/dev/infiniband/uverbs<N>``."""
     pod: Netns | None = None
+    """The namespace that it is in. None for the host's."""
     link_mac: str | None = None
     link_in_pod: str | None = None
 
 
 class SimulatedRdma(rdma.RdmaMover):
-    """Pass it to a manager as its ``RdmaMover``. ``sys`` is the root of the tree.
+    """An ``RdmaMover`` for a manager under test, which keeps its devices in the fake sysfs tree at ``sys``.
 
     As in the kernel, a device takes the lowest free ``uverbs`` number whenever it is added or moved, and while it is in
     a pod the host sees only that node. If its link is a real one, sysfs follows that into the pod: the function no
@@ -57,8 +62,8 @@ class SimulatedRdma(rdma.RdmaMover):
     ) -> None:
         """Add a device with one active port to the folder of a PCI function. ``link`` is the port's Ethernet link."""
         with Netlink() as netlink:
-            real = netlink.link(link) if link else None
-        mac = real.mac if real else None
+            real_link = netlink.link(link) if link else None
+        mac = real_link.mac if real_link else None
         self._register(name, _Device(function=function, link_layer=link_layer, link=link, guid=guid, link_mac=mac))
 
     def remove(self, name: str) -> None:
@@ -105,6 +110,7 @@ class SimulatedRdma(rdma.RdmaMover):
             raise DeviceError(f"cannot move RDMA device {name} into the pod: its namespace is gone")
         if name not in self._devices or self.pod_of(name) not in (None, netns):
             raise DeviceError(f"RDMA device {name} is not on the host")
+
         if rdma.is_exclusive(self._sys) and self.is_on_host(name):
             self.move(name, netns)
         if mac := self._devices[name].link_mac:
@@ -124,10 +130,11 @@ class SimulatedRdma(rdma.RdmaMover):
         device = self._unregister(name)
         device.pod = netns
         if (tos := self._sys / "kernel/config/rdma_cm" / name / "ports/1/default_roce_tos").exists():
-            _write(tos, "0")  # rdma_cm takes it for a new device
+            _write(tos, "0")  # rdma_cm treats it as a new device
         self._register(name, device)
 
     def _follow_link(self, name: str, name_in_pod: str | None) -> None:
+        """Update sysfs after the device's link has entered a pod or, without ``name_in_pod``, has returned."""
         device = self._devices[name]
         device.link_in_pod = name_in_pod
         listed, hidden = device.function / f"net/{device.link}", device.function / f".{device.link}"
@@ -142,17 +149,19 @@ class SimulatedRdma(rdma.RdmaMover):
             _write(folder / "ports/1/gid_attrs/ndevs/0", device.link_in_pod or device.link)
 
     def _register(self, name: str, device: _Device) -> None:
-        used = {each.uverbs for each in self._devices.values()}
+        used = {other.uverbs for other in self._devices.values()}
         device.uverbs = next(number for number in itertools.count() if number not in used)
         self._show(name, device)
 
     def _show(self, name: str, device: _Device) -> None:
+        """Store the device, and write the sysfs files that the host sees of it."""
         self._devices[name] = device
         verbs, folder = self._folders(name, device)
         _write(verbs / "ibdev", name)
         (verbs / "device").symlink_to(device.function)
         if device.pod is not None:
             return
+
         _write(folder / "node_guid", device.guid)
         _write(folder / "ports/1/state", f"{_PORT_STATES[device.state]}: {device.state}")
         _write(folder / "ports/1/link_layer", device.link_layer)

@@ -7,7 +7,10 @@ from pathlib import Path
 
 
 class FakeSysfs:
-    """Pass ``root`` as ``HostPaths.sys``. The cards have the IDs and VF addresses of an Intel 82576."""
+    """A folder that looks like sysfs. Pass ``root`` as ``HostPaths.sys``.
+
+    The cards have the IDs and VF addresses of an Intel 82576.
+    """
 
     def __init__(self, root: Path) -> None:
         self.root = root

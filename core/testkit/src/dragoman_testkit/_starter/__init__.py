@@ -1,4 +1,4 @@
-"""``dragoman new-plugin``: starts a plugin's project from an example of the guides."""
+"""The command ``dragoman new-plugin``, which creates a plugin project from one of the guides' examples."""
 
 from __future__ import annotations
 

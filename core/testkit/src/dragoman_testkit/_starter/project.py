@@ -1,4 +1,4 @@
-"""Copies an example under a new name.
+"""Creates the files of a new plugin project, by copying an example and replacing its name.
 
 The examples are working projects without placeholders, so that the guides show them and the linters check them.
 ``templates`` has a symbolic link to each, which hatchling replaces with the files in a wheel or an sdist.
@@ -24,17 +24,19 @@ _YAML_WORDS = frozenset({"false", "n", "no", "null", "off", "on", "true", "y", "
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Example:
-    """The project ``dragoman-<name>``.
+    """An example project, ``dragoman-<name>``, and how to turn it into a new one.
 
-    ``name_pattern`` matches the other words that become the plugin's name, and ``key_pattern`` those that become its
-    camelCase key. The rest fills in the README, where ``probe`` is a command that shows the plugin's work in the pod.
+    The fields from ``guide`` on are inserted into the new README.
     """
 
     name: str
     name_pattern: str
+    """Matches the other words that become the plugin's name."""
     key_pattern: str
+    """Matches the words that become the plugin's camelCase key."""
     guide: str
     probe: str
+    """A command that shows the plugin's work in the pod."""
     cluster_needs: str
     sandbox_setup: str = ""
 
@@ -70,7 +72,7 @@ EXAMPLES = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Project:
-    """The project ``dragoman-<name>``. Raises ``DragomanError`` for a name or an image that would not work."""
+    """A new project, ``dragoman-<name>``. Raises ``DragomanError`` for a name or an image that would not work."""
 
     name: str
     example: Example

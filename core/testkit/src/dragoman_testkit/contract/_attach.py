@@ -22,11 +22,12 @@ _AGAIN_SECONDS, _GONE_SECONDS = 0.1, 60.0
 
 
 class AttachTests(ContractBase):
-    """A link is moved into a pod and comes back."""
+    """Tests that a link moves into a pod and comes back unchanged."""
 
     def test_into_the_pod_and_back(self, bench: Bench, movable: Record, pod: Pod) -> None:
         before = host_links()
         descriptors = held()
+
         attached = bench.attach(movable, pod.netns)
         assert attached.attached is not None
         with pod.entered():
@@ -35,6 +36,7 @@ class AttachTests(ContractBase):
         assert attached.attached.mac in (None, inside[attached.attached.interface][2])
         assert attached.attached.interface == (self.parameters().pod_if_name or target_link(movable).name)
         assert target_link(movable).name not in host_links()
+
         back = bench.detach(attached, pod.netns)
         assert attached.attached.interface not in link_names(pod)
         assert without_index(host_links()) == without_index(before)
@@ -59,16 +61,18 @@ class AttachTests(ContractBase):
         addresses = {"192.0.2.200/24"} if "addresses" in self.descriptor.applies else set()
         parameters = replace(self.parameters(), mtu=mtu, addresses=tuple(addresses))
         record = bench.prepare(allocate(movable.allocation.device, parameters))
+
         attached = bench.attach(record, pod.netns).attached
         assert attached is not None
         assert addresses <= set(attached.ips)
         assert list(attached.ips) == [str(ipaddress.ip_interface(address)) for address in attached.ips]
+
         with pod.entered(), Netlink() as netlink:
             link = netlink.link(attached.interface)
             assert link is not None
-            held = {f"{entry['address']}/{entry['prefixlen']}" for entry in netlink.addresses(link.index)}
+            link_addresses = {f"{entry['address']}/{entry['prefixlen']}" for entry in netlink.addresses(link.index)}
         assert mtu in (None, link.mtu)
-        assert addresses <= held
+        assert addresses <= link_addresses
 
     def test_attaching_to_one_pod_after_another(self, bench: Bench, movable: Record, pod: Pod) -> None:
         first = bench.detach(bench.attach(movable, pod.netns), pod.netns)
@@ -80,16 +84,18 @@ class AttachTests(ContractBase):
     ) -> None:
         attached = bench.attach(movable, pod.netns)
         pod.end()
-        gone = _detach_when_back(bench, attached)
-        answer = self.recovered(bench, gone)
+        detached = _detach_when_back(bench, attached)
+
+        answer = self.recovered(bench, detached)
         if answer.outcome is Recovery.LOST:
             assert movable.allocation.device.effective_link_source is LinkSource.HOST, (
                 "a created link must be recreated"
             )
             assert answer.message
             return
+
         with self.new_pod() as second:
-            bench.attach(replace(gone, prepared=answer.prepared or gone.prepared), second.netns)
+            bench.attach(replace(detached, prepared=answer.prepared or detached.prepared), second.netns)
 
     def recovered(self, bench: Bench, record: Record) -> Recovered:
         """Recover, with retries as in the agent, because the kernel destroys namespaces asynchronously."""
@@ -116,6 +122,7 @@ class AttachTests(ContractBase):
             with pytest.raises(DeviceError):
                 bench.attach(movable, stale)
             assert host_links() == before
+
             attached = bench.attach(movable, other.netns)
             # For hardware that is still in some namespace, the right answer is to try again later.
             with contextlib.suppress(*_not_back_yet(movable)):
@@ -126,6 +133,7 @@ class AttachTests(ContractBase):
 
 
 def _not_back_yet(record: Record) -> tuple[type[Exception], ...]:
+    """Return the errors that a detach may raise while hardware has not yet returned to the host."""
     return (DeviceError,) if record.allocation.device.effective_link_source is LinkSource.HOST else ()
 
 

@@ -16,7 +16,11 @@ from dragoman_testkit.crashes import crash_after
 
 
 class CrashTests(ContractBase):
-    """The next run undoes or finishes interrupted work. Only netlink, sysctl and sysfs changes are crash points."""
+    """Tests that the agent's next run undoes or finishes interrupted work.
+
+    Each test crashes a hook after 0, 1, 2 and more changes, until the hook completes. Only netlink, sysctl and sysfs
+    changes are crash points.
+    """
 
     @pytest.mark.parametrize("rest", ["undone", "finished"])
     def test_a_setup_that_died_leaves_nothing_behind_once_it_is(self, bench: Bench, tmp_path: Path, rest: str) -> None:
@@ -25,11 +29,11 @@ class CrashTests(ContractBase):
         plan = bench.plan(allocation)
         for changes in itertools.count():
             crashed = crash_after(changes, bench.setup, allocation, plan)
-            later = self.start_manager(tmp_path)
+            restarted = self.start_manager(tmp_path)
             if rest == "finished":
-                record = Record(allocation=allocation, plan=plan, prepared=later.setup(allocation, plan))
-                assert later.recover(record, complete=True)[0].outcome is Recovery.INTACT
-            later.free(Record(allocation=allocation, plan=plan))
+                record = Record(allocation=allocation, plan=plan, prepared=restarted.setup(allocation, plan))
+                assert restarted.recover(record, complete=True)[0].outcome is Recovery.INTACT
+            restarted.free(Record(allocation=allocation, plan=plan))
             assert self.host_state() == before, f"crashed after {changes} changes"
             if not crashed:
                 return
@@ -52,13 +56,14 @@ class CrashTests(ContractBase):
         for changes in itertools.count():
             self.lose_link(record)
             crashed = crash_after(changes, bench.recover, record)
-            later = self.start_manager(tmp_path)
-            (answer,) = later.recover(record, complete=True)
+
+            restarted = self.start_manager(tmp_path)
+            (answer,) = restarted.recover(record, complete=True)
             if record.allocation.device.effective_link_source is LinkSource.HOST:
                 return
             assert answer.outcome is not Recovery.LOST, f"crashed after {changes} changes: {answer.message}"
             record = replace(record, prepared=answer.prepared or record.prepared)
-            assert later.recover(record)[0].outcome is Recovery.INTACT
+            assert restarted.recover(record)[0].outcome is Recovery.INTACT
             if not crashed:
                 return
 
@@ -67,12 +72,15 @@ class CrashTests(ContractBase):
         for changes in itertools.count():
             with self.new_pod() as pod:
                 inside, siblings = link_names(pod), bench.sibling_records(record.allocation, pod.netns)
-                half = replace(bench.remember(record), netns=pod.netns, siblings=siblings)
-                request = AttachDevice(record=half, netns=pod.netns, pod_name="app")
+                partial = replace(bench.remember(record), netns=pod.netns, siblings=siblings)
+                request = AttachDevice(record=partial, netns=pod.netns, pod_name="app")
                 crashed = crash_after(changes, bench.call, "attach_device", request)
-                later = self.start_manager(tmp_path)
-                assert later.recover(half, complete=True)[0].outcome is Recovery.INTACT, "it may be inside the pod"
-                record = later.detach(half, pod.netns)
+
+                restarted = self.start_manager(tmp_path)
+                assert restarted.recover(partial, complete=True)[0].outcome is Recovery.INTACT, (
+                    "it may be inside the pod"
+                )
+                record = restarted.detach(partial, pod.netns)
                 assert without_index(host_links()) == before, f"crashed after {changes} changes"
                 assert not is_created_in_pod(record) or link_names(pod) == inside, f"crashed after {changes} changes"
             if not crashed:

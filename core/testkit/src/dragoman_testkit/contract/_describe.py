@@ -18,7 +18,7 @@ _TRIES, _HEAD_START = 5, 0.1
 
 
 class DescribeTests(ContractBase):
-    """Metadata and container edits are repeatable, and watches stop in time."""
+    """Tests that metadata and container edits are repeatable, and that watches stop in time."""
 
     @pytest.mark.parametrize("hook", ["device_metadata", "container_edits"])
     def test_describing_repeats_and_changes_nothing(self, bench: Bench, prepared: Record, hook: str) -> None:
@@ -50,6 +50,7 @@ class DescribeTests(ContractBase):
 
         if described(create(self.settings())) != expected:
             pytest.skip(f"{hook} works only after start")
+
         for settings in variations(self.settings()):
             try:
                 other = create(settings)
@@ -61,23 +62,25 @@ class DescribeTests(ContractBase):
     def test_a_watch_ends_within_a_second_of_being_told(self, bench: Bench, hook: str) -> None:
         if not bench.has(hook):
             pytest.skip(f"the manager has no {hook}")
-        # The best of several: a machine with other things to do may let a thread wait for longer than that.
+        # The best of several tries, because a busy machine may delay a thread for more than a second.
         assert any(self.ends_within_a_second(getattr(bench.manager, hook), hook) for _ in range(_TRIES))
 
     def ends_within_a_second(self, watch: Callable[[Any], None], hook: str) -> bool:
-        """Start a watch, let it settle, and stop it. Fails if it never returns."""
+        """Start a watch, stop it, and return whether it ended within a second. Fails if it never returns."""
         stopped = threading.Event()
         request: Any = (
             WatchDevices(changed=stopped.set, stopped=stopped)
             if hook == "watch_devices"
             else WatchHealth(report=lambda _: None, stopped=stopped)
         )
+
         thread = threading.Thread(target=watch, args=(request,), daemon=True)
         thread.start()
         thread.join(_HEAD_START)
         stopped.set()
         thread.join(1)
         in_time = not thread.is_alive()
+
         thread.join(self.limit)
         assert not thread.is_alive(), f"{hook} does not return"
         return in_time

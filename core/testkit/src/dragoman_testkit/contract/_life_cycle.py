@@ -15,14 +15,15 @@ from dragoman_testkit.contract.base import ContractBase, target
 from dragoman_testkit.netns import Pod
 
 _GROUP = 9
+"""The position of a link's group in the values of ``host_links``."""
 _KIT_GROUPS = 2_000_000
 _MAC = 2
-"""Position in the values of ``host_links``."""
+"""The position of a link's MAC in the values of ``host_links``."""
 
 
-# Subclasses own every name that a release did not define, so the helpers are functions.
+# The helpers are functions, because a new method could collide with a method of a user's subclass.
 class LifeCycle(ContractBase):
-    """What is reported is what the hardware has, and the next pod finds a device as the first one did."""
+    """Tests that a manager reports the hardware's real state, and that each pod finds a device in the same state."""
 
     def test_verification_finds_nothing_and_changes_nothing_while_the_device_is_as_claimed(
         self, bench: Bench, prepared: Record, pod: Pod, tmp_path: Path
@@ -31,12 +32,14 @@ class LifeCycle(ContractBase):
             pytest.skip("the manager has no verify_devices")
         assert bench.verify() == []
         _assert_clean(self, bench, prepared, pod)
+
         record = _give(bench, prepared, pod)
         _assert_clean(self, bench, record, pod)
-        later = self.start_manager(tmp_path)
-        record = _repair(later, record)
-        _assert_clean(self, later, record, pod)
-        later.free(_end_pod(later, record, pod))
+
+        restarted = self.start_manager(tmp_path)
+        record = _repair(restarted, record)
+        _assert_clean(self, restarted, record, pod)
+        restarted.free(_end_pod(restarted, record, pod))
 
     def test_container_edits_and_metadata_describe_the_hardware(self, bench: Bench, prepared: Record, pod: Pod) -> None:
         _require(self, "observe_device")
@@ -49,13 +52,14 @@ class LifeCycle(ContractBase):
     ) -> None:
         _require(self, "simulate_reboot")
         self.simulate_reboot(prepared)
-        later = self.start_manager(tmp_path)
-        stale = _verify(self, later, prepared, pod)
-        record = _repair(later, prepared)
+
+        restarted = self.start_manager(tmp_path)
+        stale = _verify(self, restarted, prepared, pod)
+        record = _repair(restarted, prepared)
         if target(record) is None and record.prepared != prepared.prepared:
             assert stale.lost or stale.drift, "verify_devices must report a record that recovery has to change"
-        assert later.recover(record)[0].outcome is Recovery.INTACT
-        use_and_free(self, later, record, pod)
+        assert restarted.recover(record)[0].outcome is Recovery.INTACT
+        use_and_free(self, restarted, record, pod)
 
     def test_a_device_that_is_lost_under_its_pod_is_reported_and_repaired(
         self, bench: Bench, prepared: Record, pod: Pod
@@ -74,10 +78,12 @@ class LifeCycle(ContractBase):
         _require(self, "simulate_drift")
         record = _give(bench, prepared, pod)
         before = _state(self, pod)
+
         self.simulate_drift(record)
-        found = _verify(self, bench, record, pod)
-        assert found.drift, "verify_devices must report the setting"
-        assert not found.lost, "a device is not taken from its pod for a setting that can be written live"
+        verified = _verify(self, bench, record, pod)
+        assert verified.drift, "verify_devices must report the setting"
+        assert not verified.lost, "a device is not taken from its pod for a setting that can be written live"
+
         record = _repair(bench, record)
         assert _state(self, pod) == before
         _assert_working(self, bench, record, pod)
@@ -87,7 +93,7 @@ class LifeCycle(ContractBase):
         _require(self, "simulate_drift")
         first, second = self.two(bench)
         self.simulate_drift(first)
-        assert [bool(found.drift) for found in bench.verify(second, first)] == [False, True]
+        assert [bool(verified.drift) for verified in bench.verify(second, first)] == [False, True]
         for record in (first, second):
             bench.free(record)
 
@@ -132,22 +138,24 @@ class _PodView:
 
 
 def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record, _PodView]:
+    """Let a new pod use and change the device. Return the record afterwards, and how the pod found the device."""
     with suite.new_pod() as pod:
         record = _give(bench, record, pod)
-        found, settings = _link(record, pod), suite.observe_device(record, pod).settings
+        link_before, settings = _link(record, pod), suite.observe_device(record, pod).settings
         suite.simulate_workload(record, pod)
-        left = next((link for link in _pod_links(pod).values() if link[:1] == found[:1]), found)
+        link_after = next((link for link in _pod_links(pod).values() if link[:1] == link_before[:1]), link_before)
+
         view = _PodView(
-            link=_without_kit_group(found)[_MAC + 1 :],
-            mac=found[_MAC] if found and not is_created_in_pod(record) else None,
+            link=_without_kit_group(link_before)[_MAC + 1 :],
+            mac=link_before[_MAC] if link_before and not is_created_in_pod(record) else None,
             settings=settings,
-            changed_mac=bool(found) and left[_MAC] != found[_MAC],
+            changed_mac=bool(link_before) and link_after[_MAC] != link_before[_MAC],
         )
         return _end_pod(bench, record, pod), view
 
 
 def _without_kit_group(link: tuple[object, ...]) -> tuple[object, ...]:
-    """The kit derives a link's group from its index, which differs for a link that was created again."""
+    """Clear the group that the kit derives from a link's index, because a recreated link has another index."""
     if link and isinstance(index := link[0], int) and link[_GROUP] == _KIT_GROUPS + index:
         return (*link[:_GROUP], 0, *link[_GROUP + 1 :])
     return link
@@ -161,6 +169,7 @@ def use_and_free(suite: ContractBase, bench: Bench, record: Record, pod: Pod) ->
 
 
 def _require(suite: ContractBase, method: str) -> None:
+    """Skip the test unless the suite overrides the method."""
     if getattr(type(suite), method) is getattr(ContractBase, method):
         pytest.skip(f"override {method}")
 
@@ -195,7 +204,7 @@ def _repair(bench: Bench, record: Record) -> Record:
 
 
 def _verifies(bench: Bench) -> bool:
-    """A manager that is older than the hook may have a method of its own with that name."""
+    """Return whether the manager has ``verify_devices``. An older manager may have a plain method of that name."""
     return hasattr(getattr(bench.manager, "verify_devices", None), f"{hooks.PROJECT}_impl")
 
 
@@ -203,9 +212,9 @@ def _verify(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> Veri
     if not _verifies(bench):
         return Verified()
     before = _state(suite, pod)
-    (found,) = bench.verify(record)
+    (verified,) = bench.verify(record)
     assert _state(suite, pod) == before, "verify_devices must change nothing"
-    return found
+    return verified
 
 
 def _assert_clean(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> None:

@@ -1,4 +1,7 @@
-"""Calls a link plugin's hooks as core does, around a minimal device manager."""
+"""A test bench that calls a link plugin's hooks as the agent does.
+
+The functions at the end act as a minimal device manager, which moves a veth link into a pod and back.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +24,7 @@ _PENDING_SECONDS = 0.02
 
 
 class LinkBench:
-    """One started link plugin, the attribute ``plugin``. ``limit`` is the timeout of each call in seconds.
+    """Starts a link plugin, the attribute ``plugin``, and calls its hooks with a timeout of ``limit`` seconds.
 
     Unlike the kit's managers, the bench restores only the name of a link that returns. A plugin serves any manager,
     so it must undo its own changes.
@@ -85,10 +88,12 @@ class LinkBench:
         """Return what ``verify_links`` reports for each link."""
         if not self.has("verify_links"):
             return [""] * len(links)
-        found = self.call("verify_links", specs.VerifyLinks(links=links))
-        assert isinstance(found, list | tuple), f"verify_links must return a list: {found!r}"
-        assert list(map(type, found)) == [str] * len(links), f"verify_links must return one string a link: {found!r}"
-        return list(found)
+        reports = self.call("verify_links", specs.VerifyLinks(links=links))
+        assert isinstance(reports, list | tuple), f"verify_links must return a list: {reports!r}"
+        assert list(map(type, reports)) == [str] * len(links), (
+            f"verify_links must return one string a link: {reports!r}"
+        )
+        return list(reports)
 
     def sweep(self, *links: Attachment) -> None:
         """Call ``sweep_links`` with the links that exist."""
@@ -125,24 +130,26 @@ def describe(number: int, pod: Pod, parameters: object) -> Attachment:
 
 def move_in(link: Attachment) -> Attachment:
     """Move a link into its pod, and bring it up with its addresses."""
-    with open_link(link) as (host, found), netns.opened(link.netns) as handle:
-        assert found, "the plugin has deleted the link"
-        assert found.name == link.host_name, "the plugin has moved or renamed the link"
-        host.set_link(found.index, net_ns_fd=handle, ifname=link.interface)
-    with open_link(link) as (pod, found):
-        assert found
-        pod.set_link(found.index, up=True)
+    with open_link(link) as (host, link_info), netns.opened(link.netns) as handle:
+        assert link_info, "the plugin has deleted the link"
+        assert link_info.name == link.host_name, "the plugin has moved or renamed the link"
+        host.set_link(link_info.index, net_ns_fd=handle, ifname=link.interface)
+
+    with open_link(link) as (pod, link_info):
+        assert link_info
+        pod.set_link(link_info.index, up=True)
         for address in link.addresses:
-            add_address(pod, found.index, address_entry(address), detect_duplicates=False)
-    attached = Attached(interface=link.interface, mac=found.mac, ips=link.addresses)
+            add_address(pod, link_info.index, address_entry(address), detect_duplicates=False)
+
+    attached = Attached(interface=link.interface, mac=link_info.mac, ips=link.addresses)
     return replace(link, record=replace(link.record, attached=attached))
 
 
 def move_back(link: Attachment) -> None:
     """Move a link to the host under its former name, unless it is there or gone."""
-    with open_link(link) as (netlink, found), netns.opened(netns.own()) as host:
-        if found and found.name != link.host_name:
-            netlink.set_link(found.index, net_ns_fd=host, ifname=link.host_name)
+    with open_link(link) as (netlink, link_info), netns.opened(netns.own()) as host:
+        if link_info and link_info.name != link.host_name:
+            netlink.set_link(link_info.index, net_ns_fd=host, ifname=link.host_name)
 
 
 @contextlib.contextmanager

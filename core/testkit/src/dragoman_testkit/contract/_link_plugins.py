@@ -1,4 +1,7 @@
-"""The contract suite for link plugins."""
+"""The contract suite for link plugins: pytest tests that a plugin's author inherits to check the plugin.
+
+Most tests record the state of the host and the pod, run some hooks, and compare the state again.
+"""
 
 from __future__ import annotations
 
@@ -138,11 +141,11 @@ class LinkPluginContract:
         """A function that returns the state of the host, and of the pods of the given links."""
 
         def read(*links: Attachment) -> dict[str, object]:
-            found = {"host": _namespace_state(), "observe_host": self.observe_host(tmp_path)}
+            states = {"host": _namespace_state(), "observe_host": self.observe_host(tmp_path)}
             for link in links:
                 with in_pod(link):
-                    found[link.pod.name] = _namespace_state(), self.observe_pod()
-            return found
+                    states[link.pod.name] = _namespace_state(), self.observe_pod()
+            return states
 
         return read
 
@@ -154,6 +157,7 @@ class LinkPluginContract:
         for schema in (descriptor.settings, descriptor.parameters):
             assert dataclasses.is_dataclass(schema), "settings and parameters must be dataclasses"
             assert vars(schema)["__dataclass_params__"].frozen, "settings and parameters must be frozen"
+
         methods = dict(inspect.getmembers(type(bench.plugin), callable))
         marked = {name for name, method in methods.items() if hasattr(method, f"{PROJECT}_impl")}
         assert not marked - _STEPS - _OTHER_HOOKS - _COMMON_HOOKS, "these are not hooks of a link plugin"
@@ -226,10 +230,10 @@ class LinkPluginContract:
     ) -> None:
         before = state()
         link = bench.attach(link)
-        with open_link(link) as (netlink, found):
-            assert found
-            netlink.set_link(found.index, up=False)
-            netlink.set_link(found.index, ifname="renamed", up=True)
+        with open_link(link) as (netlink, link_info):
+            assert link_info
+            netlink.set_link(link_info.index, up=False)
+            netlink.set_link(link_info.index, ifname="renamed", up=True)
         bench.verify(link)
         bench.detach(link)
         assert state() == before
@@ -272,10 +276,12 @@ class LinkPluginContract:
         link, other = bench.attach(link), bench.attach(other)
         attached = state(link, other)
         assert bench.verify(other, link) == ["", ""]
+
         self.simulate_drift(link)
         changed = state(link, other)
         assert bench.verify(other, link)[1], "verify_links must report the change"
         assert state(link, other) == changed, "verify_links must change nothing"
+
         bench.repair(link)
         assert bench.verify(other, link) == ["", ""]
         assert state(link, other) == attached
@@ -288,12 +294,13 @@ class LinkPluginContract:
         before = state(other)
         bench.sweep(other)
         assert state(other) == before, "sweep_links must keep what a given link needs"
+
         _destroy(bench.attach(link))
         self.create_link(1)
-        later = restart()
-        later.sweep(other)
+        restarted = restart()
+        restarted.sweep(other)
         assert state(other) == before, "sweep_links must remove what a link has left on the host"
-        assert later.verify(other) == [""]
+        assert restarted.verify(other) == [""]
 
     def test_a_crash_in_a_step_is_undone(self, restart: _Restart, link: Attachment, state: _State) -> None:
         before = state(link)
@@ -330,22 +337,28 @@ def _run_steps(bench: LinkBench, stored: list[Attachment]) -> None:
 
 
 def _destroy(link: Attachment) -> None:
-    with open_link(link) as (netlink, found):
-        assert found
-        netlink.delete_link(found.index)
+    with open_link(link) as (netlink, link_info):
+        assert link_info
+        netlink.delete_link(link_info.index)
 
 
 def _namespace_state() -> dict[str, object]:
-    """Leave out indexes, which change when a link returns, and what the kernel adds by itself."""
+    """Return the links, routes and queueing disciplines of the calling thread's namespace.
+
+    Left out are the indexes, which change when a link returns, and what the kernel adds by itself.
+    """
     with Netlink() as netlink:
         names = {link.index: link.name for link in netlink.links()}
-        routes = [each for each in netlink.table(_ALL_TABLES) if each["proto"] != _PROTO_KERNEL]
-        qdiscs = [wire.TRAFFIC_CONTROL(each) for each in netlink.dump(wire.TRAFFIC_CONTROL, _RTM_GETQDISC, {})]
+        routes = [route for route in netlink.table(_ALL_TABLES) if route["proto"] != _PROTO_KERNEL]
+        qdiscs = [wire.TRAFFIC_CONTROL(reply) for reply in netlink.dump(wire.TRAFFIC_CONTROL, _RTM_GETQDISC, {})]
     for qdisc in qdiscs:
         qdisc.decode()
+
     keys = ("family", "type", "dst", "dst_len", "gateway", "table", "priority")
     return {
         **without_index(host_links()),
-        "all routes": sorted(repr([each.get(key) for key in keys]) for each in routes),
-        "queueing disciplines": sorted((names[each["index"]], each.get("kind")) for each in qdiscs if each["handle"]),
+        "all routes": sorted(repr([route.get(key) for key in keys]) for route in routes),
+        "queueing disciplines": sorted(
+            (names[qdisc["index"]], qdisc.get("kind")) for qdisc in qdiscs if qdisc["handle"]
+        ),
     }

@@ -1,4 +1,7 @@
-"""What a contract class reports about its hardware, and the comparison with what the manager reports."""
+"""Helpers of the contract suite that compare a manager's description of a device with the device itself.
+
+A plugin's test class reads the hardware without the manager, and returns an ``ObservedDevice``.
+"""
 
 from __future__ import annotations
 
@@ -18,17 +21,16 @@ _MIN_IPV6_MTU = 1280
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObservedDevice:
-    """A device as the hardware has it now, read without the manager. What is left out is not checked.
-
-    ``device_nodes`` are the host paths of all nodes that a container needs, and ``mac`` is the address that the
-    workload gets. ``attributes`` are those that a boot or a rebind can change. ``settings`` is any comparable value
-    for what a pod can change besides its link, such as ethtool settings or an XDP program.
-    """
+    """A device's current state, read without the manager. What is left out is not checked."""
 
     device_nodes: Collection[str] | None = None
+    """The host paths of all device nodes that a container needs."""
     mac: str | None = None
+    """The MAC that the workload gets."""
     attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
+    """The attributes that a boot or a rebind can change."""
     settings: object = None
+    """Any comparable value for what a pod can change besides its link, such as ethtool settings or an XDP program."""
 
 
 def is_created_in_pod(record: Record) -> bool:
@@ -91,12 +93,14 @@ def assert_described(bench: Bench, record: Record, observed: ObservedDevice) -> 
         assert nodes == set(observed.device_nodes), "container_edits must name the present device nodes"
         named = set(re.findall(r"/dev/[\w/.-]+", " ".join(edits.env.values())))
         assert named <= nodes | {node.path for node in edits.device_nodes}, "a variable names another device node"
+
     if observed.mac is not None:
         macs = {
             record.attached and record.attached.mac,
             metadata.network_data and metadata.network_data.hardware_address,
         }
         assert macs - {None} == {observed.mac}, "the reported MAC must be the one that the workload gets"
+
     attributes = {**record.allocation.device.attributes, **metadata.attributes}
     reported = {name: attributes.get(name) for name in observed.attributes}
     assert reported == dict(observed.attributes), "device_metadata must override published attributes that changed"

@@ -16,14 +16,14 @@ from dragoman_testkit.contract.base import FOREIGN_MAC, ContractBase, target, ta
 
 
 class PrepareTests(ContractBase):
-    """A device is set up for an allocation, and restored when it is freed."""
+    """Tests that a device is set up for an allocation, and restored when it is freed."""
 
     def test_checking_and_planning_change_nothing_and_repeat(self, bench: Bench) -> None:
         before = host_links()
         allocation = allocate(bench.scan().devices[0], self.parameters())
         for _ in range(2):
             if bench.has("check_config"):
-                siblings = [each.allocation for each in bench.sibling_records(allocation)]
+                siblings = [sibling.allocation for sibling in bench.sibling_records(allocation)]
                 request = CheckConfig(device=allocation.device, allocation=allocation, siblings=siblings)
                 assert bench.call("check_config", request) is None
         assert bench.plan(allocation) == bench.plan(allocation)
@@ -79,10 +79,12 @@ class PrepareTests(ContractBase):
             pytest.skip("the manager creates no link")
         if is_created_in_pod(record):
             pytest.skip("the link is never on the host")
+
         name = target_link(record).name
         with Netlink() as netlink:
             netlink.add_link(name, "ifb", address=FOREIGN_MAC)
         foreign = host_links()[name]
+
         if refusal := self.refusal(bench, record):
             assert name in refusal
         bench.free(record)

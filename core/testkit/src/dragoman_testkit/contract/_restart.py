@@ -16,34 +16,34 @@ from dragoman_testkit.netns import Pod
 
 
 class RestartTests(ContractBase):
-    """Devices survive a restart of the agent."""
+    """Tests that devices survive a restart of the agent."""
 
     def test_a_prepared_device_is_intact_for_the_next_life_of_the_agent(
         self, bench: Bench, prepared: Record, tmp_path: Path
     ) -> None:
         before = host_links()
-        later = self.start_manager(tmp_path)
-        (answer,) = later.recover(prepared, complete=True)
+        restarted = self.start_manager(tmp_path)
+        (answer,) = restarted.recover(prepared, complete=True)
         assert answer.outcome is Recovery.INTACT
         assert host_links() == before
-        later.free(prepared)
+        restarted.free(prepared)
 
     def test_an_attached_device_is_intact_for_the_next_life_and_comes_back(
         self, bench: Bench, movable: Record, pod: Pod, tmp_path: Path
     ) -> None:
         before = host_links()
         attached = bench.attach(movable, pod.netns)
-        later = self.start_manager(tmp_path)
-        assert later.recover(attached, complete=True)[0].outcome is Recovery.INTACT
-        later.detach(attached, pod.netns)
+        restarted = self.start_manager(tmp_path)
+        assert restarted.recover(attached, complete=True)[0].outcome is Recovery.INTACT
+        restarted.detach(attached, pod.netns)
         assert without_index(host_links()) == without_index(before)
 
     def test_what_one_life_prepared_the_next_one_attaches(
         self, bench: Bench, movable: Record, pod: Pod, tmp_path: Path
     ) -> None:
         before = host_links()
-        later = self.start_manager(tmp_path)
-        later.detach(later.attach(movable, pod.netns), pod.netns)
+        restarted = self.start_manager(tmp_path)
+        restarted.detach(restarted.attach(movable, pod.netns), pod.netns)
         assert without_index(host_links()) == without_index(before)
 
     def test_a_device_whose_link_was_lost_is_restored_or_called_lost_with_a_reason(
@@ -53,21 +53,23 @@ class RestartTests(ContractBase):
         self.lose_link(movable)
         with pytest.raises(LinkMissing):
             bench.attach(movable, pod.netns)
-        later = self.start_manager(tmp_path)
-        (answer,) = later.recover(movable)
+
+        restarted = self.start_manager(tmp_path)
+        (answer,) = restarted.recover(movable)
         if answer.outcome is Recovery.LOST:
             assert answer.message
             return
         assert answer.outcome is Recovery.RESTORED
         assert answer.prepared, "a restored device needs its new state"
-        with recovered(later, movable, answer) as restored:
+
+        with recovered(restarted, movable, answer) as restored:
             assert self.start_manager(tmp_path).recover(restored)[0].outcome is Recovery.INTACT
-            after, _ = describe(later, restored)
+            after, _ = describe(restarted, restored)
             # Only the counts, because names and numbers may change with the link.
             assert len(after.device_nodes) >= len(before.device_nodes), "the restored device lacks a device node"
             assert len(after.mounts) >= len(before.mounts), "the restored device lacks a mount"
             assert len(after.env) >= len(before.env), "the restored device lacks a variable"
-            use_and_free(self, later, restored, pod)
+            use_and_free(self, restarted, restored, pod)
 
     def test_recovering_without_records_leaves_foreign_links_and_those_of_other_records(
         self, bench: Bench, prepared: Record, tmp_path: Path
@@ -76,6 +78,7 @@ class RestartTests(ContractBase):
         assert self.start_manager(tmp_path).recover() == []
         assert host_links() == before, "only a complete list of records may prune"
         assert self.start_manager(tmp_path).recover(prepared, complete=True)[0].outcome is Recovery.INTACT
+
         with Netlink() as netlink:
             netlink.add_link("foreign0", "ifb", address=FOREIGN_MAC)
         foreign = host_links()["foreign0"]

@@ -84,7 +84,7 @@ Restart = Callable[[Sequence[AddressLease]], RunningProvider]
 
 
 class AddressProviderContract:
-    """What the agent relies on: no address is assigned twice and none is lost, across restarts.
+    """Tests what the agent relies on: a provider assigns no address twice and loses none, even across restarts.
 
     ``source`` must serve exactly ``capacity`` leases (at least 3) and be empty at the start of each test. Override the
     fixtures ``settings`` and ``cluster`` as needed. A source that sets ``needs_link`` is not covered.
@@ -124,8 +124,9 @@ class AddressProviderContract:
     def fill(self, provider: RunningProvider, held: Sequence[AddressLease] = ()) -> list[AddressLease]:
         """Assign all that is left beside ``held``; check that no address is missing, repeated or extra."""
         leases = [*held, *(provider.assign() for _ in range(self.capacity - len(held)))]
-        addresses = [text.partition("/")[0] for each in leases if each.assigned for text in each.assigned.addresses]
+        addresses = [text.partition("/")[0] for lease in leases if lease.assigned for text in lease.assigned.addresses]
         assert len(set(addresses)) == len(addresses), f"an address was assigned twice: {sorted(addresses)}"
+
         extra = provider.request()
         with pytest.raises(DragomanError, match=self.source):
             provider.assign(extra)
@@ -136,8 +137,8 @@ class AddressProviderContract:
         """The exhausted source is named in the error."""
         for lease in self.fill(restart([])):
             assert lease.assigned is not None
-            assert {rules.interface_address(each) for each in lease.assigned.addresses} == {None}
-            assert not any(rules.route_destination(each.destination) for each in lease.assigned.routes)
+            assert {rules.interface_address(address) for address in lease.assigned.addresses} == {None}
+            assert not any(rules.route_destination(route.destination) for route in lease.assigned.routes)
 
     def test_a_repeated_release_does_not_free_the_next_holder(self, restart: Restart) -> None:
         """The agent repeats a release when it was killed before it could record it."""

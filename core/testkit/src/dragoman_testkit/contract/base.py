@@ -1,4 +1,4 @@
-"""Fixtures of the contract suite, and the methods that adapt it to a manager."""
+"""The base class of the contract suite for device managers: its fixtures, and the methods that adapt it to one."""
 
 from __future__ import annotations
 
@@ -22,14 +22,13 @@ FOREIGN_MAC = "02:00:00:00:f0:01"
 
 
 class ContractBase:
-    """Base of the suite. ``limit`` is the timeout of each hook in seconds.
-
-    ``sibling_requests`` names the claim's other requests that the manager needs. Each pod has a veth link for each.
-    """
+    """Base of the suite's test classes. A plugin's test class sets ``descriptor``, and overrides methods as needed."""
 
     descriptor: ClassVar[DeviceManager]
     limit: ClassVar[float] = 30.0
+    """The timeout of each hook, in seconds."""
     sibling_requests: ClassVar[tuple[str, ...]] = ()
+    """The claim's other requests that the manager needs. Every pod gets a veth link for each of them."""
 
     def settings(self) -> object:
         """Return settings with which there is at least one device. Override where the defaults have none."""
@@ -42,7 +41,7 @@ class ContractBase:
         """Create what an ``InPlace`` device needs in a new pod, such as its ``eth0``."""
 
     def host_namespace(self) -> AbstractContextManager[object]:
-        """Enter the namespace that plays the host. Return ``nullcontext()`` for hardware on a disposable machine."""
+        """Enter the namespace that acts as the host. Return ``nullcontext()`` for hardware on a disposable machine."""
         return namespaces.private_host()
 
     def host_paths(self) -> HostPaths:
@@ -143,7 +142,7 @@ class ContractBase:
 
 
 Ground = ContractBase
-"""Its earlier name."""
+"""The earlier name of ``ContractBase``."""
 
 
 def _add_sibling(pod: Pod, name: str) -> None:

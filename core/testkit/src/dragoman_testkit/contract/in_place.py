@@ -1,4 +1,4 @@
-"""Devices that use an interface which the pod already has."""
+"""Contract tests for ``InPlace`` devices, which use an interface that the pod already has instead of moving one in."""
 
 # ruff: noqa: D102 - a test's name says what it shows
 
@@ -16,7 +16,7 @@ from dragoman_testkit.netns import Pod
 
 
 class InPlaceDevices(ContractBase):
-    """Attach and detach of ``InPlace`` targets. ``prepare_pod`` must create the interface."""
+    """Tests attach and detach of ``InPlace`` targets. ``prepare_pod`` must create the interface."""
 
     @pytest.fixture
     def in_place(self, prepared: Record, pod: Pod) -> Record:
@@ -52,8 +52,8 @@ class InPlaceDevices(ContractBase):
         self, bench: Bench, in_place: Record, pod: Pod, tmp_path: Path
     ) -> None:
         bench.attach(in_place, pod.netns)
-        before, later = self.host_state(), self.start_manager(tmp_path)
-        later.attach(later.detach(in_place, pod.netns), pod.netns)
+        before, restarted = self.host_state(), self.start_manager(tmp_path)
+        restarted.attach(restarted.detach(in_place, pod.netns), pod.netns)
         assert self.host_state() == before
 
     def test_an_in_place_device_is_not_attached_through_a_stale_path(

@@ -1,4 +1,4 @@
-"""Contract tests for the descriptor and scans."""
+"""Contract tests for a manager's descriptor, its hooks, and the devices that it discovers."""
 
 # ruff: noqa: D102 - a test's name says what it shows
 
@@ -17,7 +17,7 @@ FILTER_FIELDS = frozenset({"ifNames", "pfNames", "parentIfNames", "pciAddrs", "v
 
 
 class InventoryTests(ContractBase):
-    """The descriptor, the hooks and the devices."""
+    """Tests that the agent can load the manager and publish its devices."""
 
     def test_the_descriptor_can_be_used(self) -> None:
         assert self.descriptor.type
@@ -64,9 +64,9 @@ class InventoryTests(ContractBase):
 
     def test_a_device_keeps_its_name_and_identity_while_it_is_prepared(self, bench: Bench, prepared: Record) -> None:
         device = prepared.allocation.device
-        later = {other.name: other.identity for other in bench.scan().devices}
-        assert later.get(device.name, device.identity) == device.identity
+        identities = {other.name: other.identity for other in bench.scan().devices}
+        assert identities.get(device.name, device.identity) == device.identity
 
 
 Inventories = InventoryTests
-"""Its earlier name."""
+"""The earlier name of ``InventoryTests``."""

@@ -1,4 +1,7 @@
-"""Generates settings that differ from given ones in a single value."""
+"""Generates settings that differ from given ones in a single value.
+
+The contract suite uses them to check that the description of a prepared device does not depend on the settings.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Runs the agent as a separate process."""
+"""Runs the real agent as a child process of the sandbox, and queries it over its control socket."""
 
 from __future__ import annotations
 
@@ -33,16 +33,17 @@ async def spawn(
     """Start a ``dragoman`` command of the sandbox, with its output appended to ``log``."""
     command = [python, "-m", "dragoman", "--config", str(settings), *arguments]
     if setpriv := shutil.which("setpriv"):
-        # It must not outlive a sandbox that is killed.
+        # The child must not outlive a sandbox that is killed.
         command = [setpriv, "--pdeathsig", "KILL", "--", *command]
+
     with log.open("ab") as output:
         return await asyncio.create_subprocess_exec(
             *command,
             stdin=asyncio.subprocess.DEVNULL,
             stdout=output,
             stderr=output,
-            # Settings of the caller's environment are not this node's.
-            env={n: value for n, value in os.environ.items() if not n.startswith("DRAGOMAN_")} | dict(environ),
+            # Settings in the caller's environment are not meant for this node.
+            env={name: value for name, value in os.environ.items() if not name.startswith("DRAGOMAN_")} | dict(environ),
             # Ctrl-C in a terminal is for the sandbox, which stops its processes in order.
             start_new_session=True,
         )
@@ -54,26 +55,28 @@ def _is_about_to_publish(status: JsonObject) -> bool:
 
 
 class AgentProcess:
-    """One agent at a time, with one settings file and one log, which all runs share.
-
-    ``environ``: variables that it gets beside those of this process. ``python``: the interpreter that runs it.
-    """
+    """Starts, queries and stops the agent. One process runs at a time, and all runs share a settings file and a log."""
 
     def __init__(self, *, settings: Path, log: Path, control: Path) -> None:
         self.log = log
         self.python = sys.executable
+        """The interpreter that runs the agent."""
         self.environ: dict[str, str] = {}
+        """Variables that the agent gets in addition to those of this process."""
         self._settings = settings
         self._control = control
         self._process: asyncio.subprocess.Process | None = None
 
     @property
     def pid(self) -> int | None:
-        """Return its process id while it runs."""
+        """The agent's process ID while it runs."""
         return self._process.pid if self._process and self._process.returncode is None else None
 
     async def start(self, limit: float = 60.0) -> JsonObject:
-        """Start it and wait until it is ready and has tried to publish; return its status. Raises ``AgentFailed``."""
+        """Start the agent, wait until it is ready and has tried to publish, and return its status.
+
+        Raises ``AgentFailed``.
+        """
         await self.launch()
         status = await self.ready(limit)
 
@@ -86,13 +89,13 @@ class AgentProcess:
         return status
 
     async def launch(self) -> None:
-        """Start it, ready or not."""
+        """Start the agent without waiting for it."""
         assert self.pid is None, "the agent runs already"
         self._process = await spawn(self.python, self._settings, ["agent"], self.log, self.environ)
 
     async def ready(self, limit: float = 60.0) -> JsonObject:
-        """Wait until it reports that it is ready. Raises ``AgentFailed``."""
-        why = "it does not answer"
+        """Wait until the agent reports that it is ready, and return its status. Raises ``AgentFailed``."""
+        reason = "it does not answer"
         try:
             async with asyncio.timeout(limit):
                 while True:
@@ -103,26 +106,26 @@ class AgentProcess:
                         if isinstance(error, RemoteError) and error.kind == UnknownMethod.__name__:
                             text = "the agent cannot report that it is ready; take builtin.status out of blockedPlugins"
                             raise AgentFailed(text) from error
-                        why = str(error)
+                        reason = str(error)
                     else:
                         if status["ready"] and status["pid"] == self.pid:
                             return status
-                        why = status["reason"] or f"process {status['pid']} answers in its place"
+                        reason = status["reason"] or f"process {status['pid']} answers in its place"
                     await asyncio.sleep(_POLL_SECONDS)
         except TimeoutError as error:
-            raise AgentFailed(f"the agent is not ready after {limit} s: {why}") from error
+            raise AgentFailed(f"the agent is not ready after {limit} s: {reason}") from error
 
     async def ask(self, method: str, params: JsonObject | None = None) -> Any:
-        """Ask it over its control socket. Raises ``DragomanError``."""
+        """Call a method on the agent's control socket. Raises ``DragomanError``."""
         return await client.call(self._control, method, params, seconds=30.0)
 
     def send(self, number: signal.Signals) -> None:
-        """Send it a signal: SIGHUP has it read its settings again, SIGUSR1 write its stacks."""
+        """Send the agent a signal. SIGHUP makes it reload its settings, and SIGUSR1 write its stacks."""
         assert self._process is not None, "the agent was never started"
         self._process.send_signal(number)
 
     async def kill(self) -> None:
-        """Kill it with SIGKILL."""
+        """Kill the agent with SIGKILL."""
         await self._signal_and_wait(signal.SIGKILL, 30.0)
 
     async def terminate(self, limit: float = 30.0) -> int:
@@ -130,12 +133,12 @@ class AgentProcess:
         return await self._signal_and_wait(signal.SIGTERM, limit)
 
     async def wait(self) -> int:
-        """Wait until it exits, and return its exit code."""
+        """Wait until the agent exits, and return its exit code."""
         assert self._process is not None, "the agent was never started"
         return await self._process.wait()
 
     async def close(self) -> None:
-        """Terminate it if it runs, and kill it after five seconds."""
+        """Terminate the agent if it runs, and kill it after five seconds."""
         if self.pid is not None:
             try:
                 await self.terminate(5.0)
@@ -143,7 +146,7 @@ class AgentProcess:
                 await self.kill()
 
     def log_tail(self, lines: int = 30) -> list[str]:
-        """Return the last lines of its log."""
+        """Return the last lines of the agent's log."""
         if not self.log.exists():
             return []
         with self.log.open(errors="replace") as log:

@@ -1,7 +1,8 @@
-"""CDI as a runtime reads it: strict, with folders of rising priority, and no duplicates.
+"""Reads CDI spec files for the sandbox's fake runtime, and resolves a container's CDI devices to their edits.
 
-Written from the CDI specification 1.1 and what its Go library does, and on purpose not with the agent's own writer:
-it checks what the agent writes.
+As in a real runtime, invalid files are skipped, later folders have priority, and a device that two files of one folder
+define cannot be used. The code follows the CDI specification 1.1 and the behaviour of its Go library. It shares nothing
+with the agent's writer, so that it can check what the agent writes.
 """
 
 from __future__ import annotations
@@ -26,7 +27,7 @@ _DEVICE = re.compile(r"[A-Za-z0-9]([A-Za-z0-9_.:-]*[A-Za-z0-9])?")
 
 
 class Unresolvable(Exception):
-    """Devices that no spec defines, or that two specs define."""
+    """A container needs devices that no spec defines, or that two specs define."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +49,7 @@ class DeviceNumbers:
 
     @classmethod
     def of(cls, path: Path) -> DeviceNumbers | None:
-        """Return those of a device node, or None for any other path."""
+        """Return the numbers of a device node, or None for any other path."""
         try:
             status = path.stat()
         except OSError:
@@ -68,7 +69,7 @@ class Edits:
     """By path, for the nodes that a runtime creates without looking at the host's."""
 
     def add(self, edits: Mapping[str, Any]) -> None:
-        """Add ``containerEdits``; what stands at the same place is replaced."""
+        """Add ``containerEdits``. They replace earlier edits of the same variable or path."""
         self.env |= dict(item.split("=", 1) for item in edits.get("env", ()))
         for mount in edits.get("mounts", ()):
             path = mount["containerPath"]
@@ -88,9 +89,13 @@ class Edits:
 
 @dataclass(frozen=True, slots=True)
 class _Spec:
+    """A parsed spec file."""
+
     priority: int
     edits: Mapping[str, Any]
+    """The edits that apply once if any of the devices is used."""
     devices: Mapping[str, Mapping[str, Any]]
+    """Each device's own edits, by its qualified name, ``<kind>=<name>``."""
 
 
 def parse(text: bytes, priority: int = 0, latest: str = LATEST) -> _Spec:
@@ -100,25 +105,31 @@ def parse(text: bytes, priority: int = 0, latest: str = LATEST) -> _Spec:
     except (yaml.YAMLError, UnicodeDecodeError) as error:
         raise InvalidSpec(f"cannot be read: {error}") from error
     check(document, SPEC, "")
+
     version, least = read_version(document["cdiVersion"]), least_version(document)
     if version > read_version(latest):
         raise InvalidSpec(f"cdiVersion {document['cdiVersion']} is not known")
     if version < least:
         raise InvalidSpec(f"cdiVersion {document['cdiVersion']} is less than its content needs")
+
     kind = document["kind"]
     if not _KIND.fullmatch(kind):
         raise InvalidSpec(f"kind {kind!r} is not allowed")
     names = [device["name"] for device in document["devices"]]
-    if bad := [name for name in names if not _DEVICE.fullmatch(name)]:
-        raise InvalidSpec(f"device names {bad} are not allowed")
+    if invalid_names := [name for name in names if not _DEVICE.fullmatch(name)]:
+        raise InvalidSpec(f"device names {invalid_names} are not allowed")
     if len(set(names)) < len(names) or not names:
         raise InvalidSpec("has no devices, or one of them twice")
+
     devices = {f"{kind}={device['name']}": device["containerEdits"] for device in document["devices"]}
     return _Spec(priority, document.get("containerEdits", {}), devices)
 
 
 class CdiRegistry:
-    """The specs in the folders, later ones of higher priority; reread for each container, as containerd does."""
+    """The CDI specs in some folders, of which later ones have priority.
+
+    The files are read again for each container, as in containerd.
+    """
 
     def __init__(self, folders: Sequence[Path], latest: str = LATEST) -> None:
         self.errors: dict[str, str] = {}
@@ -130,12 +141,13 @@ class CdiRegistry:
 
         ``errors`` then has the reason for each skipped file.
         """
-        known = self._load()
-        if missing := [device for device in devices if device not in known]:
+        spec_by_device = self._load()
+        if missing := [device for device in devices if device not in spec_by_device]:
             raise Unresolvable(f"unresolvable CDI devices {', '.join(missing)}")
+
         edits, seen = Edits(), set()
         for device in devices:
-            spec = known[device]
+            spec = spec_by_device[device]
             if id(spec) not in seen:
                 seen.add(id(spec))
                 edits.add(spec.edits)
@@ -143,14 +155,14 @@ class CdiRegistry:
         return edits
 
     def _load(self) -> dict[str, _Spec]:
-        known: dict[str, _Spec] = {}
+        spec_by_device: dict[str, _Spec] = {}
         duplicates: set[str] = set()
         for spec in self._specs():
             for device in spec.devices:
-                if device in known and known[device].priority == spec.priority:
+                if device in spec_by_device and spec_by_device[device].priority == spec.priority:
                     duplicates.add(device)
-                known[device] = spec
-        return {device: spec for device, spec in known.items() if device not in duplicates}
+                spec_by_device[device] = spec
+        return {device: spec for device, spec in spec_by_device.items() if device not in duplicates}
 
     def _specs(self) -> Iterator[_Spec]:
         self.errors = {}

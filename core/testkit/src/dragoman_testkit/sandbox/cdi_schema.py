@@ -1,4 +1,7 @@
-"""Which keys a CDI spec may have, of which types, and which version each asks for."""
+"""Validates CDI specs for the sandbox's fake runtime: their keys, their types, and the ``cdiVersion`` that they need.
+
+A schema here is a type, a list with one schema for all items, or a dictionary from keys to schemas.
+"""
 
 from __future__ import annotations
 
@@ -92,7 +95,7 @@ def read_version(text: str) -> tuple[int, ...]:
 
 
 def least_version(spec: dict[str, Any]) -> tuple[int, ...]:
-    """Return the least version that allows what the spec has."""
+    """Return the lowest CDI version that has all the features that the spec uses."""
     return read_version(max(_needs(spec), key=read_version))
 
 

@@ -1,4 +1,7 @@
-"""A minimal Deployment controller: pods named NAME-0, NAME-1 and so on, all replaced when the template changes."""
+"""The sandbox's minimal Deployment controller.
+
+It creates pods named NAME-0, NAME-1 and so on, and replaces all of them when the template changes.
+"""
 
 from __future__ import annotations
 
@@ -32,11 +35,12 @@ async def run(api: ApiServer, admit: Callable[[JsonObject], JsonObject] = _uncha
 
 def reconcile(api: ApiServer, admit: Callable[[JsonObject], JsonObject] = _unchanged) -> None:
     """Delete the pods that no Deployment wants any more, and create the missing ones as ``admit`` returns them."""
-    wanted = {_key(pod): pod for each in api.list(RESOURCE.plural) for pod in _pods(each)}
+    wanted = {_key(pod): pod for deployment in api.list(RESOURCE.plural) for pod in _pods(deployment)}
     for pod in api.list("pods"):
         outdated = _revision(pod) not in (None, _revision(wanted.get(_key(pod), {})))
         if outdated and "deletionTimestamp" not in pod["metadata"]:
             api.delete("pods", *_key(pod), grace_seconds=None)
+
     existing = set(map(_key, api.list("pods")))
     for key, pod in wanted.items():
         if key not in existing:
@@ -55,13 +59,15 @@ def _pods(deployment: JsonObject) -> Iterator[JsonObject]:
     metadata = template.get("metadata") or {}
     revision = hashlib.sha256(json.dumps(template, sort_keys=True).encode()).hexdigest()[:10]
     labels = {**(metadata.get("labels") or {}), _REVISION: revision, "pod-template-hash": revision}
+
     # The ReplicaSet is not stored. Programs derive the Deployment's name from its name and the label.
     uid = str(uuid.uuid5(uuid.NAMESPACE_OID, f"{deployment['metadata']['uid']}/{revision}"))
     owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"{name}-{revision}", "uid": uid}
     metadata = {**metadata, "ownerReferences": [owner | {"controller": True, "blockOwnerDeletion": True}]}
+
     for index in range(replicas(deployment)):
-        own = {**metadata, "name": f"{name}-{index}", "namespace": namespace, "labels": labels}
-        yield {"apiVersion": "v1", "kind": "Pod", "metadata": own, "spec": template["spec"]}
+        pod_metadata = {**metadata, "name": f"{name}-{index}", "namespace": namespace, "labels": labels}
+        yield {"apiVersion": "v1", "kind": "Pod", "metadata": pod_metadata, "spec": template["spec"]}
 
 
 def _key(obj: JsonObject) -> tuple[str, str]:

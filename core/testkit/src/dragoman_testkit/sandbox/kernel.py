@@ -1,4 +1,4 @@
-"""A readable view of a network namespace: links, addresses, routes and sysctls."""
+"""Reads the links, addresses, routes and sysctls of the sandbox's network namespaces, and creates its uplinks."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _MAIN_TABLE, _KERNEL_PROTOCOL = 254, 2
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinkView:
-    """A link. ``addresses`` are CIDRs without link-local ones, ``routes`` as ``ip route`` writes them."""
+    """A link as the sandbox shows it to people and tests."""
 
     name: str
     kind: str
@@ -26,17 +26,19 @@ class LinkView:
     mtu: int
     mac: str
     addresses: Sequence[str] = ()
+    """In CIDR notation, without the link-local ones."""
     routes: Sequence[str] = ()
+    """As ``ip route`` writes them."""
 
     def lines(self) -> list[str]:
-        """Return it in aligned lines."""
+        """Return one line for the link and one for each route, in aligned columns."""
         state = "up" if self.up else "down"
         head = f"{self.name:<14} {self.kind:<8} {state:<5} {self.mac}  mtu {self.mtu:<6} {' '.join(self.addresses)}"
         return [head.rstrip(), *(f"{'':<14} route {route}" for route in self.routes)]
 
 
 def links(path: Path | None = None) -> list[LinkView]:
-    """List the links of the namespace at ``path``, or of this process; one that goes meanwhile is left out."""
+    """List the links of the namespace at ``path``, or of this process. Skips a link that disappears meanwhile."""
     with _netlink(path) as netlink:
         return [view for link in netlink.links() if (view := _view(netlink, link))]
 
@@ -64,7 +66,7 @@ def create_uplinks(uplinks: Sequence[str]) -> str:
 
 
 furnish = create_uplinks
-"""Its earlier name."""
+"""The earlier name of ``create_uplinks``."""
 
 
 def _view(netlink: Netlink, link: LinkInfo) -> LinkView | None:
@@ -86,6 +88,7 @@ def _view(netlink: Netlink, link: LinkInfo) -> LinkView | None:
 
 
 def _is_known(netlink: Netlink, kind: str) -> bool:
+    """Return whether the kernel can create links of this kind. Raises ``OSError`` if it has no veth."""
     try:
         netlink.add_link("probe", kind)
     except OSError:
@@ -113,7 +116,7 @@ def _address(entry: Entry) -> str:
 
 
 def _is_configured(entry: Entry) -> bool:
-    """Leave out what the kernel adds for each address."""
+    """Return whether a route is in the main table, and was not added by the kernel for an address."""
     return entry.get("table", _MAIN_TABLE) == _MAIN_TABLE and entry.get("proto") != _KERNEL_PROTOCOL
 
 

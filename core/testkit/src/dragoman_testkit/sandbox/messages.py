@@ -1,4 +1,4 @@
-"""Protobuf messages without a compiler, for the few that only fakes and tests need."""
+"""Creates protobuf message classes at run time, without protoc, for the few that only fakes and tests need."""
 
 from __future__ import annotations
 
@@ -8,8 +8,10 @@ from typing import Any
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 
 Fields = Mapping[str, tuple[int, str]]
-"""Number and type by field: a scalar's name, a message of the same package, ``[...]`` for several, ``{}`` for a map of
-strings."""
+"""Each field's number and type, by its name.
+
+A type is a scalar's name, a message of the same package, ``[...]`` for a repeated field, or ``{}`` for a string map.
+"""
 
 _FIELD = descriptor_pb2.FieldDescriptorProto
 _ENTRY: Fields = {"key": (1, "string"), "value": (2, "string")}
@@ -28,15 +30,18 @@ def make(package: str, messages: Mapping[str, Fields]) -> dict[str, Any]:
 
 
 def _add(message: descriptor_pb2.DescriptorProto, package: str, field: str, number: int, kind: str) -> None:
-    several = kind.startswith(("[", "{"))
-    added = message.field.add(name=field, number=number, label=_FIELD.LABEL_REPEATED if several else 1)
+    repeated = kind.startswith(("[", "{"))
+    added = message.field.add(name=field, number=number, label=_FIELD.LABEL_REPEATED if repeated else 1)
+
+    # Protobuf represents a map as a repeated message with a key and a value.
     if kind == "{}":
         entry = message.nested_type.add(name=f"{field.title().replace('_', '')}Entry")
         entry.options.map_entry = True
-        for name, (place, scalar) in _ENTRY.items():
-            _add(entry, package, name, place, scalar)
+        for name, (entry_number, scalar) in _ENTRY.items():
+            _add(entry, package, name, entry_number, scalar)
         added.type, added.type_name = _FIELD.TYPE_MESSAGE, f"{package}.{message.name}.{entry.name}"
         return
+
     kind = kind.strip("[]")
     if kind[0].islower():
         added.type = _FIELD.Type.Value(f"TYPE_{kind.upper()}")

@@ -37,21 +37,21 @@ class WaitTimeout(DragomanError):
 
 
 NotReached = WaitTimeout
-"""Its earlier name."""
+"""The earlier name of ``WaitTimeout``."""
 
 
 def make_folder() -> Path:
     """Create a folder with a short path: sockets are in it, and their paths have at most 107 bytes."""
-    base = Path("/tmp")  # noqa: S108  # TMPDIR may be far down, as tox sets it
+    base = Path("/tmp")  # noqa: S108  # TMPDIR may be a long path, as under tox
     return Path(tempfile.mkdtemp(prefix="dragoman-", dir=base if base.is_dir() else None))
 
 
 class SandboxNode:
-    """A node; an async context manager. Everything but the agent runs in this process.
+    """A local Kubernetes node, as an async context manager. Everything but the agent runs in this process.
 
-    ``settings`` are the agent's, beside those that describe this node; ``timings`` are the kubelet's, ``nri`` the
-    runtime's. The agent is started by ``agent.start()``. It works on the links of the network namespace that the
-    process is in.
+    ``settings`` are added to the agent's settings for this node. ``timings`` configures the kubelet, and ``nri`` the
+    runtime. The caller starts the agent with ``agent.start()``. The agent works on the links of this process's network
+    namespace.
     """
 
     def __init__(
@@ -72,6 +72,7 @@ class SandboxNode:
         self.cdi_dir = folder / "cdi"
         self.state_dir = folder / "state"
         self.api = api or ApiServer()
+
         clock = SystemClock()
         self.kubelet = FakeKubelet(folder / "kubelet", name, clock, self._read_claim, wipe=self._wipe, timings=timings)
         self.runtime = FakeRuntime(
@@ -134,7 +135,10 @@ class SandboxNode:
         """Describe each pod's state and events, for failure messages."""
         pods = self.api.list("pods")
         entries = [(pod["metadata"]["name"], json.dumps(pod.get("status") or {})) for pod in pods]
-        entries += [(e["involvedObject"]["name"], f"{e['reason']}: {e['message']}") for e in self.api.list("events")]
+        entries += [
+            (event["involvedObject"]["name"], f"{event['reason']}: {event['message']}")
+            for event in self.api.list("events")
+        ]
         return [f"{name}: {text}" for name, text in entries]
 
     async def drain(self, limit: float = 60.0) -> None:
@@ -155,11 +159,13 @@ class SandboxNode:
         await self._stop_pods()
         await self.kubelet.stop()
         await self.runtime.close()
+
         for folder in (self.folder / "run", *(() if keep_cdi else (self.cdi_dir,))):
             shutil.rmtree(folder)
             folder.mkdir()
         for pod in self.api.list("pods"):
             PodStatusWriter(self.api, self.name).interrupted(pod)
+
         try:
             yield
         finally:
@@ -170,12 +176,14 @@ class SandboxNode:
     async def _start(self) -> None:
         for folder in (self.cdi_dir, self.state_dir, self.folder / "run"):
             folder.mkdir(parents=True, exist_ok=True)
+
         await self.api.start()
         # With this annotation, explain advises the sandbox's commands instead of kubectl.
         metadata = {"name": self.name, "labels": _labels(self.name), "annotations": {"dragoman.dev/sandbox": "true"}}
         self.api.create({"apiVersion": "v1", "kind": "Node", "metadata": metadata})
         if not self.api.list("servicecidrs"):  # nodes may share a server
             self.api.create(_SERVICE_CIDR)
+
         await self.runtime.start()
         await self.kubelet.start()
         self._pod_task = asyncio.create_task(self.pods.run())
@@ -194,7 +202,7 @@ class SandboxNode:
         await self.api.stop()
 
     def _all_settings(self) -> JsonObject:
-        own = {
+        node_settings = {
             "nodeName": self.name,
             "driverName": DRIVER,
             "kubernetes": {"server": self.api.url},
@@ -206,7 +214,7 @@ class SandboxNode:
                 "runDir": str(self.folder / "run"),
             },
         }
-        return {**own, **self._settings}
+        return {**node_settings, **self._settings}
 
     async def _read_claim(self, namespace: str, name: str) -> JsonObject | None:
         try:
@@ -215,6 +223,7 @@ class SandboxNode:
             return None
 
     async def _wipe(self, driver: str | None) -> None:
+        """Delete this node's ResourceSlices, of one driver or of all."""
         selector = f"spec.nodeName={self.name}" + (f",spec.driver={driver}" if driver else "")
         for slice_ in self.api.list("resourceslices", field_selector=selector):
             self.api.delete("resourceslices", slice_["metadata"]["name"])

@@ -1,7 +1,7 @@
-"""Namespaces of its own for the sandbox, so that no link of this machine is ever seen or touched.
+"""Moves the sandbox into private network and mount namespaces, so that it never sees or touches the machine's links.
 
-The process starts itself again under ``unshare``: as root directly, else as root of a user namespace, where the system
-allows that.
+The process re-executes itself under ``unshare``: directly if it is root, and otherwise as root of a user namespace,
+where the system allows that.
 """
 
 from __future__ import annotations
@@ -26,13 +26,14 @@ class NoNamespaces(DragomanError):
 
 
 def enter() -> None:
-    """Return in private network and mount namespaces, with ``lo`` up; else start this program again in them.
+    """Re-execute this program in private network and mount namespaces. There, the call brings ``lo`` up and returns.
 
     Raises ``NoNamespaces`` if they cannot be created.
     """
     if os.environ.pop(_MARK, "") == str(os.getppid()):
         _set_up()
         return
+
     command = _command()
     os.environ[_MARK] = str(os.getppid())
     sys.stdout.flush()
@@ -41,7 +42,7 @@ def enter() -> None:
 
 
 def _command() -> list[str]:
-    """Return the command that works here: even root in a container may need a user namespace.
+    """Return the ``unshare`` command that works here. Even root in a container may need a user namespace.
 
     Raises ``NoNamespaces``.
     """
@@ -60,17 +61,17 @@ def _command() -> list[str]:
 def _try(command: Sequence[str]) -> str:
     """Return why a command fails, or ""."""
     try:
-        done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  # fixed words
+        process = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  # fixed words
     except FileNotFoundError as error:
         raise NoNamespaces("the sandbox needs the programs unshare and nsenter; install util-linux") from error
-    return (done.stderr.strip() or f"exit code {done.returncode}") if done.returncode else ""
+    return (process.stderr.strip() or f"exit code {process.returncode}") if process.returncode else ""
 
 
 def _set_up() -> None:
     with Netlink() as host:
         host.set_link(socket.if_nametoindex("lo"), up=True)
-    # What /sys shows of links is fixed when it is mounted. Nothing here needs it, so where it cannot be mounted
-    # again it stays.
+
+    # sysfs shows the links of the namespace in which it was mounted. Nothing here needs it, so a failure is ignored.
     libc = ctypes.CDLL(None, use_errno=True)
     libc.mount(b"sysfs", b"/sys", b"sysfs", 0, None)
     _check_sysctls()

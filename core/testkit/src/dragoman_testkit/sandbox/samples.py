@@ -1,4 +1,4 @@
-"""The objects of the demo: classes, templates and pods, as a user would write them in YAML."""
+"""Sample settings and Kubernetes objects for the sandbox and its demo, as a user would write them in YAML."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ ANY = "any"
 
 
 def settings(link_kind: str) -> JsonObject:
-    """Return the agent's settings: what a node's owner offers.
+    """Return the agent's settings, with three device pools.
 
-    Three logical pools: dummy links, macvlan links of the first uplink, shares of the second.
+    They have dummy links, macvlan links of the first uplink, and shares of the second.
     """
     exclusive, shared = UPLINKS
     dummy: JsonObject = {"count": 4} | ({"linkKind": link_kind} if link_kind != "dummy" else {})

@@ -1,4 +1,4 @@
-"""The scheduler of the sandbox's one node: the allocator library over what the API server holds."""
+"""A scheduler for the sandbox's single node. It allocates claims with the allocator library, in the fake API server."""
 
 from __future__ import annotations
 
@@ -39,6 +39,7 @@ class Scheduler:
         """Allocate and reserve the claims for the pod: all of them, or none. Raises ``Unschedulable``."""
         allocations = iter(self._allocations([claim for claim in claims if not _allocation(claim)]))
         chosen = [(claim, _allocation(claim) or next(allocations)) for claim in claims]
+
         consumer = {"resource": "pods", "name": pod["metadata"]["name"], "uid": pod["metadata"]["uid"]}
         for claim, allocation in chosen:
             status = dict(claim.get("status") or {})
@@ -58,27 +59,31 @@ class Scheduler:
             raise
 
     def _allocate(self, wanted: Sequence[JsonObject], holders: Sequence[JsonObject]) -> list[JsonObject]:
-        why = _Rejections([f"claim {claim['metadata']['namespace']}/{claim['metadata']['name']}" for claim in wanted])
+        """Allocate the ``wanted`` claims from the devices that the claims in ``holders`` leave free."""
+        rejections = _Rejections(
+            [f"claim {claim['metadata']['namespace']}/{claim['metadata']['name']}" for claim in wanted]
+        )
         try:
             outcome = self._allocator(holders).allocate(
-                [decode(ResourceClaim, claim) for claim in wanted], self._this(), why
+                [decode(ResourceClaim, claim) for claim in wanted], self._this(), rejections
             )
         except (AllocationFailed, InvalidInput) as error:
-            named = isinstance(error, AllocationFailed) and error.reason.claim is not None
-            raise Unschedulable(str(error) if named else f"{', '.join(why.claims)}: {error}") from error
+            names_claim = isinstance(error, AllocationFailed) and error.reason.claim is not None
+            raise Unschedulable(str(error) if names_claim else f"{', '.join(rejections.claims)}: {error}") from error
+
         if outcome.results is None:
-            raise Unschedulable(str(why))
+            raise Unschedulable(str(rejections))
         return [to_json(result) for result in outcome.results]
 
     def _allocator(self, holders: Sequence[JsonObject]) -> Allocator:
         return Allocator(
             self._all("resourceslices", ResourceSlice),
             self._all("deviceclasses", DeviceClass),
-            allocated_claims=[decode(ResourceClaim, each) for each in holders],
+            allocated_claims=[decode(ResourceClaim, claim) for claim in holders],
         )
 
     def _all(self, resource: str, kind: type[T]) -> list[T]:
-        return [decode(kind, each) for each in self._api.list(resource)]
+        return [decode(kind, obj) for obj in self._api.list(resource)]
 
     def _this(self) -> Node:
         try:

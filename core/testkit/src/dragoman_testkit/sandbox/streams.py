@@ -1,4 +1,4 @@
-"""A scripted peer on a stream socket."""
+"""Runs a temporary stream server, on TCP or a Unix socket, for tests that script the other end of a connection."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from dragoman.aio.connections import ConnectionHandler, ServerConnections, stop_
 
 @contextlib.asynccontextmanager
 async def listening(hold: ConnectionHandler, path: Path | None = None) -> AsyncIterator[int]:
-    """Serve at ``path``, or on a port of the loopback interface, which it yields (0 for a path).
+    """Serve at ``path``, or else on a loopback port. Yield the port, or 0 for a path.
 
-    With the block all connections end, also those that ``hold`` is still talking on.
+    ``hold`` handles each connection. All connections end with the block, even those that ``hold`` still uses.
     """
     connections = ServerConnections(hold)
     if path is not None:

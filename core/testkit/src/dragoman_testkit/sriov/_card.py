@@ -1,4 +1,8 @@
-"""``SimulatedCard``: the PF's driver and the PCI bus."""
+"""``SimulatedCard``, which imitates the PF's driver and the PCI bus for tests of SR-IOV managers.
+
+Links are real veth links, and sysfs is an ordinary folder. No thread runs in the background: each call first brings the
+folder up to date with the links.
+"""
 
 from __future__ import annotations
 
@@ -52,10 +56,12 @@ class SimulatedCard:
             wire_handle=handle,
             numbers=itertools.count(10),
         )
+
         for driver in (profile.pf_driver, profile.vf_driver, "vfio-pci"):
             write_files(root / "bus/pci/drivers" / driver)
         if profile.rdma:
             write_files(root / "class/misc/rdma_cm")
+
         self._vfs: list[Function] = []
         self._pf = Function(self._machine, "0000:01:00.0")
         write_files(self._pf.path, sriov_totalvfs=_TOTAL_VFS, sriov_numvfs=0, sriov_drivers_autoprobe=1)
@@ -106,11 +112,13 @@ class SimulatedCard:
             self._require_pf(pf)
             if index >= len(self._vfs):
                 raise refuse(errno.EINVAL)
+
             supported, vf = asdict(self.profile.defaults), self._vfs[index]
             if any(value is not None and supported[name] is None for name, value in asdict(change).items()):
                 raise refuse(errno.EOPNOTSUPP)
             if code := self.profile.refusal(change) or (errno.EBUSY if _is_resetting(vf) else 0):
                 raise refuse(code)
+
             self.configure(index, change)
             vf.resetting = self.profile.reset_requests
 
@@ -202,10 +210,12 @@ class SimulatedCard:
 
     @contextlib.contextmanager
     def _operation(self) -> Iterator[None]:
+        """Lock the card, suspend simulated crashes, and catch up with pending probes and with changes to links."""
         with self._lock, crashes.exempt():
             functions = (self._pf, *self._vfs)
             for function in functions:
                 function.continue_probe()
+
             # The host gets no event when a link is destroyed with a pod's namespace.
             if self._events.readable(0) or any(function.is_away for function in functions):
                 self._events.drain()
@@ -215,8 +225,8 @@ class SimulatedCard:
             yield
 
     def _function(self, address: str) -> Function:
-        if found := next((each for each in (self._pf, *self._vfs) if each.address == address), None):
-            return found
+        if match := next((function for function in (self._pf, *self._vfs) if function.address == address), None):
+            return match
         raise refuse(errno.ENODEV)
 
     def _require_pf(self, index: int) -> None:
@@ -229,7 +239,7 @@ class SimulatedCard:
         function.unbind()
 
     def _probe(self, function: Function, name: str | None = None) -> None:
-        """With ``sriov_drivers_autoprobe=0``, only an override gets a VF bound."""
+        """Bind a function to its driver. With ``sriov_drivers_autoprobe=0``, a VF is bound only by an override."""
         override = (function.path / "driver_override").read_text().strip()
         driver: str | None
         if override != "(null)":
@@ -242,12 +252,14 @@ class SimulatedCard:
             function.bind(driver, name, self.probe_seconds)
 
     def _set_count(self, count: int, *, named: bool = False) -> None:
+        """Create or remove VFs, as a write to ``sriov_numvfs`` does. ``named`` names their links like ``pf0v0``."""
         if count > _TOTAL_VFS:
             raise refuse(errno.ERANGE)
         if count and self._vfs and count != len(self._vfs):
             raise refuse(errno.EBUSY)
         if count and self.profile.needs_pf_up and not (self._pf.link and self._pf.link.up):
             return
+
         while len(self._vfs) > count:
             self._vfs.pop().remove()
             (self._pf.path / f"virtfn{len(self._vfs)}").unlink()
@@ -261,7 +273,10 @@ class SimulatedCard:
 
 
 def _set_traffic_class(file: Path, text: str) -> None:
-    """A number sets the global class, and ``ADDRESSES,tclass=N`` a rule. A negative class removes either."""
+    """Apply a write to ``traffic_class``.
+
+    A number sets the global class, and ``ADDRESSES,tclass=N`` a rule. A negative class removes either.
+    """
     subject, _, value = text.rpartition("tclass=")
     start = f"{subject or 'Global '}tclass="
     lines = [line for line in file.read_text().splitlines() if line and not line.startswith(start)]
@@ -271,6 +286,6 @@ def _set_traffic_class(file: Path, text: str) -> None:
 
 
 def _is_resetting(vf: Function) -> bool:
-    """Each request brings the end of a reset nearer."""
+    """Return whether the VF is still resetting, and count this request towards the end of the reset."""
     remaining, vf.resetting = vf.resetting, max(vf.resetting - 1, 0)
     return remaining > 0

@@ -1,4 +1,4 @@
-"""One simulated PCI function: its folder in sysfs, its link and its RDMA device."""
+"""One PCI function, a PF or a VF, of ``SimulatedCard``: its folder in sysfs, its link and its RDMA device."""
 
 from __future__ import annotations
 
@@ -17,23 +17,23 @@ from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_testkit.sriov._profiles import Profile
 from dragoman_testkit.sysfs import add_symlink, write_files
 
-# addr_assign_type
+# The values of a link's addr_assign_type in sysfs.
 _PERMANENT, _RANDOM, _SET = 0, 1, 3
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Machine:
-    """What the functions share. Each link is a veth whose peer is in the namespace ``wire``.
-
-    ``numbers`` never repeats, so each IOMMU group, RDMA device and random MAC is new.
-    """
+    """The simulated host that a card's functions share."""
 
     root: Path
+    """The sysfs folder."""
     profile: Profile
     host: Netlink
     wire: Netlink
+    """The namespace at the far end of the links. Each link is a veth whose peer is there."""
     wire_handle: int
     numbers: Iterator[int]
+    """Never repeats, so each IOMMU group, RDMA device and random MAC is new."""
 
 
 class Function:
@@ -45,6 +45,7 @@ class Function:
         self.settings = machine.profile.defaults
         self.own_mac = NO_MAC
         self.resetting = 0
+        """For how many more requests the VF is resetting."""
         self.counters = VfCounters()
         self.driver: str | None = None
         self.link: LinkInfo | None = None
@@ -55,6 +56,8 @@ class Function:
         self._group = self._root / f"kernel/iommu_groups/{next(machine.numbers)}"
         self._verbs, self._configfs = self._root, self._root / "kernel/config/rdma_cm"
         self._probing: list[tuple[float, Callable[[], None]]] = []
+        """The remaining steps of the driver's probe, each with the time at which it is due."""
+
         device = self._profile.vf_device if pf else self._profile.pf_device
         write_files(self.path, vendor=self._profile.vendor, device=device, numa_node=-1, driver_override="(null)")
         write_files(self.path, enable=0, **{"class": "0x020700" if self._profile.infiniband else "0x020000"})
@@ -94,9 +97,11 @@ class Function:
         add_symlink(self.path / "driver", self._root / "bus/pci/drivers" / driver)
         if driver == "vfio-pci":
             return
-        given = self.reset()
-        self._mac, self._mac_origin = given or self.random_mac(), _PERMANENT if given else _RANDOM
+
+        mac_from_pf = self.reset()
+        self._mac, self._mac_origin = mac_from_pf or self.random_mac(), _PERMANENT if mac_from_pf else _RANDOM
         self.request_mac(self._mac)
+
         if self._profile.links:
             self._probing.append((time.monotonic() + delay, lambda: self._create_link(name)))
         if self._profile.rdma:
@@ -112,11 +117,13 @@ class Function:
         """Unbind it, which deletes its link and RDMA device."""
         if self.is_open:
             raise OSError(errno.EDEADLK, "the kernel would block until the vfio device is closed")
+
         self._probing.clear()
         if peer := self._machine.wire.link(self.peer):
             self._machine.wire.delete_link(peer.index)
         self._show_link(None)
         shutil.rmtree(self.path / "net", ignore_errors=True)
+
         if self.rdma_name:
             (self._root / "class/infiniband" / self.rdma_name).unlink()
             shutil.rmtree(self.path / "infiniband")
@@ -149,11 +156,13 @@ class Function:
         """Catch up with what was done to its link. ``host_links`` are by alias."""
         if not (self.link or self.is_away):
             return
+
         link = host_links.get(identity.alias_of(self.address))
         if link is None and self._machine.wire.link(self.peer) is None:
             # Unlike a veth, hardware returns to the host when a namespace is destroyed.
             self._create_link(None)
         elif link and link.mac and link.mac != self._mac and not self.request_mac(link.mac):
+            # The PF refuses the link's new MAC, so put the old one back.
             self._machine.host.set_link(link.index, address=self._mac)
             self._show_link(replace(link, mac=self._mac))
         elif link != self.link:
@@ -174,11 +183,12 @@ class Function:
         self.rdma_name = name
 
     def _create_link(self, name: str | None) -> None:
-        """A veth has no PCI address and no permanent MAC, so the kit knows it by a tag."""
+        """Create the function's link. A veth has no PCI address and no permanent MAC, so the kit finds it by a tag."""
         host = self._machine.host
         name = name or next(f"eth{number}" for number in range(1000) if host.link(f"eth{number}") is None)
         peer = {"ifname": self.peer, "net_ns_fd": self._machine.wire_handle}
         host.add_link(name, "veth", address=self._mac, peer=peer)
+
         link, other_end = host.link(name), self._machine.wire.link(self.peer)
         assert link is not None
         assert other_end is not None
@@ -187,7 +197,7 @@ class Function:
         self._show_link(host.link_at(link.index))
 
     def _show_link(self, link: LinkInfo | None) -> None:
-        """sysfs hides a link that is in another namespace, but keeps the folder ``net``."""
+        """Update the link's files. sysfs hides a link that is in another namespace, but keeps the folder ``net``."""
         if self.link and (link is None or link.name != self.link.name):
             entry = self._root / "class/net" / self.link.name
             if entry.resolve() == (self.path / "net" / self.link.name).resolve():  # Else another link has the name.
@@ -202,7 +212,7 @@ class Function:
         self.link = link
 
     def _create_rdma_device(self) -> None:
-        """The driver reads the GUIDs now. On Ethernet, mlx5 derives them from the admin MAC."""
+        """Create the RDMA device's files. The driver reads the GUIDs now; on Ethernet, mlx5 uses the admin MAC."""
         number, mac = next(self._machine.numbers), self.settings.mac
         derived = NO_GUID if mac is None or mac == NO_MAC else f"{mac[:8]}:ff:fe:{mac[9:]}"
         folder = self.path / f"infiniband/mlx5_{number}"
@@ -214,6 +224,7 @@ class Function:
         if self._profile.traffic_classes:
             write_files(folder / "tc/1", traffic_class="")
             write_files(self._configfs / folder.name / "ports/1", default_roce_tos=0)
+
         self._verbs = self._root / f"class/infiniband_verbs/uverbs{number}"
         add_symlink(self._verbs / "device", self.path)
         self.rename_rdma_device(folder.name)

@@ -1,4 +1,7 @@
-"""ResourcePoolStatusRequest, as Kubernetes' alpha kind and as Dragoman's CRD. Served only when passed as ``extra``."""
+"""The kind ResourcePoolStatusRequest for the fake API server, both as Kubernetes' alpha API and as Dragoman's CRD.
+
+It is served only if a test passes ``POOL_STATUS_REQUESTS`` to ``ApiServer`` as ``extra``.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Validates writes. Slices and claims go to the allocator library, which is tested against Kubernetes' own code."""
+"""Validates the objects that are written to the fake API server.
+
+Slices and claims are checked by the allocator library, which is tested against Kubernetes' own code.
+"""
 
 from __future__ import annotations
 
@@ -15,10 +18,11 @@ from dragoman_testkit.sandbox.apiserver.resources import CLAIMS, SLICES, Resourc
 
 def causes(resource: Resource, new: JsonObject, old: JsonObject | None, gates_off: Collection[str]) -> list[Cause]:
     """Return the reasons to refuse a write. Raises ``StatusError`` for an object that cannot be decoded."""
-    if resource.full_name in (each.full_name for each in POOL_STATUS_REQUESTS):
+    if resource.full_name in (request_kind.full_name for request_kind in POOL_STATUS_REQUESTS):
         return list(check_request(new, old))
     if resource not in (SLICES, CLAIMS):
         return []
+
     features = Features.of({gate: gate not in gates_off for gate in GATED_FIELDS})
     writes_status = resource.status and old is not None and new.get("status") != old.get("status")
     try:
@@ -26,4 +30,4 @@ def causes(resource: Resource, new: JsonObject, old: JsonObject | None, gates_of
         report = validation.check(new, old, "status" if writes_status else None, features, admin=True)
     except validation.DecodeError as error:
         raise bad_request(str(error)) from error
-    return [Cause(each.field, each.type, each.message) for each in report.errors]
+    return [Cause(violation.field, violation.type, violation.message) for violation in report.errors]

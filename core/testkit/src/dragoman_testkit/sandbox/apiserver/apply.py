@@ -1,7 +1,7 @@
-"""Patches: RFC 7386 merge patch, and server-side apply as far as drivers use it.
+"""The fake API server's patches: RFC 7386 merge patch, and as much of server-side apply as DRA drivers use.
 
-Apply merges ``status.devices`` of claims by its map key and remembers per manager, in ``managedFields``, which entries
-it applied, so that entries left out of the next apply go away. Elsewhere apply merges like a merge patch.
+An apply merges a claim's ``status.devices`` by their map key. ``managedFields`` records which entries each field
+manager applied, so that an entry disappears when that manager leaves it out. Any other apply acts as a merge patch.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ def device_key(entry: JsonObject) -> DeviceKey:
 
 
 def merge_patch(target: Any, patch: Any) -> Any:
-    """Apply RFC 7386."""
+    """Return the result of a JSON merge patch (RFC 7386)."""
     if not isinstance(patch, dict):
         return patch
     result = dict(target) if isinstance(target, dict) else {}
@@ -38,17 +38,19 @@ def apply_devices(current: JsonObject, patch: JsonObject, manager: str, *, needs
     """Apply ``status.devices`` of a claim for one field manager."""
     entries: list[JsonObject] = list((patch.get("status") or {}).get("devices") or ())
     _check_keys(entries, needs_share_id=needs_share_id)
+
     status = dict(current.get("status") or {})
     applied = {device_key(entry): entry for entry in entries}
-    earlier = _owned(current, manager) - _owned_by_others(current, manager)
+    owned_alone = _owned(current, manager) - _owned_by_others(current, manager)
     kept = [
         applied.pop(device_key(entry), entry)
         for entry in status.get("devices") or ()
-        if _stays(entry, applied, earlier)
+        if _stays(entry, applied, owned_alone)
     ]
     status["devices"] = [*kept, *applied.values()]
     if not status["devices"]:
         del status["devices"]
+
     metadata = {**current["metadata"], "managedFields": _managed(current, manager, entries)}
     if not metadata["managedFields"]:
         del metadata["managedFields"]
@@ -56,6 +58,7 @@ def apply_devices(current: JsonObject, patch: JsonObject, manager: str, *, needs
 
 
 def _stays(entry: JsonObject, applied: dict[DeviceKey, JsonObject], earlier: set[DeviceKey]) -> bool:
+    """Return whether an entry is kept. ``earlier`` are the keys that only this manager had applied."""
     key = device_key(entry)
     return key in applied or key not in earlier
 
@@ -89,16 +92,20 @@ def _owners(obj: JsonObject) -> dict[str, set[DeviceKey]]:
 
 
 def _applied(record: JsonObject) -> JsonObject:
-    found: JsonObject = record["fieldsV1"]["f:status"]["f:devices"]
-    return found
+    devices: JsonObject = record["fieldsV1"]["f:status"]["f:devices"]
+    return devices
 
 
 def _managed(obj: JsonObject, manager: str, entries: list[JsonObject]) -> list[JsonObject]:
-    others = [r for r in obj["metadata"].get("managedFields") or () if r["manager"] != manager]
+    """Return the new ``managedFields``, in which the manager owns exactly these entries."""
+    others = [other for other in obj["metadata"].get("managedFields") or () if other["manager"] != manager]
     if not entries:
         return others
+
     names = ("driver", "pool", "device", "shareID")
-    keys = [json.dumps({n: entry[n] for n in names if entry.get(n)}, separators=(",", ":")) for entry in entries]
+    keys = [
+        json.dumps({name: entry[name] for name in names if entry.get(name)}, separators=(",", ":")) for entry in entries
+    ]
     record = {
         "manager": manager,
         "operation": "Apply",

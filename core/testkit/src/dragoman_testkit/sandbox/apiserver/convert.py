@@ -1,4 +1,7 @@
-"""Shapes of the API versions: objects are stored as v1; v1beta1 wraps devices in ``basic`` and unwraps ``exactly``."""
+"""Converts objects between the versions of resource.k8s.io for the fake API server, which stores them as v1.
+
+Only v1beta1 has another shape: a device's fields are nested in ``basic``, and a request's are not in ``exactly``.
+"""
 
 from __future__ import annotations
 

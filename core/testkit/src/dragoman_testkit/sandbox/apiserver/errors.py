@@ -1,4 +1,4 @@
-"""Failures as the API server words them: a ``Status`` object with code, reason and causes."""
+"""The fake API server's errors, worded as by kube-apiserver: a ``Status`` object with a code, a reason and causes."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ class Cause:
 
 
 class StatusError(Exception):
-    """A request that is answered with a failure."""
+    """The failure of an API request, which the server returns as a ``Status`` object."""
 
     def __init__(
         self,
@@ -40,10 +40,12 @@ class StatusError(Exception):
         self.retry_after = retry_after
 
     def status(self) -> JsonObject:
-        """Return the body of the answer."""
+        """Return the ``Status`` object for the body of the response."""
         details = dict(self.details)
         if self.causes:
-            details["causes"] = [{"field": c.field, "reason": c.reason, "message": c.message} for c in self.causes]
+            details["causes"] = [
+                {"field": cause.field, "reason": cause.reason, "message": cause.message} for cause in self.causes
+            ]
         if self.retry_after is not None:
             details["retryAfterSeconds"] = self.retry_after
         return {
@@ -59,39 +61,39 @@ class StatusError(Exception):
 
 
 def bad_request(message: str) -> StatusError:
-    """A malformed request."""
+    """Return the error for a malformed request."""
     return StatusError(400, "BadRequest", message)
 
 
 def not_served() -> StatusError:
-    """A version or a kind that a known group has not: the same word as for a missing object, about nothing."""
+    """Return the error for a version or kind that a known group lacks. Its reason is that of a missing object."""
     return StatusError(404, "NotFound", "the server could not find the requested resource")
 
 
 def not_found(resource: Resource, name: str) -> StatusError:
-    """No object of that name."""
+    """Return the error for a missing object."""
     return StatusError(404, "NotFound", f'{resource.full_name} "{name}" not found', details=_details(resource, name))
 
 
 def already_exists(resource: Resource, name: str) -> StatusError:
-    """The name is taken."""
+    """Return the error for a name that is taken."""
     text = f'{resource.full_name} "{name}" already exists'
     return StatusError(409, "AlreadyExists", text, details=_details(resource, name))
 
 
 def conflict(resource: Resource, name: str, why: str) -> StatusError:
-    """A precondition (resource version or UID) does not hold."""
+    """Return the error for a failed precondition on the resource version or the UID."""
     text = f'Operation cannot be fulfilled on {resource.full_name} "{name}": {why}'
     return StatusError(409, "Conflict", text, details=_details(resource, name))
 
 
 def expired(version: int, oldest: int) -> StatusError:
-    """The changes since that version are gone."""
+    """Return the error for a resource version whose later changes have been compacted."""
     return StatusError(410, "Expired", f"too old resource version: {version} ({oldest})")
 
 
 def invalid(resource: Resource, name: str, causes: Iterable[Cause]) -> StatusError:
-    """The object breaks rules; every one is listed."""
+    """Return the error for an object that fails validation, with all causes."""
     listed = tuple(causes)
     text = ", ".join(f"{cause.field}: {cause.message}" for cause in listed)
     kind = f"{resource.kind}.{resource.group}" if resource.group else resource.kind
@@ -100,7 +102,7 @@ def invalid(resource: Resource, name: str, causes: Iterable[Cause]) -> StatusErr
 
 
 def no_manager() -> StatusError:
-    """Server-side apply without a field manager."""
+    """Return the error for a server-side apply without a field manager."""
     cause = Cause("fieldManager", "FieldValueRequired", "is required for apply patch")
     text = f'PatchOptions.meta.k8s.io "" is invalid: fieldManager: {cause.message}'
     return StatusError(422, "Invalid", text, causes=[cause], details={"group": "meta.k8s.io", "kind": "PatchOptions"})
@@ -111,4 +113,4 @@ def _details(resource: Resource, name: str) -> JsonObject:
 
 
 ApiFault = StatusError
-"""Its earlier name."""
+"""The earlier name of ``StatusError``."""

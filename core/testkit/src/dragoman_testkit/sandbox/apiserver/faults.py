@@ -1,4 +1,4 @@
-"""Ways to make the server misbehave on purpose."""
+"""Fault injection for the fake API server: tests make requests fail, hang or lose their response, and break watches."""
 
 from __future__ import annotations
 
@@ -12,11 +12,16 @@ from dragoman_testkit.sandbox.apiserver.errors import Cause, StatusError
 
 @dataclass(slots=True)
 class _Rule:
+    """A fault that is armed for matching requests."""
+
     verb: str | None
     path: str
     left: int
+    """How many more requests it applies to."""
     act: Callable[[], StatusError | None]
+    """Returns the error to respond with, if any."""
     kind: str
+    """``fail``, ``hang``, ``lose`` or ``spare``."""
     caller: str | None = None
 
     def takes(self, verb: str, path: str, caller: str) -> bool:
@@ -24,27 +29,33 @@ class _Rule:
 
 
 class Faults:
-    """Faults that are armed now. ``verb`` is get, list, watch, create, update, patch, apply, delete or deletecollection
-    (None: any), ``path`` a part of the path, ``count`` how many requests are hit.
+    """The faults that are armed in an ``ApiServer``. A request gets the first armed fault that matches it.
 
-    ``off`` holds the feature gates that are off: fields behind them are dropped on write.
-    ``expire_after``: an ERROR event with 410 is sent to each watch after so many events (None: never).
-    ``needs_share_id``: server-side apply refuses entries without ``shareID``, as servers before 1.34 do.
-    ``loose_parameters``: the opaque parameters of all claims were sent with blanks. What a server merges or reads as
-    JSON has none, so every write of claim status but one in protobuf changes the allocation, and is refused (seen
-    with 1.37).
-    ``undeclared``: keys of ``spec`` that server-side apply refuses, as it does for a CRD that lacks them.
-    ``spellings``: other bytes for parts of answers, events of watches included: a server shows opaque JSON as it was
-    sent, also what no decoder here can take, such as ``{b'"@"': b'[' * 2000 + b']' * 2000}``.
+    In the methods, ``verb`` is get, list, watch, create, update, patch, apply, delete or deletecollection, or None for
+    any. ``path`` is a part of the request's path, and ``count`` the number of requests that are affected.
     """
 
     def __init__(self, wake: Callable[[], None]) -> None:
         self.off: set[str] = set()
+        """The feature gates that are off. Fields behind them are dropped on write."""
         self.undeclared: set[str] = set()
+        """Keys of ``spec`` that server-side apply refuses, as it does for a CRD that lacks them."""
         self.needs_share_id = False
+        """Whether server-side apply refuses entries without ``shareID``, as servers before 1.34 do."""
         self.loose_parameters = False
+        """Whether to act as if the opaque parameters of all claims had been sent with whitespace.
+
+        A server drops the whitespace from what it merges or reads as JSON. So every write of a claim's status, except
+        in protobuf, changes the allocation and is refused (seen with 1.37).
+        """
         self.expire_after: int | None = None
+        """After this many events, a watch gets an ERROR event with code 410. None means never."""
         self.spellings: dict[bytes, bytes] = {}
+        """Byte replacements in responses and watch events.
+
+        A real server returns opaque JSON as it was sent, even what no decoder here can handle, such as
+        ``{b'"@"': b'[' * 2000 + b']' * 2000}``.
+        """
         self.frozen = False
         self.cuts = 0
         self._wake = wake
@@ -95,7 +106,7 @@ class Faults:
         self._wake()
 
     def clear(self) -> None:
-        """Behave again, and answer what hangs with 503."""
+        """Disarm all faults, and answer hanging requests with 503."""
         self._rules.clear()
         self.off.clear()
         self.undeclared.clear()
@@ -107,16 +118,17 @@ class Faults:
         self._wake()
 
     def spelled(self, answer: bytes) -> bytes:
-        """Return an answer, or an event, as it is sent."""
+        """Apply ``spellings`` to a response or an event."""
         for written, sent in self.spellings.items():
             answer = answer.replace(written, sent)
         return answer
 
     async def meet(self, verb: str, path: str, caller: str = "") -> bool:
-        """Apply what is armed for a request; True asks for the loss of its answer. Raises ``StatusError``."""
+        """Apply the fault that matches a request. Return True if its response must be lost. Raises ``StatusError``."""
         rule = next((rule for rule in self._rules if rule.takes(verb, path, caller)), None)
         if rule is None:
             return False
+
         rule.left -= 1
         if rule.kind == "hang":
             await self._released.wait()

@@ -1,4 +1,7 @@
-"""Feature gates: with a gate off, its fields are dropped on write unless the stored object uses them already."""
+"""Feature gates of the fake API server.
+
+While a gate is off, its fields are dropped on write, unless the stored object already uses them.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +34,7 @@ GATED_FIELDS: Mapping[str, Sequence[str]] = {
     ),
     "DRAResourceClaimDeviceStatus": ("status.devices",),
 }
-"""Gate to the fields behind it; ``[]`` stands for every element of a list and every value of a map."""
+"""The fields behind each gate. ``[]`` stands for every element of a list and every value of a map."""
 
 
 def drop_gated(obj: JsonObject, old: JsonObject | None, off: Iterable[str]) -> JsonObject:

@@ -1,4 +1,4 @@
-"""HTTP: paths, verbs and bodies to and from the registry."""
+"""The fake API server's HTTP layer, which translates requests into calls of the registry and results into responses."""
 
 from __future__ import annotations
 
@@ -27,28 +27,33 @@ APPLY = "application/apply-patch"
 _LONGEST_URL = 1 << 20
 """As in kube-apiserver."""
 _LARGEST = 8 * 1024 * 1024
-"""Bytes of the body of a request."""
+"""The largest request body, in bytes."""
 MERGE = ("application/merge-patch+json", "application/strategic-merge-patch+json")
 
 
 def _recent() -> deque[Any]:
-    """A bound, because a sandbox may run for days."""
+    """Return a bounded log, because a sandbox may run for days."""
     return deque(maxlen=10_000)
 
 
 @dataclass(slots=True)
 class Frontend:
-    """Answers requests, and keeps what each one asked: verb and path, verb and field selector, Authorization."""
+    """Handles HTTP requests, and records them for tests to inspect."""
 
     catalogue: Catalogue
     store: Store
     registry: Registry
     faults: Faults
     version: Callable[[], tuple[int, int]]
+    """Returns the major and minor version of Kubernetes to report."""
     bookmarks: float
+    """Seconds between the bookmarks of a watch."""
     requests: deque[tuple[str, str]] = field(default_factory=_recent)
+    """The verb and path of recent requests."""
     field_selectors: deque[tuple[str, str]] = field(default_factory=_recent)
+    """The verb and field selector of recent requests."""
     authorizations: deque[str] = field(default_factory=_recent)
+    """The Authorization headers of recent requests."""
     answered_bytes: int = 0
 
     async def handle(self, request: web.BaseRequest) -> web.StreamResponse:
@@ -57,18 +62,20 @@ class Frontend:
         verb = _verb(request, target)
         self.requests.append((verb, request.path))
         self.field_selectors.append((verb, request.query.get("fieldSelector", "")))
-        if who := request.headers.get("Authorization"):
-            self.authorizations.append(who)
-        self.store.wake()
+        if authorization := request.headers.get("Authorization"):
+            self.authorizations.append(authorization)
+        self.store.wake()  # ApiServer.until also checks its condition after each request
+
         try:
-            lose = await self.faults.meet(verb, request.path, who or "")
+            lose_response = await self.faults.meet(verb, request.path, authorization or "")
             answer = await self._answer(request, target, verb)
         except StatusError as error:
-            answer, lose = _failure(request, error), False
+            answer, lose_response = _failure(request, error), False
+
         if isinstance(answer, web.Response) and isinstance(answer.body, bytes):
             answer.body = self.faults.spelled(answer.body)
             self.answered_bytes += answer.content_length or 0
-        if lose and request.transport is not None:
+        if lose_response and request.transport is not None:
             request.transport.abort()
         return answer
 
@@ -80,9 +87,9 @@ class Frontend:
         return await self._object_verb(request, target, verb)
 
     def _discovery(self, path: str) -> web.Response:
-        found = self.catalogue.document(path, self.version())
-        if found is not None:
-            return _json(found)
+        document = self.catalogue.document(path, self.version())
+        if document is not None:
+            return _json(document)
         if self.catalogue.knows_group(path):
             raise not_served()
         healthy = path in ("/healthz", "/livez", "/readyz")
@@ -106,14 +113,16 @@ class Frontend:
         return self._shown(target, self._write(request, target, verb, body))
 
     def _got(self, request: web.BaseRequest, target: Target) -> web.Response:
-        found = self.registry.get(target.resource, target.namespace or "", target.name or "")
+        obj = self.registry.get(target.resource, target.namespace or "", target.name or "")
         if target.resource == CLAIMS and _wants_protobuf(request):
-            return web.Response(body=protobuf.encode(found), content_type=protobuf.TYPE)
-        return self._shown(target, found)
+            return web.Response(body=protobuf.encode(obj), content_type=protobuf.TYPE)
+        return self._shown(target, obj)
 
     def _write(self, request: web.BaseRequest, target: Target, verb: str, body: JsonObject) -> JsonObject:
+        """Handle an update, a patch or an apply, and return the stored object."""
         resource, namespace, name = target.resource, target.namespace or "", target.name or ""
         status = target.subresource == "status"
+
         _check_name(body, name)
         if status and resource == CLAIMS and self.faults.loose_parameters and request.content_type != protobuf.TYPE:
             self.registry.refuse_allocation(resource, namespace, name)
@@ -122,6 +131,7 @@ class Frontend:
             if undeclared := self.faults.undeclared.intersection(body.get("spec") or ()):
                 message = f"failed to create typed patch object: .spec.{min(undeclared)}: field not declared in schema"
                 raise StatusError(500, "", message)
+
         if verb == "update":
             obj = to_stored(resource, target.version, body)
             return self.registry.update(resource, obj, namespace, status=status)
@@ -140,26 +150,28 @@ class Frontend:
             message = f"Timeout: Too large resource version: {wanted}, current: {self.store.version}"
             raise StatusError(504, "Timeout", message, retry_after=1)
         exact = wanted if request.query.get("resourceVersionMatch") == "Exact" else None
-        found = list(filter(self._matcher(request, target), self.store.all(target.resource, exact)))
+        objects = list(filter(self._matcher(request, target), self.store.all(target.resource, exact)))
+
         # A page continues the previous one; a real server returns all pages as of one version.
         begin, limit = (int(request.query.get(name) or 0) for name in ("continue", "limit"))
-        end = begin + limit if limit else len(found)
-        following: JsonObject = {"continue": str(end)} if end < len(found) else {}
-        if following and not (request.query.get("fieldSelector") or request.query.get("labelSelector")):
-            following["remainingItemCount"] = len(found) - end
+        end = begin + limit if limit else len(objects)
+        paging: JsonObject = {"continue": str(end)} if end < len(objects) else {}
+        if paging and not (request.query.get("fieldSelector") or request.query.get("labelSelector")):
+            paging["remainingItemCount"] = len(objects) - end
+
         return {
             "kind": f"{target.resource.kind}List",
             "apiVersion": target.resource.api_version(target.version),
-            "metadata": {"resourceVersion": str(exact or self.store.version), **following},
-            "items": [to_version(target.resource, target.version, obj) for obj in found[begin:end]],
+            "metadata": {"resourceVersion": str(exact or self.store.version), **paging},
+            "items": [to_version(target.resource, target.version, obj) for obj in objects[begin:end]],
         }
 
     def _delete_collection(self, request: web.BaseRequest, target: Target) -> JsonObject:
-        found = self._list(request, target)
-        for obj in found["items"]:
+        listing = self._list(request, target)
+        for obj in listing["items"]:
             metadata = obj["metadata"]
             self.registry.delete(target.resource, metadata.get("namespace", ""), metadata["name"])
-        return found
+        return listing
 
     async def _watch(self, request: web.BaseRequest, target: Target) -> web.StreamResponse:
         version = request.query.get("resourceVersion")
@@ -171,9 +183,10 @@ class Frontend:
             bookmarks=self.bookmarks if request.query.get("allowWatchBookmarks") in ("true", "1", "True") else None,
             timeout=None if timeout is None else float(timeout),
         )
+
         response = web.StreamResponse(headers={"Content-Type": "application/json"})
         await response.prepare(request)
-        with contextlib.suppress(ConnectionResetError):  # who watched is gone
+        with contextlib.suppress(ConnectionResetError):  # the client has disconnected
             async for event in watching.events(self.store, self.faults, watch):
                 obj = event["object"]
                 shown = obj if event["type"] == "ERROR" else to_version(target.resource, target.version, obj)
@@ -184,13 +197,13 @@ class Frontend:
     def _matcher(self, request: web.BaseRequest, target: Target) -> selectors.Matcher:
         by_field = selectors.fields(target.resource, request.query.get("fieldSelector", ""))
         by_label = selectors.labels(request.query.get("labelSelector", ""))
-        inside = target.namespace
+        namespace = target.namespace
         name = target.name
 
         def matches(obj: JsonObject) -> bool:
             metadata = obj["metadata"]
-            here = inside is None or metadata.get("namespace") == inside
-            return here and name in (None, metadata["name"]) and by_field(obj) and by_label(obj)
+            in_namespace = namespace is None or metadata.get("namespace") == namespace
+            return in_namespace and name in (None, metadata["name"]) and by_field(obj) and by_label(obj)
 
         return matches
 
@@ -218,6 +231,7 @@ async def _body(request: web.BaseRequest) -> JsonObject:
         return protobuf.decode(raw)
     if request.method == "PATCH" and not request.content_type.startswith((APPLY, *MERGE)):
         raise StatusError(415, "UnsupportedMediaType", f"unsupported patch {request.content_type}")
+
     try:
         decoded = json.loads(raw)
     except ValueError as error:
@@ -228,9 +242,9 @@ async def _body(request: web.BaseRequest) -> JsonObject:
 
 
 def _check_name(body: JsonObject, name: str) -> None:
-    given = (body.get("metadata") or {}).get("name") or name
-    if given != name:
-        raise bad_request(f"the name of the object ({given}) does not match the name on the URL ({name})")
+    name_in_body = (body.get("metadata") or {}).get("name") or name
+    if name_in_body != name:
+        raise bad_request(f"the name of the object ({name_in_body}) does not match the name on the URL ({name})")
 
 
 def _check_apply(request: web.BaseRequest, target: Target, body: JsonObject) -> None:
@@ -261,7 +275,7 @@ def _failure(request: web.BaseRequest, error: StatusError) -> web.Response:
 
 
 class _Connections(web.Server):
-    """Also closes connections that are accepted during shutdown, which aiohttp leaves open."""
+    """An aiohttp server that also closes connections accepted during shutdown, which aiohttp leaves open."""
 
     _ended = False
 
@@ -274,12 +288,12 @@ class _Connections(web.Server):
         """Register a new connection."""
         super().connection_made(handler, transport)
         if self._ended:
-            # Not now: aiohttp begins to serve a connection in its next turn, lost or not.
+            # Deferred, because aiohttp begins to serve a connection in its next turn, even one that is lost.
             asyncio.get_running_loop().call_soon(transport.abort)
 
 
 class Listener:
-    """A front end that listens."""
+    """A listening socket, TCP or Unix, whose requests a ``Frontend`` handles."""
 
     def __init__(self, connections: _Connections, server: asyncio.Server) -> None:
         self._connections = connections
@@ -287,7 +301,7 @@ class Listener:
 
     @classmethod
     async def begin(cls, frontend: Frontend, host: str, port: int) -> Self:
-        """Listen. Raises ``OSError``."""
+        """Listen on a TCP port. Raises ``OSError``."""
         connections = _Connections(
             frontend.handle, request_factory=_request, access_log=None, max_line_size=_LONGEST_URL
         )
@@ -314,4 +328,4 @@ def _request(message: Any, payload: Any, protocol: Any, writer: Any, task: async
 
 
 Listening = Listener
-"""Its earlier name."""
+"""The earlier name of ``Listener``."""

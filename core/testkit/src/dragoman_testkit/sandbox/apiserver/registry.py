@@ -1,4 +1,7 @@
-"""The verbs on stored objects: metadata, generations, preconditions, subresources, validation."""
+"""Implements the fake API server's verbs on top of its store.
+
+This is where Kubernetes' rules apply: server-set metadata, generations, preconditions, subresources and validation.
+"""
 
 from __future__ import annotations
 
@@ -18,11 +21,14 @@ from dragoman_testkit.sandbox.apiserver.store import Store, key_of
 _SERVER_METADATA = ("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation")
 _ALLOCATION_CHANGED = Cause("status.allocation", "FieldValueInvalid", "field cannot be modified once set")
 _GENERATED = 58
-"""``generateName`` is cut to so many characters before five random ones are added."""
+"""``generateName`` is cut to this length before five random characters are added."""
 
 
 class Registry:
-    """Objects in the shape of v1. Every method may raise ``StatusError``."""
+    """Reads and writes objects in the shape of v1. Every method may raise ``StatusError``.
+
+    ``off`` returns the feature gates that are off.
+    """
 
     def __init__(self, store: Store, now: Callable[[], float], off: Callable[[], Iterable[str]]) -> None:
         self._store = store
@@ -30,11 +36,11 @@ class Registry:
         self._off = off
 
     def get(self, resource: Resource, namespace: str, name: str) -> JsonObject:
-        """Read an object; it must not be changed."""
-        found = self._store.get(resource, (namespace, name))
-        if found is None:
+        """Return the stored object itself, which the caller must not change."""
+        obj = self._store.get(resource, (namespace, name))
+        if obj is None:
             raise not_found(resource, name)
-        return found
+        return obj
 
     def create(self, resource: Resource, obj: JsonObject, namespace: str, *, dry_run: bool = False) -> JsonObject:
         """Create an object. Its status is dropped if that is a subresource."""
@@ -43,6 +49,7 @@ class Registry:
             new.pop("status", None)
         new |= {"apiVersion": resource.api_version(), "kind": resource.kind}
         new["metadata"] = self._new_metadata(resource, new.get("metadata") or {}, namespace)
+
         if self._store.get(resource, key_of(new)) is not None:
             raise already_exists(resource, new["metadata"]["name"])
         self._stamp_taints(resource, new)
@@ -66,7 +73,7 @@ class Registry:
         return self._replace(resource, old, apply.apply_devices(old, patch, manager, **strict))
 
     def refuse_allocation(self, resource: Resource, namespace: str, name: str) -> None:
-        """Refuse a write of status for changing the allocation of a claim that has one."""
+        """If the claim is allocated, raise the error for a status write that changes the allocation."""
         if (self.get(resource, namespace, name).get("status") or {}).get("allocation"):
             raise invalid(resource, name, [_ALLOCATION_CHANGED])
 
@@ -94,6 +101,7 @@ class Registry:
         waits = resource.graceful and grace_seconds != 0 and (old.get("spec") or {}).get("nodeName")
         if not waits and not old["metadata"].get("finalizers"):
             return self._store.remove(resource, old)
+
         if "deletionTimestamp" in old["metadata"]:
             return old
         grace = 30 if grace_seconds is None else grace_seconds
@@ -105,7 +113,7 @@ class Registry:
         return format_time(self._now())
 
     def _new_metadata(self, resource: Resource, given: JsonObject, namespace: str) -> JsonObject:
-        metadata = {k: v for k, v in given.items() if k not in (*_SERVER_METADATA, "resourceVersion")}
+        metadata = {key: value for key, value in given.items() if key not in (*_SERVER_METADATA, "resourceVersion")}
         if not metadata.get("name"):
             if not metadata.get("generateName"):
                 cause = Cause("metadata.name", "FieldValueRequired", "name or generateName is required")
@@ -116,12 +124,15 @@ class Registry:
         return metadata | {"uid": str(uuid.uuid4()), "creationTimestamp": self.timestamp(), "generation": 1}
 
     def _merged(self, old: JsonObject, obj: JsonObject, resource: Resource, *, status: bool) -> JsonObject:
+        """Combine the parts of ``obj`` that this write may change with the other parts of ``old``."""
         if status:
             new = {**old, "status": obj.get("status") or {}}
         else:
-            server = {key: old["metadata"][key] for key in _SERVER_METADATA if key in old["metadata"]}
-            own = {k: v for k, v in (obj.get("metadata") or {}).items() if k not in _SERVER_METADATA}
-            new = {**obj, "metadata": {**own, **server}}
+            server_metadata = {key: old["metadata"][key] for key in _SERVER_METADATA if key in old["metadata"]}
+            client_metadata = {
+                key: value for key, value in (obj.get("metadata") or {}).items() if key not in _SERVER_METADATA
+            }
+            new = {**obj, "metadata": {**client_metadata, **server_metadata}}
             new |= {"apiVersion": resource.api_version(), "kind": resource.kind}
             if resource.status:
                 new.pop("status", None)
@@ -131,6 +142,7 @@ class Registry:
         return new
 
     def _replace(self, resource: Resource, old: JsonObject, new: JsonObject) -> JsonObject:
+        """Validate and store a changed object, or remove a deleted one that has lost its last finalizer."""
         new = drop_gated(new, old, self._off())
         _forget_deallocated(resource, new, old)
         self._stamp_taints(resource, new)
@@ -139,6 +151,7 @@ class Registry:
             new["metadata"]["generation"] = old["metadata"].get("generation", 0) + 1
         if new == old:
             return old
+
         self._check(resource, new, old)
         if "deletionTimestamp" in new["metadata"] and not new["metadata"].get("finalizers") and not resource.graceful:
             return self._store.remove(resource, new)
@@ -156,19 +169,19 @@ class Registry:
             raise invalid(resource, new["metadata"]["name"], causes)
 
     def _check_patched(self, resource: Resource, old: JsonObject, wanted: JsonObject) -> None:
-        """In a patch the UID is a new value; elsewhere it is a precondition."""
+        """Check a patch's metadata. In a patch the UID is a new value; elsewhere it is a precondition."""
         if wanted.get("uid") not in (None, "", old["metadata"]["uid"]):
             cause = Cause("metadata.uid", "FieldValueInvalid", f'Invalid value: "{wanted["uid"]}": field is immutable')
             raise invalid(resource, old["metadata"]["name"], [cause])
         self._check_preconditions(resource, old, wanted)
 
     def _check_preconditions(self, resource: Resource, old: JsonObject, wanted: JsonObject) -> None:
-        have = old["metadata"]
-        if wanted.get("uid") not in (None, "", have["uid"]):
-            why = f"Precondition failed: UID in precondition: {wanted['uid']}, UID in object meta: {have['uid']}"
-            raise conflict(resource, have["name"], why)
-        if wanted.get("resourceVersion") not in (None, "", have["resourceVersion"]):
-            raise conflict(resource, have["name"], "the object has been modified; please apply your changes")
+        stored = old["metadata"]
+        if wanted.get("uid") not in (None, "", stored["uid"]):
+            why = f"Precondition failed: UID in precondition: {wanted['uid']}, UID in object meta: {stored['uid']}"
+            raise conflict(resource, stored["name"], why)
+        if wanted.get("resourceVersion") not in (None, "", stored["resourceVersion"]):
+            raise conflict(resource, stored["name"], "the object has been modified; please apply your changes")
 
 
 def _allocated(claim: JsonObject) -> set[apply.DeviceKey]:

@@ -1,4 +1,4 @@
-"""The kinds that this server serves, and their API paths."""
+"""The kinds that the fake API server serves, their URL paths, and the discovery documents that list them."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ OWN_GROUP, OWN_VERSION = "dragoman.dev", "v1alpha1"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Resource:
-    """One kind. Objects are stored in the shape of ``v1``; ``selectors`` are field selectors beside ``metadata.*``.
-
-    ``graceful``: deletion waits for the node's agent, as for pods. ``version``: its only API version, if that differs
-    from its group's.
-    """
+    """A kind of object that the server serves. Its objects are stored in the shape of ``v1``."""
 
     group: str
     plural: str
     kind: str
     namespaced: bool = True
     status: bool = False
+    """Whether it has the status subresource."""
     selectors: tuple[str, ...] = ()
+    """The fields that field selectors may name, besides ``metadata.*``."""
     graceful: bool = False
+    """Whether a deletion waits for the node, as for pods."""
     version: str = ""
+    """Its only API version, if that differs from its group's."""
 
     @property
     def full_name(self) -> str:
@@ -106,18 +106,27 @@ class Catalogue:
     def of_kind(self, obj: Mapping[str, object]) -> Resource:
         """Find the kind of an object by ``apiVersion`` and ``kind``. Raises ``LookupError``."""
         group = str(obj.get("apiVersion", "")).rpartition("/")[0]
-        return next(r for r in self.resources if (r.group, r.kind) == (group, obj.get("kind")))
+        return next(
+            resource for resource in self.resources if (resource.group, resource.kind) == (group, obj.get("kind"))
+        )
 
     def of_plural(self, plural: str) -> Resource:
         """Find a kind by ``plural`` or ``plural.group``. Raises ``LookupError``."""
-        found = [r for r in self.resources if plural in (r.plural, r.full_name)]
-        if not found:
+        matches = [resource for resource in self.resources if plural in (resource.plural, resource.full_name)]
+        if not matches:
             raise LookupError(f"no kind {plural}")
-        return found[0]
+        return matches[0]
 
     def served(self, group: str) -> tuple[str, ...]:
         """Return the versions of a group, best first."""
-        return tuple(dict.fromkeys(v for r in self.resources if r.group == group for v in self._versions_of(r)))
+        return tuple(
+            dict.fromkeys(
+                version
+                for resource in self.resources
+                if resource.group == group
+                for version in self._versions_of(resource)
+            )
+        )
 
     def _versions_of(self, resource: Resource) -> tuple[str, ...]:
         if resource.version:
@@ -126,10 +135,17 @@ class Catalogue:
 
     def groups(self) -> Iterable[str]:
         """Return the named groups that are served."""
-        return [g for g in dict.fromkeys(r.group for r in self.resources) if g and self.served(g)]
+        return [
+            group
+            for group in dict.fromkeys(resource.group for resource in self.resources)
+            if group and self.served(group)
+        ]
 
     def resolve(self, path: str) -> Target | None:
-        """Read a path such as ``/apis/resource.k8s.io/v1/namespaces/x/resourceclaims/y/status``."""
+        """Parse a path such as ``/apis/resource.k8s.io/v1/namespaces/x/resourceclaims/y/status``.
+
+        Return None if it names no kind that is served.
+        """
         root, *parts = path.strip("/").split("/")
         if root == "api" and parts:
             group, (version, *rest) = "", parts
@@ -145,6 +161,7 @@ class Catalogue:
         namespace = None
         if len(rest) > 2 and rest[0] == "namespaces" and rest[2] != "status":
             namespace, rest = rest[1], rest[2:]
+
         for resource in self.resources:
             fits = resource.group == group and rest[:1] == [resource.plural] and len(rest) <= 3
             if fits and version in self._versions_of(resource) and (namespace is None or resource.namespaced):
@@ -173,7 +190,11 @@ class Catalogue:
 
     def _group_document(self, parts: list[str]) -> JsonObject | None:
         if not parts:
-            return {"kind": "APIGroupList", "apiVersion": "v1", "groups": [self._group(g) for g in self.groups()]}
+            return {
+                "kind": "APIGroupList",
+                "apiVersion": "v1",
+                "groups": [self._group(group) for group in self.groups()],
+            }
         if parts[0] not in self.groups():
             return None
         if len(parts) == 1:
@@ -182,7 +203,7 @@ class Catalogue:
         return self._resource_list(parts[0], parts[1]) if known else None
 
     def _group(self, name: str) -> JsonObject:
-        versions = [{"groupVersion": f"{name}/{v}", "version": v} for v in self.served(name)]
+        versions = [{"groupVersion": f"{name}/{version}", "version": version} for version in self.served(name)]
         return {
             "kind": "APIGroup",
             "apiVersion": "v1",
@@ -192,13 +213,19 @@ class Catalogue:
         }
 
     def _resource_list(self, group: str, version: str) -> JsonObject:
-        here = [r for r in self.resources if r.group == group and version in self._versions_of(r)]
-        statuses = [{**_describe(r), "name": f"{r.plural}/status"} for r in here if r.status]
+        served = [
+            resource
+            for resource in self.resources
+            if resource.group == group and version in self._versions_of(resource)
+        ]
+        statuses = [
+            {**_describe(resource), "name": f"{resource.plural}/status"} for resource in served if resource.status
+        ]
         return {
             "kind": "APIResourceList",
             "apiVersion": "v1",
             "groupVersion": f"{group}/{version}" if group else version,
-            "resources": [_describe(r) for r in here] + statuses,
+            "resources": [_describe(resource) for resource in served] + statuses,
         }
 
 

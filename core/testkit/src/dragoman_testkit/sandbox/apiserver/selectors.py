@@ -1,4 +1,7 @@
-"""Label and field selectors: equality and the set forms of labels, equality of fields."""
+"""Compiles label and field selectors into predicates for the fake API server.
+
+Labels support equality and the set forms (``in``, ``notin``, existence). Fields support only equality.
+"""
 
 from __future__ import annotations
 
@@ -32,9 +35,9 @@ def labels(text: str) -> Matcher:
 
 
 def _label_test(part: str) -> Callable[[dict[str, str]], bool]:
-    if found := _SET_FORM.match(part):
-        key, values = found["key"], {value.strip() for value in found["values"].split(",")}
-        inside = found["op"] == "in"
+    if match := _SET_FORM.match(part):
+        key, values = match["key"], {value.strip() for value in match["values"].split(",")}
+        inside = match["op"] == "in"
         return lambda have: (have.get(key) in values) is inside
     if "=" in part:
         key, value, equal = _term(part)

@@ -1,4 +1,4 @@
-"""The server object: HTTP for the agent, plain calls for the process that holds it."""
+"""``ApiServer``, the fake API server itself. The agent reaches it over HTTP; tests and the sandbox call its methods."""
 
 from __future__ import annotations
 
@@ -22,12 +22,13 @@ from dragoman_testkit.sandbox.apiserver.store import Store
 
 
 class ApiServer:
-    """An API server on 127.0.0.1, in memory. Its methods are called from the event loop that runs it.
+    """An in-memory API server on 127.0.0.1. Call its methods from the event loop that runs it.
 
-    ``versions``: of resource.k8s.io, best first; none makes the group unknown. ``bookmarks``: seconds between them.
-    ``server_version``: what ``/version`` returns. ``extra``: further kinds to serve.
-    ``unix_socket``: where it also listens, for clients in another network namespace.
-    Arguments and results are in the shape of v1 and are copies. Methods raise ``StatusError`` as HTTP would.
+    ``versions`` are those of resource.k8s.io, best first; without any, the group is unknown. ``bookmarks`` is the
+    interval of watch bookmarks in seconds. ``server_version`` is what ``/version`` returns. ``extra`` are further kinds
+    to serve. The server also listens on ``unix_socket``, for clients in another network namespace.
+
+    Objects are passed and returned as copies, in the shape of v1. Methods raise ``StatusError`` where HTTP would fail.
 
     >>> async with ApiServer() as server:  # doctest: +SKIP
     ...     server.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1"}})
@@ -60,7 +61,7 @@ class ApiServer:
 
     @property
     def url(self) -> str:
-        """Where it listens."""
+        """The server's base URL."""
         return f"http://127.0.0.1:{self._port}"
 
     @property
@@ -97,7 +98,7 @@ class ApiServer:
             self._listeners.append(await Listener.on_socket(self._front, self._unix_socket))
 
     async def stop(self, *, for_now: bool = False) -> None:
-        """Stop listening and end every connection; the objects stay. ``for_now``: nobody else gets the port."""
+        """Stop listening and close every connection. The objects stay, and with ``for_now`` the port stays reserved."""
         if self._listeners:
             self.faults.cut_watches()
         while self._listeners:
@@ -130,7 +131,10 @@ class ApiServer:
         return backup
 
     def restore(self, backup: Store, *, bump_revision: int = 0) -> None:
-        """Go back to a backup and end all watches, as a restore of etcd does. Versions are used again unless bumped."""
+        """Restore a backup and end all watches, as a restore of etcd does.
+
+        Resource versions are reused, unless ``bump_revision`` skips them.
+        """
         self._store.replace(backup)
         self._store.version += bump_revision
         self._store.compact()
@@ -149,8 +153,8 @@ class ApiServer:
         """List objects, of all namespaces where none is given."""
         resource = self._catalogue.of_plural(plural)
         matches = fields(resource, field_selector)
-        found = [obj for obj in self._store.all(resource) if matches(obj)]
-        return [copy.deepcopy(o) for o in found if namespace in ("", o["metadata"].get("namespace"))]
+        objects = [obj for obj in self._store.all(resource) if matches(obj)]
+        return [copy.deepcopy(obj) for obj in objects if namespace in ("", obj["metadata"].get("namespace"))]
 
     def update(self, obj: JsonObject) -> JsonObject:
         """Replace an object; a resource version in it must be the present one."""
@@ -180,22 +184,22 @@ class ApiServer:
             await self._store.wait(version)
 
     async def until(self, condition: Callable[[], bool], limit: float = 60.0) -> None:
-        """Return once the condition holds; it is looked at after every change and request. Raises ``TimeoutError``."""
+        """Wait until the condition holds. It is checked after every change and request. Raises ``TimeoutError``."""
         async with asyncio.timeout(limit):
             while not condition():
                 await self._store.wait(self._store.version)
 
 
 def _reserve(port: int) -> socket.socket:
-    """Hold a port beside the socket that listens there: a server that comes back might find it taken."""
-    held = socket.socket()
-    held.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    """Bind a port without listening, so that nobody else takes it while the server is stopped."""
+    reservation = socket.socket()
+    reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     try:
-        held.bind(("127.0.0.1", port))
+        reservation.bind(("127.0.0.1", port))
     except OSError:
-        held.close()
+        reservation.close()
         raise
-    return held
+    return reservation
 
 
 def _namespace(obj: JsonObject) -> str:

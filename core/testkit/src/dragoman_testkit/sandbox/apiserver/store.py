@@ -1,4 +1,4 @@
-"""Objects, and the log of their changes from which watches are fed."""
+"""The fake API server's storage, in the role of etcd: the objects, and the log of changes that watches read."""
 
 from __future__ import annotations
 
@@ -19,21 +19,25 @@ Key = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """One write: ``old`` is None for a new object, ``gone`` marks a removal (``new`` is then its last form)."""
+    """One write in the change log."""
 
     version: int
     resource: Resource
     old: JsonObject | None
+    """None for a new object."""
     new: JsonObject
     gone: bool = False
+    """Whether the object was removed. ``new`` is then its last form."""
 
 
 class Store:
-    """In memory; used from one event loop. Stored objects are never changed in place."""
+    """Objects in memory, for use from one event loop. Stored objects are never changed in place."""
 
     def __init__(self) -> None:
         self.version = 1000
+        """The resource version of the latest change."""
         self.compacted = 0
+        """The oldest version from which a watch can start."""
         self._objects: dict[str, dict[Key, JsonObject]] = {}
         self._log: list[Change] = []
         self._waiters: list[asyncio.Future[None]] = []
@@ -101,7 +105,7 @@ class Store:
                 self._waiters.remove(future)
 
     def wake(self) -> None:
-        """Let every waiter look again."""
+        """End every pending ``wait``, so that the callers check their conditions again."""
         waiters, self._waiters = self._waiters, []
         for future in waiters:
             if not future.done():
@@ -114,7 +118,7 @@ class Store:
     def _append(self, change: Change) -> None:
         self._log.append(change)
         if len(self._log) > _LOG:
-            # As etcd does: a watch that is so far behind gets 410.
+            # Compact, as etcd does. A watch that is this far behind gets 410.
             del self._log[: _LOG // 2]
             self.compacted = self._log[0].version - 1
         self.wake()

@@ -1,4 +1,7 @@
-"""Watches: the change log as a stream of events, with bookmarks, 410, and the faults of real networks."""
+"""The fake API server's watches, which stream the store's change log as events.
+
+A watch also sends bookmarks, ends with 410 if its position was compacted, and obeys the injected ``Faults``.
+"""
 
 from __future__ import annotations
 
@@ -18,39 +21,44 @@ from dragoman_testkit.sandbox.apiserver.store import Change, Store
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Watch:
-    """What is watched. ``version`` None starts with the present objects; ``bookmarks`` is their interval in seconds."""
+    """The parameters of one watch request."""
 
     resource: Resource
     matches: Matcher
     version: int | None
+    """The resource version to start after. With None, the watch starts with the existing objects."""
     bookmarks: float | None
+    """Seconds between bookmarks. None for no bookmarks."""
     timeout: float | None
 
 
 async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[JsonObject]:
-    """Return events until the time-out or a cut; objects are in stored shape."""
+    """Yield events until the timeout, or until watches are cut. Objects have their stored shape."""
     loop = asyncio.get_running_loop()
     deadline = loop.time() + _or_never(watch.timeout)
-    due = _next_bookmark(watch, loop.time(), deadline)
+    bookmark_due = _next_bookmark(watch, loop.time(), deadline)
     position, cuts, sent = watch.version, faults.cuts, 0
     if position is None:
         position = store.version
         for event in _present(store, watch):
             yield event
+
     while faults.cuts == cuts:
         if faults.expire_after is not None and sent >= faults.expire_after:
             faults.expire_after = None
             yield _error(expired(position, store.version))
             return
-        await _pause(store, store.version if faults.frozen else position, min(deadline, due))
+
+        await _pause(store, store.version if faults.frozen else position, min(deadline, bookmark_due))
         if loop.time() >= deadline or faults.cuts != cuts:
             return
         # A watch from a future version is accepted, and is silent until the store has passed it.
         if faults.frozen or position > store.version:
-            due = _next_bookmark(watch, loop.time(), deadline)
+            bookmark_due = _next_bookmark(watch, loop.time(), deadline)
             continue
-        if loop.time() >= due:
-            due = _next_bookmark(watch, loop.time(), deadline)
+
+        if loop.time() >= bookmark_due:
+            bookmark_due = _next_bookmark(watch, loop.time(), deadline)
             yield _bookmark(watch.resource, position)
         events, position = _events_since(store, watch, position), store.version
         for event in events:
@@ -61,7 +69,7 @@ async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[Js
 
 
 def _next_bookmark(watch: Watch, now: float, deadline: float) -> float:
-    """As in kube-apiserver, the last one comes 2 s before the end."""
+    """Return when the next bookmark is due. As in kube-apiserver, the last one comes 2 s before the deadline."""
     if watch.bookmarks is None:
         return math.inf
     last = deadline - 2
@@ -96,6 +104,7 @@ async def _pause(store: Store, position: int, until: float) -> None:
 
 
 def _event(change: Change, watch: Watch) -> JsonObject | None:
+    """Return the event for a change. An object that starts or stops matching counts as added or deleted."""
     if change.resource != watch.resource:
         return None
     before = change.old is not None and watch.matches(change.old)

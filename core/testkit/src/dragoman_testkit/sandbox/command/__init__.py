@@ -1,4 +1,6 @@
-"""``dragoman sandbox``: a local node, with a few kubectl-like subcommands.
+"""The command ``dragoman sandbox``, which runs a local node, and its kubectl-like subcommands.
+
+The subcommands send their requests to the running node over the socket ``sandbox.sock``.
 
 This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """
@@ -61,7 +63,7 @@ def apply(options: Any, files: Sequence[Path]) -> None:
     from dragoman_kit.commands import manifests  # noqa: PLC0415
     from dragoman_testkit.sandbox.command._kinds import KINDS  # noqa: PLC0415
 
-    objects = [each.body for each in manifests.unique(manifests.read(files, {kind.kind for kind in KINDS}))]
+    objects = [manifest.body for manifest in manifests.unique(manifests.read(files, {kind.kind for kind in KINDS}))]
     if not objects:
         raise click.ClickException(f"no object in {', '.join(map(manifests.source_name, files))}")
     for line in _ask(options, "apply", objects=objects, skip_unknown=any(path.is_dir() for path in files)):
@@ -108,26 +110,28 @@ class _Execute(click.Command):
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse, and hint at ``--`` if an option of this command stands after the first word of the other."""
-        if not ctx.resilient_parsing and (taken := self._taken(ctx, args)) is not None:
+        if not ctx.resilient_parsing and (option := self._taken(ctx, args)) is not None:
             raise click.UsageError(
-                f"{taken} would be an option of exec itself: write -- before the command to run, as in "
+                f"{option} would be an option of exec itself: write -- before the command to run, as in "
                 f"exec POD -- sh -c 'ip address'",
                 ctx,
             )
         return super().parse_args(ctx, args)
 
     def _taken(self, ctx: click.Context, args: list[str]) -> str | None:
+        """Return the first word of the command to run that click would parse as an option of ``exec``."""
         flags = {*ctx.help_option_names}
-        valued = {name for each in self.params if isinstance(each, click.Option) for name in each.opts}
-        words, rest = 0, iter(args)
+        with_value = {name for param in self.params if isinstance(param, click.Option) for name in param.opts}
+
+        positionals, rest = 0, iter(args)
         for word in rest:
             if word == "--":
                 return None
             if not word.startswith("-"):
-                words += 1
-            elif words > 1 and _names(word) & (flags | valued):
+                positionals += 1
+            elif positionals > 1 and _names(word) & (flags | with_value):
                 return word
-            elif word in valued:
+            elif word in with_value:
                 next(rest, None)
         return None
 
@@ -145,11 +149,11 @@ def _names(word: str) -> set[str]:
 @click.pass_obj
 def execute(options: Any, pod: str, container: str, namespace: str, command: tuple[str, ...]) -> None:
     """Run a command in a container: dragoman sandbox exec POD -- ip address."""
-    found = _ask(options, "container", pod=pod.removeprefix("pod/"), container=container, namespace=namespace)
-    # Commands of this very installation, such as dragoman-metadata, are available as if the image had them.
-    path = f"{found['env']['PATH']}:{Path(sys.executable).parent}"
-    environment = {"TERM": os.environ.get("TERM", "dumb"), **found["env"], "PATH": path}
-    _enter(str(found["pid"]), ["--net", "--mount", "--wd=/"], command, environment)
+    process = _ask(options, "container", pod=pod.removeprefix("pod/"), container=container, namespace=namespace)
+    # Commands of this installation, such as dragoman-metadata, are available as if the image had them.
+    path = f"{process['env']['PATH']}:{Path(sys.executable).parent}"
+    environment = {"TERM": os.environ.get("TERM", "dumb"), **process["env"], "PATH": path}
+    _enter(str(process["pid"]), ["--net", "--mount", "--wd=/"], command, environment)
 
 
 @sandbox.command("host", context_settings={"ignore_unknown_options": True})
@@ -179,7 +183,7 @@ def agent(options: Any, what: str) -> None:
 
 
 def _ask(options: Any, method: str, **params: Any) -> Any:
-    """Ask the running sandbox. Raises ``DragomanError``."""
+    """Call a method of the running sandbox, and return its result. Raises ``DragomanError``."""
     from dragoman.control import client, sandboxes  # noqa: PLC0415
 
     socket = _settings_file(options).parent / "sandbox.sock"

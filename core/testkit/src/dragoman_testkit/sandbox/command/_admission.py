@@ -29,15 +29,17 @@ def errors(obj: JsonObject) -> Sequence[str]:
     """Return what is wrong with an object, field by field."""
     if problem := header_problem(obj):
         return [str(problem)]
+
     resource = _kinds.of_object(obj)
     if resource is None:
-        known = ", ".join(sorted({each.kind for each in _kinds.KINDS}))
+        known = ", ".join(sorted({kind.kind for kind in _kinds.KINDS}))
         return [f"the sandbox knows no such kind; it knows {known}"]
     if obj["apiVersion"] not in (resource.api_version(), *(() if resource.version else conversion.VERSIONS)):
         return [f"apiVersion: the sandbox takes {resource.api_version()}, not {obj['apiVersion']}"]
     if not isinstance(obj.get("metadata") or {}, dict):
         return ["metadata: must be an object"]
-    template = next((each for each in pod_templates(obj) if not each.partial), None)
+
+    template = next((candidate for candidate in pod_templates(obj) if not candidate.partial), None)
     try:
         return _refusals(obj, template) or list(_other_errors(obj, template))
     except InvalidInput as error:
@@ -53,7 +55,7 @@ def as_stored(obj: JsonObject) -> JsonObject:
 
 
 def describe(obj: JsonObject) -> str:
-    """Name an object of which nothing is known yet."""
+    """Return an object's kind and name for a message. The object need not be valid."""
     metadata = obj.get("metadata")
     name = (metadata.get("name") or metadata.get("generateName")) if isinstance(metadata, dict) else None
     return f"{obj.get('kind') or 'an object without kind'} {name or 'without name'}"
@@ -61,9 +63,11 @@ def describe(obj: JsonObject) -> str:
 
 def _refusals(obj: JsonObject, template: PodTemplate | None) -> list[str]:
     if template is None:
-        return [str(each) for each in problems(obj)]
-    around = [str(each) for each in template.faults if not isinstance(each, ConfigWarning)]
-    return around + [f"{template.path(each.path)}: {each.text}" for each in pod_problems(template.body)]
+        return [str(problem) for problem in problems(obj)]
+    workload_errors = [str(error) for error in template.faults if not isinstance(error, ConfigWarning)]
+    return workload_errors + [
+        f"{template.path(problem.path)}: {problem.text}" for problem in pod_problems(template.body)
+    ]
 
 
 def _other_errors(obj: JsonObject, template: PodTemplate | None) -> Iterator[str]:
@@ -71,6 +75,7 @@ def _other_errors(obj: JsonObject, template: PodTemplate | None) -> Iterator[str
     metadata = obj.get("metadata") or {}
     generated = f"{metadata['generateName']}x" if metadata.get("generateName") else ""
     yield from (f"metadata.name: {why}" for why in names.subdomain(str(metadata.get("name") or generated)))
+
     prefix, pod = (template.prefix, template.body) if template else ("", None)
     if obj["kind"] == deployments.RESOURCE.kind:
         if pod is None:
@@ -79,6 +84,7 @@ def _other_errors(obj: JsonObject, template: PodTemplate | None) -> Iterator[str
             yield f"spec.replicas: must be between 0 and {deployments.MAX_REPLICAS}"
     if obj["kind"] == "ResourcePoolStatusRequest":
         decode(PoolStatusRequest, obj)
+
     if pod is not None:
         decode(Pod, pod)
         for index, container in enumerate(pod["spec"]["containers"]):
@@ -91,8 +97,8 @@ def _other_errors(obj: JsonObject, template: PodTemplate | None) -> Iterator[str
 def _has_valid_sysctls(context: object) -> bool:
     if not isinstance(context, dict) or not isinstance(sysctls := context.get("sysctls") or [], list):
         return False
-    return all(isinstance(each, dict) and _is_texts([each.get("name"), each.get("value", "")]) for each in sysctls)
+    return all(isinstance(entry, dict) and _is_texts([entry.get("name"), entry.get("value", "")]) for entry in sysctls)
 
 
 def _is_texts(value: object) -> bool:
-    return value is None or (isinstance(value, list) and all(isinstance(each, str) for each in value))
+    return value is None or (isinstance(value, list) and all(isinstance(item, str) for item in value))

@@ -1,4 +1,7 @@
-"""How ``dragoman sandbox apply`` writes objects: as ``kubectl apply`` does, so that what the cluster has set stays."""
+"""Writes objects for ``dragoman sandbox apply``, with a three-way merge as in ``kubectl apply``.
+
+Fields that the cluster has set are kept, because only what was applied before can be removed.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,7 @@ class Applier:
     def __init__(self, api: ApiServer) -> None:
         self._api = api
         self._applied: dict[str, JsonObject] = {}
-        """By the UID of the object."""
+        """The manifest that was last applied, by the UID of the object."""
 
     def write(
         self, obj: JsonObject, plural: str, namespace: str, admit: Callable[[JsonObject], JsonObject] = lambda obj: obj
@@ -38,6 +41,7 @@ class Applier:
         if obj["kind"] == "Pod" and obj["spec"] == before.get("spec"):
             # kubectl merges a pod's lists by name, and so keeps the entries that admission added.
             merged["spec"] = live["spec"]
+
         changed = self._api.update(merged)
         self._applied[uid] = obj
         return "unchanged" if changed["metadata"]["resourceVersion"] == version else "changed"

@@ -1,4 +1,7 @@
-"""What plugins add to ``dragoman sandbox`` in place of their part of the chart: kinds, settings and admission."""
+"""Loads what plugins add to ``dragoman sandbox``: kinds, settings and pod admission.
+
+In a cluster, these come from the plugin's part of the Helm chart.
+"""
 
 from __future__ import annotations
 
@@ -25,12 +28,12 @@ class Extension(Protocol):
 @functools.cache
 def installed() -> Sequence[Extension]:
     """Return the extensions of the installed plugins."""
-    return [each.load() for each in sorted(entry_points(group="dragoman.sandbox"), key=lambda each: each.name)]
+    return [entry.load() for entry in sorted(entry_points(group="dragoman.sandbox"), key=lambda each: each.name)]
 
 
 def objects(settings: JsonObject) -> list[JsonObject]:
-    """Return what exists from the start. An extension need not have the function ``objects``."""
-    return [obj for each in installed() if hasattr(each, "objects") for obj in each.objects(settings)]
+    """Return the objects to create when the sandbox starts. An extension need not have the function ``objects``."""
+    return [obj for extension in installed() if hasattr(extension, "objects") for obj in extension.objects(settings)]
 
 
 def admit_pod(settings: JsonObject, pod: JsonObject) -> JsonObject:

@@ -1,4 +1,4 @@
-"""The kinds of objects that ``dragoman sandbox`` knows."""
+"""The kinds of objects that ``dragoman sandbox`` supports, and their lookup by name or short name."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _OF_PLUGINS: Final = {
     for kind in extension.KINDS
 }
 EXTRA_KINDS: Final = (deployments.RESOURCE, *POOL_STATUS_REQUESTS, *_OF_PLUGINS)
-"""Those that the fake API server does not serve by default."""
+"""The kinds that the fake API server does not serve by default."""
 KINDS: Final = (*RESOURCES, *EXTRA_KINDS)
 _SHORT_NAMES: Final = {
     "pods": ("po",),
@@ -37,19 +37,19 @@ class RequestFailed(DragomanError):
 
 def by_name(word: str) -> Resource:
     """Return the kind that a word on the command line means, in its first group. Raises ``RequestFailed``."""
-    for each in KINDS:
-        if word.lower() in (each.plural, each.kind.lower(), *_SHORT_NAMES.get(each.plural, ())):
-            return each
-    known = ", ".join(sorted({each.plural for each in KINDS}))
+    for resource in KINDS:
+        if word.lower() in (resource.plural, resource.kind.lower(), *_SHORT_NAMES.get(resource.plural, ())):
+            return resource
+    known = ", ".join(sorted({resource.plural for resource in KINDS}))
     raise RequestFailed(f"the sandbox knows no kind {word}; it knows {known}")
 
 
 def full_names(plural: str) -> list[str]:
     """Return ``plural.group`` for each group that has the kind."""
-    return [each.full_name for each in KINDS if each.plural == plural]
+    return [resource.full_name for resource in KINDS if resource.plural == plural]
 
 
 def of_object(obj: JsonObject) -> Resource | None:
     """Return the kind of an object, if the sandbox has it."""
     group = str(obj.get("apiVersion") or "").rpartition("/")[0]
-    return next((each for each in KINDS if (each.group, each.kind) == (group, obj.get("kind"))), None)
+    return next((resource for resource in KINDS if (resource.group, resource.kind) == (group, obj.get("kind"))), None)

@@ -1,4 +1,4 @@
-"""Starts and stops the node of ``dragoman sandbox``."""
+"""Runs the node of ``dragoman sandbox`` with its agent and controller, and cleans up when a signal stops it."""
 
 from __future__ import annotations
 
@@ -65,6 +65,7 @@ async def _run_node(settings: _settings.SandboxSettings) -> None:
     async with contextlib.AsyncExitStack() as stack:
         folder = make_folder()
         stack.callback(remove_folder, folder)
+
         click.echo("starting the API server, the kubelet and the runtime …")
         api = ApiServer(extra=EXTRA_KINDS, unix_socket=folder / sandboxes.API_SOCKET)
         node = SandboxNode(folder, settings=settings.main, api=api)
@@ -72,18 +73,22 @@ async def _run_node(settings: _settings.SandboxSettings) -> None:
         for name, drop_in in settings.drop_ins.items():
             (folder / "conf.d" / name).write_text(to_yaml(drop_in), "utf-8")
         await stack.enter_async_context(node)
+
         classes = [*settings.pools, samples.ANY]
         for name in dict.fromkeys(classes):
             node.api.create(samples.device_class(name))
         for obj in _extensions.objects(settings.main):
             node.api.create(obj)
         (folder / "example.yaml").write_text(_example(classes[0]))
+
         admit = functools.partial(_extensions.admit_pod, settings.main)
         server = ControlServer(folder / "sandbox.sock", Requests(node, admit).handlers())
         await server.publish()
         stack.push_async_callback(server.close)
         stack.enter_context(sandboxes.announced(folder))
+
         await _first_completed(stopped.wait(), node.run(), _run_processes(node, admit))
+
         click.echo("\nstopping the pods and the agent …")
         if node.agent.pid is None and node.api.list("pods"):
             await node.agent.start()
@@ -108,6 +113,7 @@ def _on_signals(stop: Callable[[], None]) -> None:
 async def _run_processes(node: SandboxNode, admit: Callable[[JsonObject], JsonObject]) -> None:
     click.echo(f"starting the agent (log: {node.agent.log}) …")
     await node.agent.start()
+
     # Without a controller plugin it exits at once, which does no harm.
     arguments = ["controller", "--listen", "off"]
     controller = await spawn(sys.executable, node.settings_file, arguments, node.folder / "controller.log", {})
@@ -124,7 +130,7 @@ async def _run_processes(node: SandboxNode, admit: Callable[[JsonObject], JsonOb
 
 
 async def _first_completed(*awaitables: Any) -> None:
-    tasks = [asyncio.ensure_future(each) for each in awaitables]
+    tasks = [asyncio.ensure_future(awaitable) for awaitable in awaitables]
     try:
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
         for task in done:

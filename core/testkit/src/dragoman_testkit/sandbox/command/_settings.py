@@ -1,4 +1,4 @@
-"""The settings of ``dragoman sandbox``: its own pools, or those of ``--with`` and the ``conf.d`` beside it."""
+"""Builds the agent's settings for ``dragoman sandbox``: default pools, or the file of ``--with`` and its ``conf.d``."""
 
 from __future__ import annotations
 
@@ -26,12 +26,16 @@ _NEEDED_BUILTINS = ("builtin.status", "builtin.listings")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SandboxSettings:
-    """The content of the main file and of the drop-ins by file name, the names of the pools, and notes for the user."""
+    """The settings files to write into the sandbox's folder."""
 
     main: JsonObject
+    """The content of ``settings.yaml``."""
     pools: Sequence[str]
+    """The names of the device pools. Each gets a DeviceClass."""
     drop_ins: Mapping[str, JsonObject] = field(default_factory=dict)
+    """The content of the files in ``conf.d``, by file name."""
     notes: Sequence[str] = ()
+    """Remarks to show to the user."""
 
 
 def default(link_kind: str) -> SandboxSettings:
@@ -54,6 +58,7 @@ def read(file: Path) -> SandboxSettings:
         for layer in files.layers
         if (keys := without_reserved(layer.data)[1])
     ]
+
     loaded = check(Stack(layers))
     settings = loaded.settings
     pools = [pool.name for pool in settings.pools]
@@ -61,6 +66,7 @@ def read(file: Path) -> SandboxSettings:
         pools += [text_at(pool, "name") for pool in objects_at(fragment.data, "spec", "spec", "pools")]
     if blocked := [name for name in _NEEDED_BUILTINS if is_blocked(name, settings.blocked_plugins)]:
         raise DragomanError(f"{file}: blockedPlugins blocks {' and '.join(blocked)}, which the sandbox needs")
+
     return SandboxSettings(
         pools=list(dict.fromkeys(filter(None, pools))),
         main=_with_defaults(main.data),
@@ -84,5 +90,5 @@ def _with_defaults(settings: Mapping[str, object]) -> JsonObject:
     if find_spec("dragoman_pool_status"):
         # There is no kube-controller-manager whose answer it should wait for.
         defaults["pluginConfigs"] = {"poolStatus": {"graceSeconds": 0}}
-    of_plugins = [Layer("sandbox", each.SETTINGS) for each in _extensions.installed()]
-    return merged(Stack([Layer("sandbox", defaults), *of_plugins, Layer("main", dict(settings))]))
+    plugin_layers = [Layer("sandbox", extension.SETTINGS) for extension in _extensions.installed()]
+    return merged(Stack([Layer("sandbox", defaults), *plugin_layers, Layer("main", dict(settings))]))

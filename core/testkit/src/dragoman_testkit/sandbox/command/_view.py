@@ -1,4 +1,4 @@
-"""Objects as ``dragoman sandbox get`` shows them."""
+"""Renders objects for ``dragoman sandbox get``, as a table, as JSON or as YAML."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from dragoman_testkit.sandbox.cdi import NODE_NOT_GIVEN
 
 Row = Sequence[Any]
 View = tuple[Sequence[str], Callable[[JsonObject], Row]]
+"""The table of one kind: its column names, and a function that returns an object's row."""
 
 
 def render(
@@ -26,8 +27,9 @@ def render(
         return json.dumps(objects[0] if named and len(objects) == 1 else listed, indent=2)
     if not objects:
         return f"there are no {plural}"
-    of_pods: View = ("name", "phase", "restarts", "note"), lambda pod: _pod(pod, events)
-    columns, row = of_pods if plural == "pods" else _VIEWS.get(plural, _fields())
+
+    pod_view: View = ("name", "phase", "restarts", "note"), lambda pod: _pod(pod, events)
+    columns, row = pod_view if plural == "pods" else _VIEWS.get(plural, _fields())
     if all(obj["metadata"].get("namespace", "") in ("", "default") for obj in objects):
         return "\n".join(table(columns, map(row, objects)))
     return "\n".join(table(("namespace", *columns), [(obj["metadata"]["namespace"], *row(obj)) for obj in objects]))
@@ -43,16 +45,23 @@ def phase(pod: JsonObject) -> str:
 def why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
     """Return what keeps a pod's containers from running."""
     status = pod.get("status") or {}
-    waiting = [c["state"]["waiting"] for c in status.get("containerStatuses") or () if "waiting" in c["state"]]
+    waiting = [
+        container["state"]["waiting"]
+        for container in status.get("containerStatuses") or ()
+        if "waiting" in container["state"]
+    ]
     notes = [f"{entry['reason']}: {entry['message']}" for entry in waiting]
-    notes = notes or [c["message"] for c in status.get("conditions") or () if c["status"] == "False"]
+    notes = notes or [
+        condition["message"] for condition in status.get("conditions") or () if condition["status"] == "False"
+    ]
     if status.get("phase") != "Pending" and "deletionTimestamp" not in pod["metadata"]:
         return notes
+
     # As on a real node, only events have the cause of a failed prepare or attach; "Failed" repeats a container's state.
     causes = [
-        each
-        for each in events
-        if (each.get("involvedObject") or {}).get("uid") == pod["metadata"]["uid"] and each.get("reason") != "Failed"
+        event
+        for event in events
+        if (event.get("involvedObject") or {}).get("uid") == pod["metadata"]["uid"] and event.get("reason") != "Failed"
     ]
     if causes:
         return [max(causes, key=lambda each: int(each["metadata"]["resourceVersion"])).get("message", ""), *notes]
@@ -90,7 +99,9 @@ def _with_conditions(*paths: str) -> View:
 
 
 def _conditions(obj: JsonObject) -> list[str]:
-    return [f"{each['type']}={each['status']}" for each in (obj.get("status") or {}).get("conditions") or ()]
+    return [
+        f"{condition['type']}={condition['status']}" for condition in (obj.get("status") or {}).get("conditions") or ()
+    ]
 
 
 def _pod(pod: JsonObject, events: Sequence[JsonObject]) -> Row:
@@ -104,7 +115,9 @@ def _claim(claim: JsonObject) -> Row:
     status = claim.get("status") or {}
     results = ((status.get("allocation") or {}).get("devices") or {}).get("results") or ()
     ready = [
-        f"{c['type']}={c['status']}" for device in status.get("devices") or () for c in device.get("conditions") or ()
+        f"{condition['type']}={condition['status']}"
+        for device in status.get("devices") or ()
+        for condition in device.get("conditions") or ()
     ]
     pods = [consumer["name"] for consumer in status.get("reservedFor") or ()]
     return claim["metadata"]["name"], [result["device"] for result in results], pods, ready

@@ -9,9 +9,10 @@ from dragoman_testkit.sandbox.demo._scene import Scene, lines
 
 
 async def crash(scene: Scene) -> None:
-    """SIGKILL while two pods are prepared; the sandbox of one starts while there is no agent."""
+    """Kill the agent while two pods are prepared, start one of them while it is down, and restart it."""
     story, node = scene.story, scene.node
     story.step("The agent is killed between prepare and attach, and comes back")
+
     scene.hold.hold("amber", "violet")
     for pool, name, address in (("uplink", "amber", "192.0.2.41/24"), ("lab", "violet", "192.0.2.42/24")):
         scene.start_pod(name, pool, {"podIfName": "net1", "addresses": [address]})
@@ -24,6 +25,7 @@ async def crash(scene: Scene) -> None:
     pid = node.agent.pid
     await node.agent.kill()
     story.show(f"$ kill -KILL {pid}", ["the agent is gone"])
+
     scene.hold.release("violet")
     await node.until(lambda: "waiting" in scene.container_status("violet")["state"], "the container of violet waits")
     waiting = scene.container_status("violet")["state"]["waiting"]
@@ -41,10 +43,12 @@ async def crash(scene: Scene) -> None:
     story.show("pod violet", lines([scene.link("violet", "net1")]))
     restarts = scene.container_status("violet")["restartCount"]
     story.check("violet's device was attached and its container started by itself, with no restart", restarts, 0)
+
     scene.hold.release("amber")
     await scene.running("amber")
     story.show("pod amber", lines([scene.link("amber", "net1")]))
     story.check("amber starts normally", scene.container_status("amber")["restartCount"], 0)
+
     addresses = [list(scene.link(name, "net1").addresses) for name in ("violet", "amber")]
     story.check("each has its own address", addresses, [["192.0.2.42/24"], ["192.0.2.41/24"]])
     story.show("the agent's allocations", _allocations(await node.agent.ask("allocations")))
@@ -52,5 +56,5 @@ async def crash(scene: Scene) -> None:
 
 def _allocations(rows: Iterable[JsonObject]) -> Iterator[str]:
     for row in sorted(rows, key=lambda row: str(row["pods"])):
-        who = f"{row['pods'][0]:<8} {row['device']:<12} {row['state']:<9} {row['attachment'] or '-':<9}"
-        yield f"{who} {row['interface'] or '-':<6} {'share ' + row['share'] if row['share'] else ''}".rstrip()
+        start = f"{row['pods'][0]:<8} {row['device']:<12} {row['state']:<9} {row['attachment'] or '-':<9}"
+        yield f"{start} {row['interface'] or '-':<6} {'share ' + row['share'] if row['share'] else ''}".rstrip()

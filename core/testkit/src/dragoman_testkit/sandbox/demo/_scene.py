@@ -1,4 +1,4 @@
-"""What the steps of the demo look at: pods, claims, slices, the kernel."""
+"""``Scene``, through which the demo's steps create pods and inspect the API server and the kernel."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from dragoman_testkit.sandbox.pods import Hold
 
 
 class Scene:
-    """The demo's node and its output."""
+    """The demo's node and its output, with helpers that the steps share."""
 
     def __init__(self, node: SandboxNode, story: Story, link_kind: str) -> None:
         self.node = node
@@ -68,22 +68,25 @@ class Scene:
 
         def entry() -> JsonObject:
             entries = self.claim(pod)["status"].get("devices") or [{}]
-            found: JsonObject = entries[0]
-            return found
+            first_entry: JsonObject = entries[0]
+            return first_entry
 
         def holds() -> bool:
-            return any((c["type"], c["status"]) == (type_, status) for c in entry().get("conditions") or ())
+            return any(
+                (condition["type"], condition["status"]) == (type_, status)
+                for condition in entry().get("conditions") or ()
+            )
 
         await self.node.until(holds, f"condition {type_} of the claim of pod {pod} becomes {status}")
         return entry()
 
     def link(self, pod: str, name: str) -> LinkView:
         """Ask the kernel for a link in a pod. Raises ``CheckFailed`` if there is none."""
-        found = self.pod_links(pod)
-        for link in found:
+        links = self.pod_links(pod)
+        for link in links:
             if link.name == name:
                 return link
-        raise CheckFailed(f"link {name} is in pod {pod}", name, [link.name for link in found])
+        raise CheckFailed(f"link {name} is in pod {pod}", name, [link.name for link in links])
 
     def pod_links(self, pod: str) -> Sequence[LinkView]:
         """Ask the kernel for the links in a pod that are not ``lo``."""
@@ -117,7 +120,7 @@ class Scene:
 
 
 def host_links() -> list[str]:
-    """Name the links of the host."""
+    """Return the names of the host's links."""
     return sorted(link.name for link in kernel.links())
 
 

@@ -38,6 +38,7 @@ async def publish(scene: Scene) -> None:
     story, node = scene.story, scene.node
     story.step("The agent starts and publishes the node's devices")
     scene.show_host()
+
     status = await node.agent.start()
     await node.until(lambda: len(_devices(scene)) == 7, "7 devices are published")
     runtime = f"{status['nri']['runtimeName']} {status['nri']['runtimeVersion']}"
@@ -45,10 +46,12 @@ async def publish(scene: Scene) -> None:
         f"the agent is registered with the kubelet and connected to the runtime, {runtime}", status["ready"], True
     )
     story.show("$ dragoman devices", (await scene.run("devices")).splitlines())
+
     published = {device["name"]: _pool(device) for device in _devices(scene)}
     expected = {f"dummy{index}": "lab" for index in range(4)}
     expected |= {"uplink0-mv0": "uplink", "uplink0-mv1": "uplink", "uplink1-mv": "shared"}
     story.check("the ResourceSlices name 7 devices in three pools", published, expected)
+
     scene.apply(
         samples.device_class("lab", {"mtu": 1400}),
         samples.device_class("uplink"),
@@ -61,6 +64,7 @@ async def attach(scene: Scene) -> None:
     story = scene.story
     story.step("Two pods get a device of their own")
     story.say("Each claim asks a class for one device and configures its link; red's class adds an MTU.")
+
     route = {"destination": "198.51.100.0/24", "gateway": "192.0.2.1"}
     sysctl = {"forwarding": "1"}
     scene.start_pod(
@@ -74,11 +78,13 @@ async def attach(scene: Scene) -> None:
         {"podIfName": "lan", "addresses": ["203.0.113.20/24"], "routes": [{"destination": "198.51.100.0/24"}]},
     )
     await scene.running("red", "green")
+
     for name in ("red", "green"):
         story.show(f"pod {name}, device {scene.result(name)['device']}", lines(scene.pod_links(name)))
     red, green = scene.link("red", "net1"), scene.link("green", "lan")
     forwarding = scene.sysctl("red", "net1", "forwarding")
     story.show("pod red, sysctl", [f"net.ipv4.conf.net1.forwarding = {forwarding}"])
+
     story.check(
         f"pod red has its {scene.link_kind} link as net1: up, address, route and sysctl of the claim, MTU of the class",
         (red.kind, red.up, red.mtu, list(red.addresses), list(red.routes), forwarding),
@@ -89,9 +95,10 @@ async def attach(scene: Scene) -> None:
         (green.kind, green.up, list(green.addresses), list(green.routes)),
         ("macvlan", True, ["203.0.113.20/24"], ["198.51.100.0/24"]),
     )
+
     entry = await scene.condition("red", "NetworkReady", "True")
-    seen = {"interfaceName": "net1", "hardwareAddress": red.mac, "ips": ["192.0.2.10/24"]}
-    story.check("the claim's status is NetworkReady and matches the kernel", entry["networkData"], seen)
+    expected = {"interfaceName": "net1", "hardwareAddress": red.mac, "ips": ["192.0.2.10/24"]}
+    story.check("the claim's status is NetworkReady and matches the kernel", entry["networkData"], expected)
 
 
 async def share(scene: Scene) -> None:
@@ -99,17 +106,21 @@ async def share(scene: Scene) -> None:
     story = scene.story
     story.step("Two pods share one uplink")
     story.say("uplink1 is one device that up to four claims can share, with a link each.")
+
     for index, name in enumerate(("blue", "cyan")):
         scene.start_pod(name, "shared", {"podIfName": "net1", "addresses": [f"192.0.2.{index + 31}/24"]})
     await scene.running("blue", "cyan")
     for name in ("blue", "cyan"):
         story.show(f"pod {name}, share {scene.result(name)['shareID']}", lines([scene.link(name, "net1")]))
+
     results = [scene.result(name) for name in ("blue", "cyan")]
     story.check("both claims have the same device", {result["device"] for result in results}, {"uplink1-mv"})
     story.check("each has its own share", len({result["shareID"] for result in results}), 2)
+
     views: list[JsonObject] = await scene.node.agent.ask("devices")
-    left = next(view["capacity"]["links"] for view in views if view["device"] == "uplink1-mv")
-    story.check("2 of 4 links are left", left, {"total": "4", "free": "2"})
+    capacity = next(view["capacity"]["links"] for view in views if view["device"] == "uplink1-mv")
+    story.check("2 of 4 links are left", capacity, {"total": "4", "free": "2"})
+
     blue, cyan = (scene.node.pods.container(name) for name in ("blue", "cyan"))
     listening = asyncio.create_task(blue.exec(sys.executable, "-c", _LISTEN, "192.0.2.31"))
     answer = await cyan.exec(sys.executable, "-c", _SPEAK, "192.0.2.31")
@@ -122,9 +133,11 @@ async def describe(scene: Scene) -> None:
     story = scene.story
     story.step("A container reads its device metadata")
     story.say("The files are mounted into the container; dragoman-metadata reads them without any agent or API server.")
+
     command = (sys.executable, "-m", "dragoman_metadata.cli", "show", "--pod-claim", "nic")
     container = scene.node.pods.container("red")
     story.show("pod red $ dragoman-metadata show --pod-claim nic", (await container.exec(*command)).splitlines())
+
     interface = (await container.exec(*command, "--get", "interface")).strip()
     pool = (await container.exec(*command, "--get", "pool")).strip()
     mac = (await container.exec(*command, "--get", "mac")).strip()
@@ -136,14 +149,17 @@ async def refuse(scene: Scene) -> None:
     """A claim with bad parameters is refused before anything is created."""
     story, node = scene.story, scene.node
     story.step("A claim with bad parameters is refused")
+
     before = host_links()
     bad = {"podIfName": "a-name-of-far-too-many-letters", "vlan": 5000, "adresses": ["192.0.2.66/24"]}
     scene.start_pod("gray", "lab", bad)
     await node.until(lambda: bool(_events(scene, "gray")), "an event reports the refusal")
+
     message = _events(scene, "gray")[0]["message"]
     story.show("pod gray, event FailedPrepareDynamicResources", [message])
     story.check("the event names every invalid key", [key for key in bad if key in message], list(bad))
     story.check("no link was created", host_links(), before)
+
     node.api.delete("pods", "gray", "default", grace_seconds=None)
     await node.until(lambda: not _exists(scene, "gray"), "pod gray is gone")
 
@@ -152,9 +168,11 @@ async def end(scene: Scene) -> None:
     """All pods are deleted, and nothing is left."""
     story, node = scene.story, scene.node
     story.step("The pods are deleted, and nothing is left")
+
     slices = _slice_versions(scene)
     await node.drain()
     await node.until(lambda: _slice_versions(scene) == slices, "the slices are as before")
+
     story.check("the host has only its original links", host_links(), scene.links_before)
     scene.show_host()
     story.check("no network namespace", list(node.netns_dir.iterdir()), [])
@@ -163,12 +181,15 @@ async def end(scene: Scene) -> None:
     files = [path.name for path in (*node.cdi_dir.rglob("*.json"), *node.state_dir.glob("plugins/*/*/**/*.json"))]
     story.check("no CDI spec, guard or metadata file", files, [])
     story.check("no claim in the API server", node.api.list("resourceclaims"), [])
+
     story.check("the agent exits with code 0", await node.agent.terminate(), 0)
     story.check("its ResourceSlices stay unchanged for the next agent", _slice_versions(scene), slices)
 
 
 def _devices(scene: Scene) -> list[JsonObject]:
-    return [d for slice_ in scene.node.api.list("resourceslices") for d in slice_["spec"].get("devices") or ()]
+    return [
+        device for slice_ in scene.node.api.list("resourceslices") for device in slice_["spec"].get("devices") or ()
+    ]
 
 
 def _pool(device: JsonObject) -> str:
@@ -178,7 +199,10 @@ def _pool(device: JsonObject) -> str:
 
 
 def _slice_versions(scene: Scene) -> dict[str, str]:
-    return {s["metadata"]["uid"]: s["metadata"]["resourceVersion"] for s in scene.node.api.list("resourceslices")}
+    return {
+        slice_["metadata"]["uid"]: slice_["metadata"]["resourceVersion"]
+        for slice_ in scene.node.api.list("resourceslices")
+    }
 
 
 def _events(scene: Scene, pod: str) -> list[JsonObject]:
@@ -191,4 +215,4 @@ def _events(scene: Scene, pod: str) -> list[JsonObject]:
 
 
 def _exists(scene: Scene, pod: str) -> bool:
-    return any(found["metadata"]["name"] == pod for found in scene.node.api.list("pods"))
+    return any(obj["metadata"]["name"] == pod for obj in scene.node.api.list("pods"))

@@ -1,4 +1,4 @@
-"""The demo's output: steps, kernel state and checks. Coloured on a terminal."""
+"""Prints the demo's steps, explanations and checks, in colour on a terminal."""
 
 from __future__ import annotations
 

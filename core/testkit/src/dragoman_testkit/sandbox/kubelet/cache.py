@@ -1,4 +1,4 @@
-"""The kubelet's memory of claims, and its checkpoint."""
+"""The fake kubelet's cache of the claims in use, and the checkpoint file from which it reloads them."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ from dragoman.model.claims.claim import ClaimRef, PreparedDevice
 
 @dataclass(slots=True, kw_only=True)
 class Entry:
-    """A claim: the pods that use it, and each of its drivers with the devices that it returned.
-
-    ``prepared`` is not in the checkpoint: a kubelet that starts again prepares once more, for the next sandbox.
-    """
+    """A claim that pods on this node use."""
 
     ref: ClaimRef
     pods: set[str] = field(default_factory=set)
+    """The UIDs of the pods."""
     drivers: dict[str, list[PreparedDevice]] = field(default_factory=dict)
+    """The devices that each of the claim's drivers returned."""
     prepared: bool = False
+    """Not in the checkpoint: a restarted kubelet prepares the claim again for the next pod sandbox."""
     unpreparing: bool = False
 
     def devices(self) -> Iterator[tuple[str, PreparedDevice]]:
@@ -64,7 +64,7 @@ class ClaimCache:
 
 
 def _dump(entry: Entry) -> dict[str, Any]:
-    drivers = {driver: [dataclasses.asdict(device) for device in found] for driver, found in entry.drivers.items()}
+    drivers = {driver: [dataclasses.asdict(device) for device in devices] for driver, devices in entry.drivers.items()}
     return {"ref": dataclasses.asdict(entry.ref), "pods": sorted(entry.pods), "drivers": drivers}
 
 

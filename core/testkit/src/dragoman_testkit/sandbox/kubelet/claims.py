@@ -1,4 +1,4 @@
-"""The claim manager: which calls a pod's start and end cause."""
+"""The fake kubelet's DRA manager, which calls the drivers to prepare and unprepare claims as pods start and end."""
 
 from __future__ import annotations
 
@@ -19,20 +19,22 @@ UNPREPARE: Final = "NodeUnprepareResources"
 
 
 class Claims:
-    """Prepares and unprepares claims of pods. ``calls`` lists the calls made: driver, method, UIDs."""
+    """Prepares and unprepares the claims of pods."""
 
     def __init__(self, path: Path, drivers: Drivers, read: ClaimReader, timings: Timings) -> None:
         self.cache = ClaimCache(path)
         self.calls: list[tuple[str, str, tuple[str, ...]]] = []
+        """The driver, method and claim UIDs of each call so far."""
         self._drivers = drivers
         self._read = read
         self._timings = timings
 
     async def prepare(self, pod: PodSpec) -> None:
-        """Do what happens before a new sandbox of the pod. All checks come first. Raises ``PrepareFailed``."""
+        """Check all of the pod's claims, and then prepare those that need it. Raises ``PrepareFailed``."""
         checked = [(ref, await self._check(pod, ref)) for _, ref in pod.claims]
         entries = [self.cache.add(ref, dict.fromkeys(drivers), pod.uid) for ref, drivers in checked]
         self.cache.save()
+
         batch = [entry for entry in entries if not entry.prepared]
         for driver in sorted({driver for entry in batch for driver in entry.drivers}):
             await self._prepare(driver, [entry for entry in batch if driver in entry.drivers])
@@ -41,7 +43,7 @@ class Claims:
         self.cache.save()
 
     async def unprepare(self, pod: PodSpec) -> None:
-        """Do what happens once the pod's sandboxes are stopped. Raises ``UnprepareFailed``."""
+        """Unprepare the claims that no other pod uses, after the pod has stopped. Raises ``UnprepareFailed``."""
         batch = []
         for ref in dict.fromkeys(ref for _, ref in pod.claims):
             entry = self.cache.get(ref)
@@ -52,6 +54,7 @@ class Claims:
                 batch.append(entry)
             else:
                 entry.pods.discard(pod.uid)
+
         for driver in sorted({driver for entry in batch for driver in entry.drivers}):
             await self._unprepare(driver, [entry for entry in batch if driver in entry.drivers])
         for entry in batch:
@@ -65,6 +68,7 @@ class Claims:
             raise PrepareFailed(f"{ref}: not found")
         if claim["metadata"]["uid"] != ref.uid:
             raise PrepareFailed(f"{ref}: it has another UID, {claim['metadata']['uid']}")
+
         status = claim.get("status") or {}
         if {pod.uid, pod.group_uid}.isdisjoint(consumer["uid"] for consumer in status.get("reservedFor") or ()):
             raise PrepareFailed(
@@ -72,9 +76,11 @@ class Claims:
             )
         if not status.get("allocation"):
             raise PrepareFailed(f"{ref}: it is not allocated")
+
         drivers = _drivers_of(status["allocation"])
         for driver in drivers:
             self._instance(driver, PrepareFailed)
+
         cached = self.cache.get(ref)
         if cached and cached.ref.uid != ref.uid:
             raise PrepareFailed(f"{ref}: an older claim of that name, {cached.ref.uid}, is still in use")
@@ -95,11 +101,15 @@ class Claims:
     async def _call(
         self, driver: str, method: str, entries: Sequence[Entry], failure: type[Exception]
     ) -> Mapping[str, Any]:
+        """Call a driver, and return its results by claim UID. Raises ``failure`` for any error."""
         instance = self._instance(driver, failure)
         messages = instance.messages
-        claims = [messages.Claim(uid=e.ref.uid, namespace=e.ref.namespace, name=e.ref.name) for e in entries]
+        claims = [
+            messages.Claim(uid=entry.ref.uid, namespace=entry.ref.namespace, name=entry.ref.name) for entry in entries
+        ]
         self.calls.append((driver, method, tuple(claim.uid for claim in claims)))
         request = getattr(messages, f"{method}Request")(claims=claims)
+
         try:
             results: Mapping[str, Any] = (await instance.call(method, request, self._timings.call)).claims
         except grpc.aio.AioRpcError as error:
@@ -109,6 +119,7 @@ class Claims:
             if (task := asyncio.current_task()) is None or task.cancelling():
                 raise
             raise failure(f"{driver}: {method}: CANCELLED: the driver was deregistered") from error
+
         refs = {entry.ref.uid: entry.ref for entry in entries}
         for uid, result in results.items():
             if uid not in refs:

@@ -1,4 +1,4 @@
-"""Channels to a plugin's sockets, with the authorities that the kubelet sends."""
+"""Opens the fake kubelet's gRPC channels to a plugin's sockets, with the ``:authority`` that a real kubelet sends."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def registration_channel(path: Path) -> grpc.aio.Channel:
 
 
 def dra_channel(endpoint: Path) -> grpc.aio.Channel:
-    """Dial a DRA socket; it connects again by itself."""
+    """Dial a DRA socket. The channel reconnects by itself."""
     return _channel(endpoint, "localhost")
 
 

@@ -1,4 +1,8 @@
-"""Registered drivers: their instances, each with one long-lived connection, and the wipe of slices without one."""
+"""The DRA drivers that are registered with the fake kubelet.
+
+A driver can have several instances at once, each with one long-lived connection. If none is connected for a while, the
+kubelet *wipes* the driver: it deletes the driver's ResourceSlices.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +34,7 @@ class InvalidPlugin(Exception):
 
 
 class Instance:
-    """One endpoint of a driver. ``messages`` and ``health`` are of the versions that were chosen."""
+    """One endpoint of a driver. ``messages`` and ``health`` are the protobuf modules of the negotiated API versions."""
 
     def __init__(self, driver: str, endpoint: Path, versions: Sequence[str]) -> None:
         self.driver = driver
@@ -56,10 +60,11 @@ class Instance:
 
 
 class Drivers:
-    """All registered instances, in the order of registration. ``connected`` are the endpoints with a connection."""
+    """All registered instances, in the order of registration."""
 
     def __init__(self, health: HealthCache, clock: Clock, timings: Timings, wipe: Wipe | None) -> None:
         self.connected = Observed[frozenset[tuple[str, Path]]](frozenset())
+        """The driver and endpoint of each instance that has a connection."""
         self._health = health
         self._clock = clock
         self._timings = timings
@@ -69,8 +74,9 @@ class Drivers:
 
     def add(self, driver: str, endpoint: Path, versions: Sequence[str]) -> Instance:
         """Register an instance and begin to connect. Raises ``InvalidPlugin``."""
-        if any((known.driver, known.endpoint) == (driver, endpoint) for known in self._instances):
+        if any((other.driver, other.endpoint) == (driver, endpoint) for other in self._instances):
             raise InvalidPlugin(f"driver {driver} is already registered with endpoint {endpoint}")
+
         instance = Instance(driver, endpoint, versions)
         self._instances.append(instance)
         self._connections_changed(driver)
@@ -88,8 +94,8 @@ class Drivers:
 
     def pick(self, driver: str) -> Instance | None:
         """Return the instance to call: the latest that is connected, else the latest."""
-        instances: list[Instance | None] = [known for known in self._instances if known.driver == driver]
-        connected = [known for known in instances if known and known.connected]
+        instances: list[Instance | None] = [instance for instance in self._instances if instance.driver == driver]
+        connected = [instance for instance in instances if instance and instance.connected]
         return (connected or instances or [None])[-1]
 
     async def close(self) -> None:
@@ -103,7 +109,7 @@ class Drivers:
         self.connected.set(frozenset())
 
     async def _follow(self, instance: Instance) -> None:
-        """Keep the connection, idle or not, and note each change of it."""
+        """Keep the instance connected, even while idle, and record each change of the connection's state."""
         while True:
             state = instance.channel.get_state(try_to_connect=True)
             instance.connected = state is grpc.ChannelConnectivity.READY
@@ -125,7 +131,10 @@ class Drivers:
             await self._clock.sleep(self._timings.health_retry)
 
     def _connections_changed(self, driver: str) -> None:
-        connected = frozenset((known.driver, known.endpoint) for known in self._instances if known.connected)
+        """Update ``connected``, and start or cancel the timer that wipes the driver's slices."""
+        connected = frozenset(
+            (instance.driver, instance.endpoint) for instance in self._instances if instance.connected
+        )
         self.connected.set(connected)
         if any(name == driver for name, _ in connected):
             if timer := self._wipes.pop(driver, None):

@@ -1,4 +1,4 @@
-"""The fake kubelet."""
+"""``FakeKubelet``, which joins the parts of this package: registration, claims, device health and pod resources."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from dragoman_testkit.sandbox.kubelet.pods import ClaimReader, PodSpec, Timings,
 
 
 class FakeKubelet:
-    """A kubelet below ``root`` (short: sockets are below it), for the pods passed to ``prepare_pod``.
+    """A kubelet for the pods that are passed to ``prepare_pod``. Its sockets are in ``root``, so keep that path short.
 
-    ``read_claim`` is its API server. ``wipe`` is called where the kubelet deletes ResourceSlices: with None at its
-    start, with a driver's name after that had no connection for 30 s.
+    ``read_claim`` stands for the API server. ``wipe`` is called where a kubelet deletes ResourceSlices: with None at
+    the start, and with a driver's name once that driver has had no connection for 30 s.
     """
 
     def __init__(
@@ -44,7 +44,7 @@ class FakeKubelet:
         self._reset()
 
     async def start(self) -> None:
-        """Start: wipe all slices in the background, serve pod resources, register what is there."""
+        """Start to serve pod resources and to register plugins, and wipe all slices in the background."""
         await self._resources.start()
         self._tasks = [asyncio.create_task(self._plugins.run())]
         if self._wipe:
@@ -82,12 +82,12 @@ class FakeKubelet:
         await self._drivers.connected.wait(lambda found: all(path != endpoint for _, path in found))
 
     async def prepare_pod(self, pod: PodSpec) -> None:
-        """Do what comes before a new sandbox of the pod; trying again is the caller's. Raises ``PrepareFailed``."""
+        """Prepare the pod's claims, as before each new pod sandbox. Raises ``PrepareFailed``; the caller retries."""
         self.pods[pod.uid] = pod
         await self._claims.prepare(pod)
 
     async def unprepare_pod(self, pod: PodSpec) -> None:
-        """Do what comes after the last sandbox of the pod has stopped. Raises ``UnprepareFailed``."""
+        """Unprepare the pod's claims, as after its last sandbox has stopped. Raises ``UnprepareFailed``."""
         await self._claims.unprepare(pod)
         self.pods.pop(pod.uid, None)
 

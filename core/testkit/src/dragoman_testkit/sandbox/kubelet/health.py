@@ -1,4 +1,4 @@
-"""Health of devices as the kubelet remembers it."""
+"""The fake kubelet's cache of the device health that drivers report on their streams."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ class _Report:
 class HealthCache:
     """The last report of each device. Age counts from its receipt; one that is too old reads as unknown.
 
-    Unlike the kubelet's it is not kept over a restart, when every stream sends all devices anew.
+    Unlike the real kubelet's cache, it does not survive a restart, after which every stream sends all devices again.
     """
 
     def __init__(self, clock: Clock, default_timeout: float) -> None:
@@ -35,7 +35,7 @@ class HealthCache:
         self._reports: dict[Device, _Report] = {}
 
     def update(self, driver: str, response: Any) -> None:
-        """Take a message of the stream; devices that it leaves out keep what they have."""
+        """Store a message of the stream. Devices that it leaves out keep their last report."""
         for item in response.devices:
             timeout = item.health_check_timeout_seconds
             timeout = timeout if timeout > 0 else self._default

@@ -1,4 +1,8 @@
-"""The plugin manager: sockets in ``plugins_registry`` are registered, and forgotten when they go."""
+"""The fake kubelet's plugin manager.
+
+It polls the folder ``plugins_registry``, registers the plugin behind each new socket, and deregisters it when the
+socket is removed or replaced.
+"""
 
 from __future__ import annotations
 
@@ -19,11 +23,12 @@ from dragoman_testkit.sandbox.kubelet.drivers import Drivers, Instance, InvalidP
 from dragoman_testkit.sandbox.kubelet.pods import Timings
 
 Stamp = tuple[int, int]
+"""A socket file's inode and ctime, which distinguish it from a later socket at the same path."""
 
 
 @dataclass(slots=True)
 class Backoff:
-    """Per path, doubling. Only a success resets it, not a new socket at the path."""
+    """Exponential backoff for one path. Only a success resets it; a new socket at the path does not."""
 
     first: float
     longest: float
@@ -38,7 +43,7 @@ class Backoff:
 
 @dataclass(slots=True)
 class Known:
-    """What is known of a path: the socket file that is registered, and the last error."""
+    """The registration state of one socket path."""
 
     backoff: Backoff
     stamp: Stamp | None = None
@@ -117,13 +122,16 @@ class Plugins:
             known.backoff = Backoff(self._timings.first_backoff, self._timings.longest_backoff)
 
     async def _introduce(self, channel: grpc.aio.Channel, path: Path) -> Instance:
+        """Run the registration handshake: ask the plugin for its details, add it, and notify it of the outcome."""
         get_info = call(channel, registration_pb2.DESCRIPTOR, "Registration.GetInfo")
         info = await get_info(registration_pb2.InfoRequest(), timeout=self._timings.get_info)
+
         try:
             instance = self._add(info, path)
         except InvalidPlugin as error:
             await self._notify(channel, registered=False, error=str(error))
             raise
+
         try:
             await self._notify(channel, registered=True)
         except BaseException:

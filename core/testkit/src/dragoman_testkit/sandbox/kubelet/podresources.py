@@ -1,4 +1,4 @@
-"""The kubelet's pod-resources socket."""
+"""The fake kubelet's PodResources API, the gRPC service that lists the devices of each pod's containers."""
 
 from __future__ import annotations
 
@@ -53,12 +53,12 @@ class PodResourcesServer:
         return messages.PodResources(name=pod.name, namespace=pod.namespace, containers=containers)
 
     def _container(self, pod: PodSpec, container: ContainerSpec) -> Any:
-        """All devices of each claim that the container names, whatever request; nothing if one claim is not known."""
+        """List all devices of each claim that the container names, whatever the request; none if a claim is unknown."""
         refs = dict.fromkeys(pod.claim_of(name) for name, _request in container.claims)
         entries = [self._cache.get(ref) for ref in refs]
-        found = [] if None in entries else [_claim(entry) for entry in entries if entry]
+        claims = [] if None in entries else [_claim(entry) for entry in entries if entry]
         return messages.ContainerResources(
-            name=container.name, cpu_ids=container.exclusive_cpus, dynamic_resources=found
+            name=container.name, cpu_ids=container.exclusive_cpus, dynamic_resources=claims
         )
 
 
@@ -66,7 +66,7 @@ def _claim(entry: Entry) -> Any:
     resources = []
     ids: dict[str, list[Any]] = {driver: [] for driver in entry.drivers}
     for driver, device in entry.devices():
-        # The kubelet's quirk: within a claim the ids of a driver add up from device to device.
+        # A quirk of the kubelet: within a claim, each device also lists the IDs of the driver's earlier devices.
         ids[driver] += [messages.CDIDevice(name=name) for name in device.cdi_device_ids]
         resource = messages.ClaimResource(
             cdi_devices=ids[driver], driver_name=driver, pool_name=device.pool, device_name=device.device

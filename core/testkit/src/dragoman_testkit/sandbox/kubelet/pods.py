@@ -25,22 +25,18 @@ class UnprepareFailed(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ContainerSpec:
-    """A container and its ``resources.claims``: names of the pod's claims, each with a request or None for all.
-
-    ``exclusive_cpus`` are only reported on the pod-resources socket.
-    """
+    """A container, as far as the fake kubelet needs it."""
 
     name: str
     claims: Sequence[tuple[str, str | None]] = ()
+    """Its ``resources.claims``: names of the pod's claims, each with a request, or with None for all requests."""
     exclusive_cpus: Sequence[int] = ()
+    """Only reported on the pod-resources socket."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PodSpec:
-    """A pod and its ``spec.resourceClaims``, already resolved to ResourceClaims.
-
-    ``group_uid``: UID of its PodGroup, for which claims may be reserved instead (gate DRAWorkloadResourceClaims).
-    """
+    """A pod and its ``spec.resourceClaims``, already resolved to ResourceClaims."""
 
     uid: str
     namespace: str
@@ -48,6 +44,7 @@ class PodSpec:
     claims: Sequence[tuple[str, ClaimRef]] = ()
     containers: Sequence[ContainerSpec] = ()
     group_uid: str = ""
+    """The UID of its PodGroup, for which claims may be reserved instead (gate DRAWorkloadResourceClaims)."""
 
     def claim_of(self, pod_claim_name: str) -> ClaimRef:
         """Return the claim of that name in the pod. Raises ``KeyError``."""
@@ -56,15 +53,19 @@ class PodSpec:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Timings:
-    """The kubelet's times in seconds; the defaults are its own. Deadlines of calls pass in real time."""
+    """The kubelet's intervals and timeouts in seconds, by default the real ones. Calls time out in real time."""
 
     reconcile: float = 1.0
+    """The interval at which ``plugins_registry`` is scanned."""
     dial: float = 10.0
     get_info: float = 1.0
     notify: float = 5.0
     call: float = 45.0
+    """The timeout of a prepare or unprepare call."""
     first_backoff: float = 0.5
     longest_backoff: float = 122.0
     wipe: float = 30.0
+    """How long a driver may have no connection before its slices are deleted."""
     health_retry: float = 5.0
     health_default: float = 30.0
+    """How long a health report is valid if it names no timeout."""

@@ -1,4 +1,7 @@
-"""Pods from creation to deletion: the work of the claim controller, the scheduler and the kubelet's pod workers."""
+"""Runs the sandbox's pods from creation to deletion.
+
+It does the work of Kubernetes' claim controller, its scheduler, and the kubelet's pod workers.
+"""
 
 from dragoman_testkit.sandbox.pods._claims import POD_CLAIM_NAME
 from dragoman_testkit.sandbox.pods._hold import Hold

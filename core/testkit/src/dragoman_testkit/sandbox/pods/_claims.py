@@ -1,4 +1,4 @@
-"""The work of Kubernetes' claim controller: creates claims from templates, resolves and releases them."""
+"""The sandbox's ResourceClaim controller: it creates a pod's claims from templates, and releases them at its end."""
 
 from __future__ import annotations
 
@@ -17,12 +17,15 @@ class ClaimMissing(DragomanError):
 
 @dataclass(frozen=True, slots=True)
 class PodClaims:
-    """The claims of pods in one API server."""
+    """Resolves and releases the claims of pods in the fake API server."""
 
     api: ApiServer
 
     def resolve(self, pod: JsonObject) -> list[tuple[str, JsonObject]]:
-        """Return the pod's claims by their names in it; those of templates are created. Raises ``ClaimMissing``."""
+        """Return the pod's claims, each with its name in the pod, and create those that come from templates.
+
+        Raises ``ClaimMissing``.
+        """
         return [(entry["name"], self._claim(pod, entry)) for entry in pod["spec"].get("resourceClaims") or ()]
 
     def release(self, pod: JsonObject) -> None:
@@ -37,6 +40,7 @@ class PodClaims:
                     status.pop("allocation", None)
                     status.pop("reservedFor")
                 self.api.update_status({**claim, "status": status})
+
             if any(owner["uid"] == uid for owner in claim["metadata"].get("ownerReferences") or ()):
                 self.api.delete("resourceclaims", claim["metadata"]["name"], namespace)
 
@@ -52,13 +56,14 @@ class PodClaims:
             claim = self.api.get("resourceclaims", name, namespace)
         except StatusError as error:
             raise ClaimMissing(f"pod {namespace}/{metadata['name']}: {error.message}") from error
+
         owners = [owner["uid"] for owner in claim["metadata"].get("ownerReferences") or () if owner["kind"] == "Pod"]
         if template and owners and metadata["uid"] not in owners:
             raise ClaimMissing(f"pod {namespace}/{metadata['name']}: claim {name} was created for another pod")
         return claim
 
     def _created(self, metadata: JsonObject) -> dict[str, str]:
-        """Read which claims were created for the pod and still exist, by their names in it."""
+        """Return the names of the existing claims that were created for the pod, by their names in the pod."""
         pod = self.api.get("pods", metadata["name"], metadata["namespace"])
         statuses = (pod.get("status") or {}).get("resourceClaimStatuses") or ()
         names = {status["name"]: status["resourceClaimName"] for status in statuses}
@@ -72,8 +77,9 @@ class PodClaims:
         return True
 
     def _from_template(self, pod: JsonObject, pod_claim: str, template: JsonObject) -> JsonObject:
+        """Create a claim from a template, and record it in the pod's ``resourceClaimStatuses``."""
         metadata, body = pod["metadata"], template.get("spec") or {}
-        wanted = body.get("metadata") or {}
+        claim_metadata = body.get("metadata") or {}
         owner = {
             "apiVersion": "v1",
             "kind": "Pod",
@@ -88,17 +94,18 @@ class PodClaims:
                 "metadata": {
                     "generateName": f"{metadata['name']}-{pod_claim}-",
                     "namespace": metadata["namespace"],
-                    "labels": wanted.get("labels") or {},
-                    "annotations": {**(wanted.get("annotations") or {}), POD_CLAIM_NAME: pod_claim},
+                    "labels": claim_metadata.get("labels") or {},
+                    "annotations": {**(claim_metadata.get("annotations") or {}), POD_CLAIM_NAME: pod_claim},
                     "ownerReferences": [owner],
                 },
                 "spec": body.get("spec") or {},
             }
         )
+
         current = self.api.get("pods", metadata["name"], metadata["namespace"])
         status = dict(current.get("status") or {})
         entry = {"name": pod_claim, "resourceClaimName": claim["metadata"]["name"]}
-        others = [each for each in status.get("resourceClaimStatuses") or () if each["name"] != pod_claim]
+        others = [other for other in status.get("resourceClaimStatuses") or () if other["name"] != pod_claim]
         status["resourceClaimStatuses"] = [*others, entry]
         self.api.update_status({**current, "status": status})
         return claim

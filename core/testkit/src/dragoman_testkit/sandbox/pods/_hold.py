@@ -1,4 +1,4 @@
-"""Pauses pods between prepare and their sandbox."""
+"""Pauses chosen pods after prepare and before their pod sandbox starts, so that a test can act in between."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ class Hold:
         self._free: dict[str, asyncio.Event] = {}
 
     async def __call__(self, pod: JsonObject) -> None:
-        """Hold the pod if that was asked for."""
+        """Wait until the pod is released, if ``hold`` has named it."""
         name = pod["metadata"]["name"]
         if name in self._free:
             self._arrived[name].set()

@@ -1,4 +1,4 @@
-"""Runs a worker for each pod of the node."""
+"""Watches the fake API server for the sandbox node's pods, and runs a ``PodWorker`` for each."""
 
 from __future__ import annotations
 
@@ -46,9 +46,9 @@ class PodManager:
 
     def container(self, pod: str, container: str = "", namespace: str = "default") -> FakeContainer:
         """Find a running container of a pod, its first one by default. Raises ``LookupError``."""
-        for found in self.sandbox(pod, namespace).containers:
-            if found.running and found.name == (container or found.name):
-                return found
+        for candidate in self.sandbox(pod, namespace).containers:
+            if candidate.running and candidate.name == (container or candidate.name):
+                return candidate
         raise LookupError(f"no container{f' {container}' if container else ''} of pod {namespace}/{pod} runs")
 
     def netns(self, pod: str, namespace: str = "default") -> Path:
@@ -61,7 +61,8 @@ class PodManager:
     def _sync_workers(self) -> None:
         for uid in [uid for uid, (_, task) in self._workers.items() if task.done()]:
             self._workers.pop(uid)[1].result()
-        # A list copies what it returns, so the pods of other nodes are left out by the selector.
+
+        # Listing copies each object that it returns, so a selector leaves out the pods of other nodes.
         for node in (self.components.node_name, ""):
             for pod in self.components.api.list("pods", field_selector=f"spec.nodeName={node}"):
                 if pod["metadata"]["uid"] not in self._workers and not _is_mirror(pod):
@@ -70,7 +71,7 @@ class PodManager:
 
 
 def _is_mirror(pod: JsonObject) -> bool:
-    """A mirror pod only shows a process that something else has started."""
+    """Return whether this is a mirror pod, which only represents a process that something else has started."""
     return "kubernetes.io/config.mirror" in (pod["metadata"].get("annotations") or {})
 
 

@@ -1,4 +1,4 @@
-"""Writes the status of pods: phase, conditions, containers, events."""
+"""Reports the progress of the sandbox's pods to the fake API server, in their status and in events."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, PodSpec
 
 IDLE = ("sleep", "infinity")
-"""What a container runs that names no command: images are not pulled here."""
+"""The command of a container that names none. The sandbox pulls no images."""
 
 
 @dataclass(slots=True)
@@ -21,6 +21,7 @@ class PodStatusWriter:
     api: ApiServer
     node_name: str
     _events: dict[tuple[str, str, str], str] = field(default_factory=dict)
+    """The name of each event that was written, by pod UID, reason and message."""
 
     def wanted(self, pod: JsonObject) -> bool:
         """Return whether the pod still exists and is not being deleted."""
@@ -72,20 +73,21 @@ class PodStatusWriter:
             self.api.delete("pods", pod["metadata"]["name"], pod["metadata"]["namespace"])
 
     def event(self, pod: JsonObject, reason: str, message: str) -> None:
-        """Write a warning about the pod; the same one again is counted."""
+        """Write a warning event about the pod. A repetition increases the first event's ``count``."""
         metadata = pod["metadata"]
         name = self._events.get((metadata["uid"], reason, message))
         if name is not None:
             event = self.api.get("events", name, metadata["namespace"])
             self.api.update({**event, "count": event["count"] + 1})
             return
-        about = {"kind": "Pod", "name": metadata["name"], "namespace": metadata["namespace"], "uid": metadata["uid"]}
+
+        involved = {"kind": "Pod", "name": metadata["name"], "namespace": metadata["namespace"], "uid": metadata["uid"]}
         event = self.api.create(
             {
                 "apiVersion": "v1",
                 "kind": "Event",
                 "metadata": {"generateName": f"{metadata['name']}.", "namespace": metadata["namespace"]},
-                "involvedObject": about,
+                "involvedObject": involved,
                 "reason": reason,
                 "message": message,
                 "type": "Warning",
@@ -98,9 +100,11 @@ class PodStatusWriter:
         self._container(pod, name, restartCount=restarts, ready="running" in state, state=state)
 
     def _container(self, pod: JsonObject, name: str, **fields: object) -> None:
+        """Merge fields into one container's status, and derive the pod's phase from all containers."""
         current = self._read(pod) or {}
-        known = {entry["name"]: entry for entry in (current.get("status") or {}).get("containerStatuses") or ()}
-        statuses = list({**known, name: {**known.get(name, {}), "name": name, **fields}}.values())
+        by_name = {entry["name"]: entry for entry in (current.get("status") or {}).get("containerStatuses") or ()}
+        statuses = list({**by_name, name: {**by_name.get(name, {}), "name": name, **fields}}.values())
+
         complete = len(statuses) == len(pod["spec"]["containers"])
         running = complete and not any("waiting" in status["state"] for status in statuses)
         self._change(pod, phase="Running" if running else "Pending", containerStatuses=statuses)
@@ -119,16 +123,23 @@ class PodStatusWriter:
 
 
 def pod_spec(pod: JsonObject, claims: Sequence[tuple[str, JsonObject]]) -> PodSpec:
-    """Pass the pod to the fake kubelet, with its claims resolved."""
+    """Convert a pod and its resolved claims to the fake kubelet's input."""
     metadata = pod["metadata"]
     refs = [
-        (name, ClaimRef(uid=c["metadata"]["uid"], namespace=c["metadata"]["namespace"], name=c["metadata"]["name"]))
-        for name, c in claims
+        (
+            name,
+            ClaimRef(
+                uid=claim["metadata"]["uid"], namespace=claim["metadata"]["namespace"], name=claim["metadata"]["name"]
+            ),
+        )
+        for name, claim in claims
     ]
     containers = [
         ContainerSpec(
             name=body["name"],
-            claims=[(c["name"], c.get("request")) for c in (body.get("resources") or {}).get("claims") or ()],
+            claims=[
+                (entry["name"], entry.get("request")) for entry in (body.get("resources") or {}).get("claims") or ()
+            ],
         )
         for body in pod["spec"]["containers"]
     ]

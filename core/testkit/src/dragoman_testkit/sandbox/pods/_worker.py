@@ -1,4 +1,4 @@
-"""The life cycle of one pod on this node.
+"""Runs one pod on the sandbox's node, as a kubelet's pod worker does.
 
 Claims are created and allocated, the kubelet prepares them, and the runtime starts the sandbox and the containers.
 A failed step is reported as an event and retried; it counts as a restart only where a kubelet counts one.
@@ -36,7 +36,7 @@ _HEALTH_SECONDS = 1.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pauses:
-    """Seconds between attempts. A real kubelet waits much longer, 10 to 90."""
+    """Seconds between the attempts at each step of a pod. A real kubelet waits much longer, 10 to 90."""
 
     prepare: float = 1.0
     sandbox: float = 1.0
@@ -50,10 +50,7 @@ async def no_delay(_pod: JsonObject) -> None:
 
 @dataclass(slots=True, kw_only=True)
 class Components:
-    """The components that run the pods of a node.
-
-    ``before_sandbox`` is awaited between prepare and the sandbox of a pod, so that a test can interfere there.
-    """
+    """The components that run the pods of a node."""
 
     api: ApiServer
     node_name: str
@@ -62,10 +59,11 @@ class Components:
     clock: Clock
     pauses: Pauses = field(default_factory=Pauses)
     before_sandbox: BeforeSandbox = no_delay
+    """Awaited between prepare and the start of the pod sandbox, so that a test can interfere there."""
 
 
 class PodWorker:
-    """One pod, from its appearance until its object is gone."""
+    """Runs one pod, from its creation until its object is removed."""
 
     def __init__(self, pod: JsonObject, components: Components) -> None:
         self.pod = pod
@@ -79,20 +77,21 @@ class PodWorker:
 
     async def run(self) -> None:
         """Run the pod. Cancelling this leaves everything as it is."""
-        up = asyncio.create_task(self._up())
+        running = asyncio.create_task(self._up())
         deleted = asyncio.create_task(self._deleted())
         try:
-            await asyncio.wait({up, deleted}, return_when=asyncio.FIRST_COMPLETED)
-            phase = up.result() if up.done() else ""
-            up.cancel()
-            await asyncio.gather(up, return_exceptions=True)
+            await asyncio.wait({running, deleted}, return_when=asyncio.FIRST_COMPLETED)
+            phase = running.result() if running.done() else ""
+            running.cancel()
+            await asyncio.gather(running, return_exceptions=True)
+
             await self._down()
             if phase:
                 self._status.phase(self.pod, phase)
                 await deleted
             self._status.gone(self.pod)
         finally:
-            tasks = [task for task in (up, deleted, self._creating) if task]
+            tasks = [task for task in (running, deleted, self._creating) if task]
             for task in tasks:
                 task.cancel()
             await asyncio.gather(*tasks, return_exceptions=True)
@@ -140,7 +139,7 @@ class PodWorker:
         while True:
             self._creating = asyncio.create_task(self._create_sandbox())
             try:
-                # A deletion does not stop the runtime half way: it waits for the sandbox and then stops that.
+                # A deletion does not interrupt the runtime: it waits for the pod sandbox, and then stops it.
                 self.sandbox = await asyncio.shield(self._creating)
             except SandboxError as error:
                 self._status.event(self.pod, "FailedCreatePodSandBox", str(error))
@@ -161,7 +160,7 @@ class PodWorker:
             host_users=self.pod["spec"].get("hostUsers") is not False,
             # The sandbox has no RuntimeClass objects, so a class stands for the handler of its name.
             runtime_handler=self.pod["spec"].get("runtimeClassName", ""),
-            sysctls={each["name"]: each.get("value", "") for each in sysctls},
+            sysctls={sysctl["name"]: sysctl.get("value", "") for sysctl in sysctls},
         )
 
     async def _run_container(self, spec: PodSpec, sandbox: FakeSandbox, body: JsonObject) -> int:
@@ -204,10 +203,12 @@ class PodWorker:
             exited.cancel()
 
     async def _down(self) -> None:
+        """Stop the pod sandbox, unprepare the claims, remove the pod sandbox, and release the claims."""
         runtime = self._node.runtime
         if self._creating:
             with contextlib.suppress(SandboxError):
                 self.sandbox = await self._creating
+
         if self.sandbox:
             await runtime.stop_sandbox(self.sandbox)
         if self._spec:

@@ -1,4 +1,4 @@
-"""NRI's container adjustments, of which the fake runtime supports environment variables."""
+"""Encodes and decodes what an NRI plugin changes in a container. The fake runtime supports only its variables."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ _MESSAGES: Final[dict[str, Any]] = make(
 
 
 def variables(answer: bytes) -> dict[str, str]:
-    """Read the variables that an answer to CreateContainer adds."""
+    """Return the environment variables that a response to CreateContainer adds."""
     message = _MESSAGES["CreateContainerResponse"].FromString(answer)
     return {item.key: item.value for item in message.adjust.env}
 
 
 def env_adjustment(variables: Mapping[str, str]) -> bytes:
-    """Write an answer that adds variables."""
+    """Return a response to CreateContainer that adds these environment variables."""
     adjust = {"env": [{"key": key, "value": value} for key, value in variables.items()]}
     message = _MESSAGES["CreateContainerResponse"](adjust=adjust)
     data: bytes = message.SerializeToString()

@@ -39,7 +39,7 @@ def user_of(pod: JsonObject, container: JsonObject) -> User | None:
 
 
 def prefix(user: User, edits: Edits) -> Sequence[str]:
-    """Return the command that runs its further arguments confined."""
+    """Return a command prefix that runs the rest of the command line confined."""
     nodes = DEFAULT_NODES | edits.device_nodes
     commands = [
         ["mount", "-t", "sysfs", "-o", "ro", "sysfs", "/sys"],
@@ -49,6 +49,7 @@ def prefix(user: User, edits: Edits) -> Sequence[str]:
         ["chown", f"{user.uid}:{user.gid}", *nodes],
     ]
     script = "; ".join((*map(shlex.join, commands), 'exec "$@"'))
+
     bounds = ",".join(("-all", *(f"+{name.lower()}" for name in user.capabilities)))
     return (
         *("unshare", "--mount", "--propagation", "private", "--", "sh", "-ec", script, "sh"),

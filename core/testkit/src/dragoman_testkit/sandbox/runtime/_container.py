@@ -28,10 +28,10 @@ class RunContainerError(Exception):
 
 
 class FakeContainer:
-    """A container. ``netns`` is the handle of its pod's namespace, None for the host's network.
+    """A container of the fake runtime. ``netns`` is the path of its pod's namespace, or None for the host's network.
 
-    Mounts are taken when it starts and keep what they show: a file that is replaced later is still the old one inside,
-    a folder shows the new file, and a namespace handle stays open until the container ends.
+    The sources of its mounts are opened when it starts, and stay open. So a file that is replaced later is still the
+    old one inside, a mounted folder shows the new file, and a mounted namespace lives until the container ends.
     With a ``user``, its processes run as that user and see only its own device nodes.
     """
 
@@ -55,6 +55,7 @@ class FakeContainer:
         self._mounts = edits.sorted_mounts()
         self._netns = netns
         self._held: dict[str, int] = {}
+        """An open descriptor of each mount's source, by the path in the container."""
         self._output = tempfile.TemporaryFile()  # noqa: SIM115  # closed with the container
         self._process: asyncio.subprocess.Process | None = None
 
@@ -69,7 +70,7 @@ class FakeContainer:
         return self._process.pid if self._process and self._process.returncode is None else None
 
     async def start(self) -> None:
-        """Take the mounts and run the process. Raises ``RunContainerError``."""
+        """Open the sources of the mounts, and run the process. Raises ``RunContainerError``."""
         try:
             for mount in self._mounts:
                 self._held[mount.container_path] = os.open(mount.host_path, os.O_PATH | os.O_CLOEXEC)
@@ -77,9 +78,11 @@ class FakeContainer:
             self._release()
             text = f"failed to fulfil mount request: open {error.filename}: {(error.strerror or '').lower()}"
             raise RunContainerError(text) from error
+
         if not self._mounts and not self._prefix:
             self._process = await self._spawn(self._argv, self._output.fileno())
             return
+
         # As under runc, the mounts exist once it has started. The process shows that by closing the pipe.
         self._process = await self._spawn((*_CLOSE_STDIN, *self._argv), self._output.fileno(), asyncio.subprocess.PIPE)
         assert self._process.stdin

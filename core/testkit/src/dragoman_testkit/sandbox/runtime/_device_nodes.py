@@ -14,7 +14,7 @@ from dragoman_testkit.sandbox.cdi import DeviceNumbers, Edits
 
 DEFAULT_NODES = {f"/dev/{name}": f"/dev/{name}" for name in ("null", "zero", "full", "random", "urandom", "tty")}
 _PROVIDED = ("/dev/pts", "/dev/ptmx", "/dev/fd", "/dev/stdin", "/dev/stdout", "/dev/stderr")
-# The working directory keeps the machine's /dev within reach below the tmpfs.
+# The script works in the machine's /dev, which so stays reachable after the tmpfs has covered it.
 _SCRIPT = """
 cd /dev
 mount --no-mtab -t tmpfs -o mode=755 container /dev
@@ -34,23 +34,25 @@ exec "$@"
 
 
 class DeviceNodes:
-    """Finds the machine's node for each of a container's. ``problems`` has a sentence for each that it cannot use."""
+    """Matches a container's device nodes with this machine's. ``problems`` describes each one that cannot be used."""
 
     def __init__(self, edits: Edits) -> None:
         self.problems: list[str] = []
         self._sources: dict[str, str] = {}
+        """The machine's node for each path in the container."""
         for path, host_path in edits.device_nodes.items():
             if problem := self._add(os.path.normpath(path), Path(host_path), edits.device_numbers.get(path)):
                 self.problems.append(f"cannot use {path} in the sandbox: {problem}")
 
     def prefix(self) -> Sequence[str]:
-        """Return the command that runs its further arguments with the nodes."""
+        """Return a command prefix that runs the rest of the command line with these device nodes."""
         if all(path == source for path, source in self._sources.items()):
             return ()
         words = [word for path, source in (DEFAULT_NODES | self._sources).items() for word in (source, path)]
         return ("unshare", "--mount", "--propagation", "private", "--", "sh", "-euc", _SCRIPT, "sh", *words, "--")
 
     def _add(self, path: str, host_path: Path, numbers: DeviceNumbers | None) -> str | None:
+        """Choose the source of one node. Return why the container cannot use it, or None."""
         numbers = numbers or DeviceNumbers.of(host_path)
         if numbers is None:
             return f"{host_path} is not a device node"
@@ -61,6 +63,7 @@ class DeviceNodes:
             return "nodes are bound only below /dev"
         if any(map(Path(path).is_relative_to, _PROVIDED)):
             return "the runtime provides that path itself"
+
         self._sources[path] = str(source)
         if not (os.access(source, os.R_OK) or os.access(source, os.W_OK)):
             return f"your user may not open {source}"
@@ -68,6 +71,7 @@ class DeviceNodes:
 
 
 def _find(numbers: DeviceNumbers, likely: Path) -> Path | None:
+    """Return the machine's node with these numbers. Try ``likely`` first, and then all of ``/dev``."""
     if DeviceNumbers.of(likely) == numbers:
         return likely.resolve()
     for folder, _, names in os.walk("/dev"):

@@ -1,6 +1,7 @@
-"""A container runtime to test against: real network namespaces, real NRI bytes, CDI devices that must resolve.
+"""``FakeRuntime``, the container runtime of the sandbox and of tests.
 
-It does what a kubelet may ask of containerd, in containerd's order (or CRI-O's), and fails where and how these fail.
+Its pods have real network namespaces, its NRI messages are real, and CDI devices must resolve. It does what a kubelet
+asks of containerd, in containerd's order or in CRI-O's, and fails where and how these fail.
 """
 
 from __future__ import annotations
@@ -51,14 +52,14 @@ class FakeSandbox:
 
     @property
     def netns_path(self) -> Path | None:
-        """Return the handle of its network namespace, whether or not it is still there."""
+        """The path of its network namespace, whether or not that still exists."""
         return self.network.path if self.network else None
 
     def message(self, *, with_netns: bool) -> pb.PodSandbox:
-        """Return it as an NRI message."""
-        spaces = [pb.LinuxNamespace(type="ipc"), pb.LinuxNamespace(type="uts")]
+        """Return the pod sandbox as an NRI message."""
+        namespaces = [pb.LinuxNamespace(type="ipc"), pb.LinuxNamespace(type="uts")]
         if self.network and with_netns:
-            spaces.append(pb.LinuxNamespace(type="network", path=str(self.network.path)))
+            namespaces.append(pb.LinuxNamespace(type="network", path=str(self.network.path)))
         return pb.PodSandbox(
             id=self.id,
             name=self.name,
@@ -67,7 +68,7 @@ class FakeSandbox:
             annotations=self.annotations,
             labels={**self.labels, **{f"io.kubernetes.pod.{key}": getattr(self, key) for key in _KUBELET_LABELS}},
             runtime_handler=self.runtime_handler,
-            linux=pb.LinuxPodSandbox(namespaces=spaces),
+            linux=pb.LinuxPodSandbox(namespaces=namespaces),
             ips=self.ips,
             pid=self._pid() if self.has_process else 0,
         )
@@ -75,7 +76,7 @@ class FakeSandbox:
     def _pid(self) -> int:
         if isinstance(self.network, _UserNetwork):
             return self.network.pid
-        return 1 if self.ready else 0  # what matters is that it has one
+        return 1 if self.ready else 0  # all that matters is whether it has a process
 
 
 class FakeRuntime:
@@ -83,9 +84,6 @@ class FakeRuntime:
 
     With ``crio_order`` it behaves like CRI-O: the network namespace is gone before plugins learn that the sandbox
     stops, a pod in the host's network has a path to the host's namespace, and sandboxes have no process.
-
-    ``nri`` is its NRI side: ``stop`` and ``start`` it to be without NRI for a while. With ``confines``, which needs
-    real root, a container that is not root runs as its user and sees only its own device nodes.
     """
 
     def __init__(
@@ -102,8 +100,10 @@ class FakeRuntime:
         self.cdi = CdiRegistry(cdi_dirs)
         self.options = options or NriOptions()
         self.nri = NriServer(nri_socket, self.options, clock, self._pods, self._containers)
+        """The runtime's NRI server. Call its ``stop`` and ``start`` to go without NRI for a while."""
         self.crio_order = crio_order
         self.confines = False
+        """Whether a non-root container runs as its user, and sees only its own device nodes. Needs real root."""
         self._netns_dir = netns_dir
         self._numbers = itertools.count(2)
 
@@ -151,6 +151,7 @@ class FakeRuntime:
         sandbox.labels = labels or {}
         sandbox.runtime_handler, sandbox.has_process = runtime_handler, not self.crio_order
         self.sandboxes[sandbox.id] = sandbox
+
         try:
             if sandbox.network:
                 await sandbox.network.create()
@@ -167,18 +168,20 @@ class FakeRuntime:
         except BaseException:
             await self._discard(sandbox)
             raise
+
         sandbox.ready = True
         return sandbox
 
     async def stop_sandbox(self, sandbox: FakeSandbox) -> None:
-        """Stop it, once: containers, then plugins are notified, then the network goes.
+        """Stop a pod sandbox's containers, notify the plugins, and remove its network. A second call does nothing.
 
-        As CRI-O, the network goes first, and a plugin's error raises ``SandboxError``.
+        With ``crio_order`` the network is removed first, and a plugin's error raises ``SandboxError``.
         """
         if sandbox.stopped:
             return
         sandbox.ready, sandbox.stopped = False, True
         await _stop_containers(sandbox)
+
         if self.crio_order:
             if sandbox.network:
                 await sandbox.network.remove()
@@ -188,12 +191,16 @@ class FakeRuntime:
             except CallError as error:
                 raise SandboxError(_go_text(error)) from error
             return
+
         await self._notify(pb.STOP_POD_SANDBOX, sandbox, with_netns=_network_exists(sandbox))
         if sandbox.network:
             await sandbox.network.remove()
 
     async def remove_sandbox(self, sandbox: FakeSandbox) -> None:
-        """Remove it; plugins are notified when its network is gone. Only containerd reports a skipped stop."""
+        """Remove a pod sandbox, and notify the plugins once its network is gone.
+
+        If it was never stopped, only containerd sends the stop event first.
+        """
         if not self.crio_order:
             await self.stop_sandbox(sandbox)
         sandbox.ready, sandbox.stopped = False, True
@@ -201,7 +208,7 @@ class FakeRuntime:
         await self._notify(pb.REMOVE_POD_SANDBOX, sandbox, with_netns=self.crio_order)
 
     async def kill_sandbox(self, sandbox: FakeSandbox) -> None:
-        """Destroy it and its network without any event."""
+        """Destroy a pod sandbox and its network without any event."""
         sandbox.ready = False
         await self._discard(sandbox)
 
@@ -214,22 +221,24 @@ class FakeRuntime:
         argv: Sequence[str] = ("sleep", "infinity"),
         user: User | None = None,
     ) -> FakeContainer:
-        """Create a container: CDI devices first, then plugins are asked. Raises ``CreateContainerError``."""
+        """Create a container: resolve its CDI devices, and then ask the plugins. Raises ``CreateContainerError``."""
         edits = self._edits(cdi_devices)
         container_id = uuid.uuid4().hex
         mounts = [pb.Mount(destination=mount.container_path) for mount in edits.sorted_mounts()]
         message = pb.Container(id=container_id, pod_sandbox_id=sandbox.id, name=name, mounts=mounts)
+
         try:
             pod = sandbox.message(with_netns=_network_exists(sandbox))
             edits.env |= await self.nri.create_container(pod, message)
         except CallError as error:
             raise CreateContainerError(f"failed to get NRI adjustment for container: {_go_text(error)}") from error
+
         container = FakeContainer(container_id, name, argv, edits, sandbox.netns_path, user if self.confines else None)
         sandbox.containers.append(container)
         return container
 
     async def start_container(self, container: FakeContainer) -> None:
-        """Start its process. Raises ``RunContainerError`` if what it mounts is not there."""
+        """Start the container's process. Raises ``RunContainerError`` if the source of a mount is missing."""
         await container.start()
 
     def _edits(self, cdi_devices: Sequence[str]) -> Edits:
@@ -256,6 +265,7 @@ class FakeRuntime:
         if host_network:
             handle = _HostNetwork(self._netns_dir / str(uuid.uuid4())) if self.crio_order else None
             return FakeSandbox(sandbox_id, uid, namespace, name, annotations, handle, ("127.0.0.1",))
+
         number = next(self._numbers)
         address = f"10.244.{number // 256 % 256}.{number % 256}"
         path = self._netns_dir / f"cni-{uuid.uuid4()}"
@@ -264,14 +274,16 @@ class FakeRuntime:
         return FakeSandbox(sandbox_id, uid, namespace, name, annotations, network, (address,))
 
     def _pods(self) -> list[pb.PodSandbox]:
-        """Return what is listed: also what was stopped, until it is removed."""
-        return [each.message(with_netns=True) for each in self.sandboxes.values() if each.ready or each.stopped]
+        """Return the pod sandboxes to list to a new plugin. A stopped one is listed until it is removed."""
+        return [
+            sandbox.message(with_netns=True) for sandbox in self.sandboxes.values() if sandbox.ready or sandbox.stopped
+        ]
 
     def _containers(self) -> list[pb.Container]:
         return [
-            pb.Container(id=each.id, pod_sandbox_id=sandbox.id, name=each.name, pid=each.pid or 0)
+            pb.Container(id=container.id, pod_sandbox_id=sandbox.id, name=container.name, pid=container.pid or 0)
             for sandbox in self.sandboxes.values()
-            for each in sandbox.containers
+            for container in sandbox.containers
         ]
 
     async def _notify(self, event: int, sandbox: FakeSandbox, *, with_netns: bool) -> None:
@@ -298,5 +310,6 @@ def _network_exists(sandbox: FakeSandbox) -> bool:
 
 
 def _go_text(error: CallError) -> str:
+    """Format an error as a runtime written in Go does."""
     names = {2: "Unknown", 12: "Unimplemented", 13: "Internal"}
     return f"rpc error: code = {names.get(error.code, error.code)} desc = {error}"

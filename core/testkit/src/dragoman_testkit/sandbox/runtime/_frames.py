@@ -1,7 +1,7 @@
-"""How much a runtime takes in one frame of NRI's multiplexer.
+"""Makes the fake runtime reject NRI frames that are too large for a real runtime.
 
-Go's ttrpc reads through a buffer of 4096 bytes, which it has filled by one frame at a time; only the data of a message
-of which at least that much is missing goes past it. A frame that does not fit breaks the connection.
+Go's ttrpc reads through a buffer of 4096 bytes, which NRI's multiplexer fills one frame at a time. A read bypasses the
+buffer only if at least that much of a message's data is outstanding. A frame that does not fit breaks the connection.
 """
 
 from __future__ import annotations
@@ -15,23 +15,26 @@ _HEADER = 10
 
 
 class _Buffer:
-    """What the runtime has read of one connection."""
+    """Tracks how far the runtime has read into the current ttrpc message of one multiplexed connection."""
 
     def __init__(self) -> None:
         self._header = b""
+        """The part of the next header that has arrived."""
         self._data = 0
+        """How many bytes of the current message's data are outstanding."""
 
     def take(self, frame: bytes) -> None:
-        """Take a frame. Raises ``MuxError`` if it does not fit the buffer."""
+        """Consume a frame. Raises ``MuxError`` if it does not fit the buffer."""
         room = max(self._data, SAFE_PAYLOAD)
         if len(frame) > room:
             raise MuxError(
                 f"an NRI frame has {len(frame)} bytes where there is room for {room}: cannot allocate memory"
             )
+
         while frame:
-            passed = frame[: self._data] if self._data else frame[: _HEADER - len(self._header)]
-            frame = frame[len(passed) :]
-            self._pass(passed)
+            part = frame[: self._data] if self._data else frame[: _HEADER - len(self._header)]
+            frame = frame[len(part) :]
+            self._pass(part)
 
     def _pass(self, part: bytes) -> None:
         if self._data:
@@ -52,7 +55,7 @@ class BufferLimitReader:
         self._buffers: dict[int, _Buffer] = {}
 
     async def read(self, size: int) -> bytes:
-        """Read, as of a stream. Raises ``MuxError``."""
+        """Read like ``StreamReader.read``. Raises ``MuxError`` for a frame that is too large."""
         data = await self._reader.read(size)
         self._bytes += data
         while (frame := self._frame()) is not None:
@@ -60,7 +63,7 @@ class BufferLimitReader:
         return data
 
     def _frame(self) -> Chunk | None:
-        """Return the next frame, once it is there as a whole."""
+        """Remove and return the next frame, or None if it is not complete yet."""
         connection, length = int.from_bytes(self._bytes[:4], "big"), int.from_bytes(self._bytes[4:8], "big")
         end = 8 + length
         if len(self._bytes) < max(end, 8):

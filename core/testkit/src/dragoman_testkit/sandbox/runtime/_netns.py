@@ -1,4 +1,7 @@
-"""Network namespaces of pods, as a runtime and its CNI plugin create them: a handle, ``lo`` and ``eth0``."""
+"""Creates the network namespaces of the sandbox's pods, as a runtime and its CNI plugin do.
+
+Each is bind-mounted to a file, its *handle*, and has ``lo`` and ``eth0``, a veth link to the host.
+"""
 
 from __future__ import annotations
 
@@ -34,9 +37,9 @@ def enter_network(descriptor: int) -> None:
 
 
 class PodNetwork:
-    """One pod's namespace, at ``path``. ``host_link`` is the end of its veth pair that stays here.
+    """One pod's network namespace, at ``path``. ``host_link`` is the host's end of its veth pair.
 
-    ``create`` and ``remove`` may come from any thread and in any order: what was removed is not recreated.
+    ``create`` and ``remove`` may be called from any thread and in any order. After ``remove``, ``create`` does nothing.
     """
 
     def __init__(self, path: Path, host_link: str, address: str) -> None:
@@ -61,13 +64,14 @@ class PodNetwork:
             raise
 
     async def remove(self) -> None:
-        """Take the veth pair and the handle away, as CNI DEL and the runtime do."""
+        """Delete the veth pair and the handle, as CNI DEL and the runtime do."""
         await asyncio.to_thread(self._remove)
 
     def _create(self) -> None:
         with self._lock, Rtnetlink() as host:
             if self._removed:
                 return
+
             descriptor = os.open(_OWN, os.O_RDONLY)
             try:
                 self._enter_new()
@@ -97,7 +101,8 @@ class PodNetwork:
                 self._linked = False
                 with contextlib.suppress(OSError), Rtnetlink() as host:
                     host.delete(self._host_link)
-            # Detached at once even if it is still open; EINVAL where it was never mounted.
+
+            # The lazy unmount works even while the handle is open. It fails with EINVAL if nothing was mounted.
             _libc.umount2(bytes(self.path), _MNT_DETACH)
             self.path.unlink(missing_ok=True)
 
@@ -132,6 +137,7 @@ class _UserNetwork(PodNetwork):
         assert self._process.stdout
         if not (pid := self._process.stdout.readline()):
             raise OSError("cannot create a user namespace for a pod with hostUsers: false")
+
         self.pid = int(pid)
         with Path(f"/proc/{self.pid}/ns/net").open("rb") as handle:
             enter_network(handle.fileno())

@@ -1,4 +1,7 @@
-"""NRI as a runtime serves it, over the agent's own codecs in the mirrored role."""
+"""The fake runtime's NRI server, which registers plugins such as the agent and sends them pod and container events.
+
+It uses the agent's own codecs, with the roles reversed.
+"""
 
 from __future__ import annotations
 
@@ -29,17 +32,18 @@ CALLS: dict[int, tuple[str, Callable[[pb.PodSandbox], bytes]]] = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NriOptions:
-    """Which NRI a runtime speaks. The defaults are NRI 0.12.5 as containerd 2.3 has it.
-
-    ``dedicated_calls`` False: NRI up to 0.11, sandbox events come as StateChange. ``knows_failure_policy``: since
-    0.12.4. ``chunk``: pods in one message of Synchronize, 0 for all in one. Timeouts in seconds.
-    """
+    """The NRI version and settings of a runtime. The defaults are NRI 0.12.5, as in containerd 2.3."""
 
     dedicated_calls: bool = True
+    """False for NRI up to 0.11, which sends sandbox events as StateChange."""
     knows_failure_policy: bool = True
+    """True since NRI 0.12.4."""
     request_timeout: float = 2.0
+    """In seconds."""
     registration_timeout: float = 5.0
+    """In seconds."""
     chunk: int = 0
+    """How many pods one Synchronize message has. With 0, one message has all."""
     runtime_name: str = "dragoman-sandbox"
     runtime_version: str = "v2.3.0"
 
@@ -59,7 +63,7 @@ class InvalidPluginName(CallError):
 
 
 class RemotePlugin:
-    """A plugin that connected."""
+    """The runtime's end of one plugin's connection."""
 
     def __init__(
         self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, options: NriOptions, clock: Clock
@@ -76,19 +80,20 @@ class RemotePlugin:
         self._registered: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
     async def read(self) -> None:
-        """Serve it until it leaves. Raises ``MuxError``."""
+        """Serve the connection until the plugin disconnects. Raises ``MuxError``."""
         try:
             await self.connection.run()
         finally:
             self._registered.cancel()
 
     async def register(self) -> None:
-        """Wait until it registers, and configure it. Raises ``CallError``, and ``InvalidPluginName``."""
+        """Wait until the plugin registers, and configure it. Raises ``CallError`` or ``InvalidPluginName``."""
         options = self._options
         await finished(self._clock, options.registration_timeout, self._registered)
         if not self._registered.done() or self._registered.cancelled():
             raise CallError(Code.DEADLINE_EXCEEDED, "the plugin did not register")
         self._registered.result()
+
         request = pb.ConfigureRequest(
             runtime_name=options.runtime_name,
             runtime_version=options.runtime_version,
@@ -117,6 +122,7 @@ class RemotePlugin:
         """Send a sandbox event, if the plugin subscribed to it. Raises ``CallError``."""
         if not self._wants(event):
             return
+
         if self._dedicated:
             method, payload = CALLS[event]
             try:
@@ -127,6 +133,7 @@ class RemotePlugin:
                 self._dedicated = False
             else:
                 return
+
         await self._call("StateChange", pb.StateChangeEvent(event=event, pod=pod).SerializeToString())  # type: ignore[arg-type]  # the number of an Event
 
     async def create_container(self, pod: pb.PodSandbox, container: pb.Container) -> dict[str, str]:
@@ -137,12 +144,12 @@ class RemotePlugin:
         return variables(await self._call("CreateContainer", request.SerializeToString()))
 
     def survives(self, error: CallError) -> bool:
-        """Return whether it stays connected after a fatal error: only if it was late and asked for that."""
+        """Return whether the plugin stays connected after a fatal error: only after a timeout, if it asked for that."""
         return error.code == Code.DEADLINE_EXCEEDED and self._policy.keep_connected
 
     @property
     def fails_requests(self) -> bool:
-        """Return whether it asked that what it does not answer fails."""
+        """Whether the plugin asked that an operation fails if it does not answer."""
         return self._policy.fail_request
 
     def _wants(self, event: int) -> bool:
@@ -158,11 +165,13 @@ class RemotePlugin:
             return b""
         if (call.service, call.method) != (RUNTIME_SERVICE, "RegisterPlugin"):
             raise CallError(Code.UNIMPLEMENTED, f"method {call.method}")
+
         request = pb.RegisterPluginRequest.FromString(call.payload)
         if not request.plugin_name or len(request.plugin_idx) != 2 or not request.plugin_idx.isdigit():
             error = InvalidPluginName(Code.UNKNOWN, f"invalid plugin {request.plugin_idx}-{request.plugin_name}")
             self._registered.set_exception(error)
             raise error
+
         self.name = f"{request.plugin_idx}-{request.plugin_name}"
         if not self._registered.done():
             self._registered.set_result(None)
@@ -174,7 +183,7 @@ FATAL = frozenset({Code.DEADLINE_EXCEEDED, Code.UNAVAILABLE})
 
 
 class NriServer:
-    """The runtime's socket and the plugins at it, in the order of their index."""
+    """Listens on the runtime's NRI socket, and calls the connected plugins in the order of their index."""
 
     def __init__(
         self,
@@ -185,6 +194,7 @@ class NriServer:
         containers: Callable[[], Sequence[pb.Container]] = tuple,
     ) -> None:
         self.dropped: list[str] = []
+        """Why plugins were dropped, and which of their errors were ignored."""
         self._socket = socket
         self._options = options
         self._clock = clock
@@ -193,7 +203,7 @@ class NriServer:
         self._plugins: list[RemotePlugin] = []
         self._changed = asyncio.Condition()
         self._one_by_one = asyncio.Lock()
-        # The real one holds one lock for a whole request over all plugins, and for adding a plugin.
+        # A real runtime holds one lock for a whole request to all plugins, and for adding a plugin.
         self._request = asyncio.Lock()
         self._accepted = ServerConnections(self._host)
         self._server: asyncio.Server | None = None
@@ -254,6 +264,7 @@ class NriServer:
         return added
 
     async def _each(self, ask: Callable[[RemotePlugin], Awaitable[None]]) -> None:
+        """Call each plugin in turn, and apply its failure policy if the call times out or its connection is lost."""
         async with self._request:
             for plugin in tuple(self._plugins):
                 try:
@@ -267,6 +278,7 @@ class NriServer:
                         raise
 
     async def _host(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        """Serve one connection: register and synchronize the plugin, and keep it until it disconnects."""
         plugin = RemotePlugin(reader, writer, self._options, self._clock)
         reading = asyncio.ensure_future(plugin.read())
         try:
@@ -280,7 +292,7 @@ class NriServer:
             await reading
         except InvalidPluginName as error:
             self.dropped.append(f"unregistered plugin: {error}")
-            await reading  # it is left alone, and its connection stays
+            await reading  # such a plugin gets no events, but its connection stays open
         except (CallError, MuxError) as error:
             self.dropped.append(f"{plugin.name or 'unregistered plugin'}: {error}")
         finally:

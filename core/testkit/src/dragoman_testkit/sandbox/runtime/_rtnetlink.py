@@ -1,4 +1,4 @@
-"""The link operations of a CNI plugin, by link name."""
+"""The few netlink operations with which the fake runtime sets up a pod's ``eth0``, as a CNI plugin would."""
 
 from __future__ import annotations
 

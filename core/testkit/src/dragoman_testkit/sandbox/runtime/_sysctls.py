@@ -1,4 +1,4 @@
-"""A pod's ``securityContext.sysctls``, which the runtime writes before it calls NRI plugins."""
+"""Writes a pod's ``securityContext.sysctls`` for the fake runtime, which does so before it calls NRI plugins."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ class SysctlError(Exception):
 
 
 def write_sysctls(namespace: Path | None, sysctls: Mapping[str, str]) -> None:
-    """Write those under ``net`` in the pod's namespace, which is None with ``hostNetwork``. Raises ``SysctlError``.
+    """Write the ``net`` sysctls in the pod's namespace, which is None with ``hostNetwork``. Raises ``SysctlError``.
 
     Others are ignored: these pods have no IPC namespace, so a write would change the machine.
     """
@@ -24,10 +24,12 @@ def write_sysctls(namespace: Path | None, sysctls: Mapping[str, str]) -> None:
             continue
         if namespace is None:
             raise SysctlError(f'sysctl "{name}" not allowed in host network namespace')
+
         # As in sysctl.d(5), the first separator decides which of the two stands between folders.
         path = Path("/proc/sys", name.translate(_SWAP_SEPARATORS) if name.startswith("net.") else name)
         if ".." in path.parts:
             raise SysctlError(f'"{name}" is not the name of a sysctl')
+
         try:
             with netns.opened(str(namespace)) as handle, netns.entered(handle):
                 path.write_text(value)
