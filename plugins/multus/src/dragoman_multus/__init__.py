@@ -1,4 +1,4 @@
-"""Multus networks and annotations on Dragoman.
+"""The plugin that serves Multus's NetworkAttachmentDefinitions and pod annotations with Dragoman's devices.
 
 Two translations are the base, and neither reads a cluster: ``_definition`` turns a NetworkAttachmentDefinition into a
 class, a fragment and a pool, and ``_pod`` turns a pod's annotation into a claim. ``_controller`` applies them to a live
@@ -49,7 +49,7 @@ class _Commands:
 
     @hookimpl
     def register_bundle(self, request: RegisterBundle) -> None:
-        """Register the definitions."""
+        """Add the NetworkAttachmentDefinitions to the support bundle."""
         from dragoman_multus._bundle import definitions  # noqa: PLC0415
 
         request.add("network-attachment-definitions", definitions)
@@ -69,7 +69,7 @@ class _Controller:
 
     @hookimpl
     def run_controller(self, request: RunController) -> None:
-        """Run until stopped. Without ``namespaces`` it has no rights, and does nothing."""
+        """Run the controller until it is stopped. Without ``namespaces`` it has no API rights, and only waits."""
         if self._settings.namespaces is None:
             request.stopped.wait()
             return

@@ -15,7 +15,7 @@ _ANNOTATION_PREFIXES: Final = ("k8s.v1.cni.cncf.io/", "multus.dragoman.dev/")
 
 def definitions(cluster: Cluster, _driver: str) -> list[JsonObject]:
     """Return the NetworkAttachmentDefinitions, with only the annotations of Multus and Dragoman."""
-    return [_trimmed(each) for each in ClusterReader(cluster).require(NETWORK_DEFINITIONS)]
+    return [_trimmed(definition) for definition in ClusterReader(cluster).require(NETWORK_DEFINITIONS)]
 
 
 def _trimmed(body: JsonObject) -> JsonObject:

@@ -29,11 +29,12 @@ from dragoman_multus._pod.workloads import is_misspelt, misspellings
 from dragoman_multus._rule_checks import Rules
 
 _CLAIMS_AND_CLASSES: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass)\b"""
-_SUGGESTIONS: Final = 20  # They are slow to find among many definitions.
+_SUGGESTIONS: Final = 20
+"""How many missing networks get a "did you mean". Similar names are slow to find among many definitions."""
 
 
 def register(request: RegisterChecks) -> None:
-    """Add the checks. That of definitions comes first, because the others use its result."""
+    """Register the checks. The check of definitions comes first, because the others use its result."""
     checker = _Checker()
     request.add_settings("multus", checker.rules.add_settings)
     request.add("k8s.cni.cncf.io/v1", "NetworkAttachmentDefinition", checker.definitions)
@@ -44,21 +45,29 @@ def register(request: RegisterChecks) -> None:
 
 
 class _Checker:
+    """The checks of one run. It remembers the definitions in the input, to check pods against them.
+
+    A check takes documents, and returns a list of faults for each document.
+    """
+
     def __init__(self) -> None:
         self._networks: dict[NetworkName, Network | None] = {}
         """None for a definition without a translation, or with several, as in overlays."""
         self._without_namespace: set[str] = set()
+        """The names of the definitions that have no namespace."""
         self._suggestions = 0
         self.rules = Rules()
         self._other_drivers = doubled.OtherDrivers()
 
     def definitions(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
+        """Check each definition alone, and then for conflicts with the others."""
         results, footprints = [], {}
         for index, body in enumerate(bodies):
             network, faults = self._definition(body)
             results.append(faults)
             if network:
                 footprints[index] = footprint(network, body)
+
         neighbours = Footprints(footprints.values())
         for index, own in footprints.items():
             results[index] += map(_conflict_warning, neighbours.conflicts(own))
@@ -68,9 +77,11 @@ class _Checker:
         return [list(map(translate.located, faults)) for faults in results]
 
     def workloads(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
-        return [list(self._workload(each)) for each in bodies]
+        """Check the networks annotation in each pod and pod template."""
+        return [list(self._workload(body)) for body in bodies]
 
     def claims(self, bodies: Sequence[JsonObject]) -> list[list[Fault]]:
+        """Remember the claims and classes for the check of pods. Reports no faults."""
         self._other_drivers = doubled.OtherDrivers(bodies)
         return [[] for _ in bodies]
 
@@ -101,6 +112,7 @@ class _Checker:
         templates = pod_templates(body, include_missing=True) if "kind" in body and "apiVersion" in body else []
         if not all(template.partial for template in templates):
             return
+
         checked = tuple(template.path("metadata.annotations.") for template in templates if template.prefix is not None)
         for path in misspellings(body):
             if not path.startswith(checked):
@@ -114,15 +126,17 @@ class _Checker:
                 yield from map(mention.located, self._template(mention.namespace, template))
 
     def _definition(self, body: JsonObject) -> tuple[Network | None, list[Fault]]:
+        """Translate and remember a definition. Return its network, if it has one, and its faults."""
         network, faults = None, list[Fault]()
         try:
             network = translate.translate(body)
             faults = [*network.warnings, *addressing.gateway_warnings(network)]
             faults += self.rules.of_definition(body)
         except InvalidConfig as error:
-            faults = [each if isinstance(each, SyntaxFault) else _unserved(each) for each in error.faults]
+            faults = [fault if isinstance(fault, SyntaxFault) else _unserved(fault) for fault in error.faults]
             if self.rules.leave_to_multus(text_at(body, "metadata", "name")):
                 faults = [fault for fault in faults if isinstance(fault, SyntaxFault)]
+
         with contextlib.suppress(InvalidConfig):
             name = translate.name_of(body)
             self._networks[name] = network if self._networks.get(name, network) == network else None
@@ -153,28 +167,33 @@ class _Checker:
             try:
                 faults = self._attachments(text, namespace, template)
             except InvalidConfig as error:
-                faults = [_unserved(each) if isinstance(each, Unsupported) else each for each in error.faults]
+                faults = [_unserved(fault) if isinstance(fault, Unsupported) else fault for fault in error.faults]
         return faults
 
     def _attachments(self, text: str, namespace: str, template: PodTemplate) -> list[Fault]:
-        """Return the warnings. Raises ``InvalidConfig``."""
+        """Return the warnings about the text of a networks annotation. Raises ``InvalidConfig``."""
         attachments = parse_annotation(text, namespace or "default")
-        given = {each.network: self._given(each.network, namespace) for each in attachments}
-        networks = {name: network for name, found in given.items() if found and (network := self._networks[found])}
-        if len(networks) == len(given):
+        resolved = {attachment.network: self._given(attachment.network, namespace) for attachment in attachments}
+        networks = {
+            name: network for name, target in resolved.items() if target and (network := self._networks[target])
+        }
+
+        # The claim can be built only if all of the pod's networks are known.
+        if len(networks) == len(resolved):
             sysctls = link_sysctls.of_attachments(object_at(template.body, "spec"), text)
             notes = claim_spec(attachments, networks, "", sysctls).notes
         else:
-            notes = tuple(note for each in attachments for note in each.notes)
-        warnings: list[Fault] = [each for each in notes if isinstance(each, ConfigWarning)]
+            notes = tuple(note for attachment in attachments for note in attachment.notes)
+
+        warnings: list[Fault] = [note for note in notes if isinstance(note, ConfigWarning)]
         warnings += self.rules.of_pod(namespace, attachments)
-        for index, each in enumerate(attachments):
-            if self._networks and not given[each.network]:
-                message = self._why_missing(each.network, namespace)
+        for index, attachment in enumerate(attachments):
+            if self._networks and not resolved[attachment.network]:
+                message = self._why_missing(attachment.network, namespace)
                 warnings.append(ConfigWarning(f"networks[{index}]", message))
-            if message := _repeated_address(template, each, networks.get(each.network)):
+            if message := _repeated_address(template, attachment, networks.get(attachment.network)):
                 warnings.append(ConfigWarning(f"networks[{index}]", message))
-            if message := doubled.shared_mac(template, each, networks.get(each.network)):
+            if message := doubled.shared_mac(template, attachment, networks.get(attachment.network)):
                 warnings.append(ConfigWarning(f"networks[{index}]", message))
         warnings += self._other_drivers.warnings(object_at(template.body, "spec"), namespace, networks.values())
         return warnings
@@ -187,7 +206,7 @@ class _Checker:
             return NetworkName("default", name.name)
         if namespace or name.namespace != "default":
             return None
-        namesakes = [each for each in self._networks if each.name == name.name]
+        namesakes = [known for known in self._networks if known.name == name.name]
         return namesakes[0] if len(namesakes) == 1 else None
 
     def _why_missing(self, name: NetworkName, namespace: str) -> str:
@@ -197,7 +216,7 @@ class _Checker:
 
     def _advice(self, name: NetworkName) -> str:
         self._suggestions += 1
-        names = {each.name: each for each in self._networks} if self._suggestions <= _SUGGESTIONS else {}
+        names = {known.name: known for known in self._networks} if self._suggestions <= _SUGGESTIONS else {}
         if not (close := similar_names(name.name, names)):
             return "the pod waits unless the cluster has it"
         meant = NetworkName(name.namespace, close[0]) if close[0] in self._without_namespace else names[close[0]]
@@ -212,7 +231,7 @@ def _repeated_address(template: PodTemplate, attachment: Attachment, network: Ne
         is_alone = network.link.plugin == "bridge" and template.per_node
         if is_alone or network.ipam.plugin in ("", "dhcp"):
             return ""
-        addresses += [each.address for each in network.ipam.addresses]
+        addresses += [static.address for static in network.ipam.addresses]
     if not (addresses and template.has_replicas):
         return ""
     return (
@@ -235,21 +254,22 @@ def _early_sysctls(template: PodTemplate) -> Iterator[Fault]:
 
 
 def _misplaced(body: JsonObject, template: PodTemplate) -> Iterator[Fault]:
-    """Yield a warning for each near miss of the pod's annotation."""
-    pod, right = object_at(template.body, "metadata"), template.path("metadata.annotations")
-    for key in filter(is_misspelt, map(str, object_at(pod, "annotations"))):
-        yield ConfigWarning(f"{right}.{key}", f"ignored, as by Multus; did you mean {NETWORKS_ANNOTATION}?")
-    if NETWORKS_ANNOTATION in object_at(pod, "annotations"):
+    """Yield a warning for each networks annotation that is misspelt or in the wrong place."""
+    metadata, right_path = object_at(template.body, "metadata"), template.path("metadata.annotations")
+    for key in filter(is_misspelt, map(str, object_at(metadata, "annotations"))):
+        yield ConfigWarning(f"{right_path}.{key}", f"ignored, as by Multus; did you mean {NETWORKS_ANNOTATION}?")
+    if NETWORKS_ANNOTATION in object_at(metadata, "annotations"):
         return
-    places = {template.path("metadata.labels"): object_at(pod, "labels")}
+
+    places = {template.path("metadata.labels"): object_at(metadata, "labels")}
     # An unknown controller may pass the annotations of the workload on to its pods.
     if template.prefix and not template.partial:
         for path, outer in nested_objects(body):
-            if right.startswith(path):
+            if right_path.startswith(path):
                 places[f"{path}metadata.annotations"] = object_at(outer, "metadata", "annotations")
     for path, keys in places.items():
         if NETWORKS_ANNOTATION in keys:
-            yield ConfigWarning(f"{path}.{NETWORKS_ANNOTATION}", f"has no effect here; move it to {right}")
+            yield ConfigWarning(f"{path}.{NETWORKS_ANNOTATION}", f"has no effect here; move it to {right_path}")
 
 
 def _conflict_warning(conflict: Fault) -> Fault:

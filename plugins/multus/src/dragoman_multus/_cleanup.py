@@ -1,4 +1,4 @@
-"""Removes what the controller has written, once it is uninstalled."""
+"""``dragoman multus clean``: removes what the controller has written, once Dragoman is uninstalled."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ from dragoman_multus._controller.definitions import DRIVER_LABEL
 from dragoman_multus._controller.watches import annotated, annotation
 
 _GENERATED: Final = (kinds.CLAIM_TEMPLATES, kinds.DEVICE_CLASSES, kinds.CONFIG_FRAGMENTS)
-"""Without AddressPools, which hold reserved addresses. They go with their CRD, unless the user keeps that."""
+"""The kinds to delete. AddressPools hold reserved addresses, so they go with their CRD, unless the user keeps that."""
 _GENERATED_NAME: Final = re.compile(r"multus\..+|multus-[0-9]+")
-"""A user's copy of a generated object has the label too."""
+"""The label alone does not mark a generated object, because a user's copy has it too."""
 _MAX_WRITES: Final = 5
 
 
@@ -26,11 +26,13 @@ def clean(cluster: Cluster, driver: str) -> Iterator[str]:
     """Delete the generated objects and the definitions' statuses, and yield each change. Raises ``DragomanError``."""
     reader = CompactReader(cluster)
     _require_no_claims(reader, driver)
+
     for kind in _GENERATED:
         for body in reader.require(kind, labels={DRIVER_LABEL: driver}):
             if _GENERATED_NAME.fullmatch(body["metadata"]["name"]):
                 cluster.delete(_path(kind, body), uid=body["metadata"]["uid"])
                 yield f"deleted {kind.kind} {_name(body)}"
+
     for body in reader.require(kinds.NETWORK_DEFINITIONS):
         if annotation(body, STATUS_ANNOTATION):
             _remove_status(cluster, _path(kinds.NETWORK_DEFINITIONS, body))
@@ -40,7 +42,7 @@ def clean(cluster: Cluster, driver: str) -> Iterator[str]:
 def _require_no_claims(reader: CompactReader, driver: str) -> None:
     for claim in reader.require(kinds.RESOURCE_CLAIMS):
         results = object_at(claim, "status", "allocation", "devices").get("results") or ()
-        if any(each["driver"] == driver for each in results):
+        if any(result["driver"] == driver for result in results):
             raise DragomanError(
                 f"nothing was removed: claim {_name(claim)} holds a device of {driver}. "
                 "Run this command once Dragoman is uninstalled and its claims are deleted"

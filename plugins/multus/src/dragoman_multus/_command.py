@@ -1,4 +1,4 @@
-"""The options of ``dragoman multus``."""
+"""The command line of ``dragoman multus convert`` and ``clean``. ``_migration`` and ``_cleanup`` do the work."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""A device without hardware, which ties a claim to the nodes that offer it.
+"""The manager of node tags: devices without hardware, which tie a claim to the nodes that offer them.
 
-It carries a definition's node selector. The link's own device cannot: a NIC or VF may serve any number of definitions
+A tag carries a definition's node selector. The link's device cannot: a NIC or VF may serve any number of definitions
 with different selectors, and has room for only 32 attributes. A tag takes nothing from any other network.
 """
 
@@ -32,7 +32,7 @@ from dragoman_kit import entries
 TYPE = "nodeTag"
 
 _CLAIMS = Capacity(value="1M", policy=RequestPolicy(default="1", valid_values=("1",)))
-"""More than a node can have, and no claim can take more than its share."""
+"""A tag's capacity: more claims than a node can have. No claim can take more than one unit."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,7 +55,7 @@ class NodeTagSettings:
     """The ConfigFragment of a Multus definition with a node selector adds one."""
 
     def __post_init__(self) -> None:
-        if faults := tuple(entries.name_faults("tags", [each.name for each in self.tags])):
+        if faults := tuple(entries.name_faults("tags", [tag.name for tag in self.tags])):
             raise InvalidConfig(faults)
 
 
@@ -66,7 +66,7 @@ class _NodeTags:
     @hookimpl
     def discover_devices(self) -> Inventory:
         """Return a device for each tag."""
-        return Inventory(devices=tuple(_device(each.name) for each in self._tags))
+        return Inventory(devices=tuple(_device(tag.name) for tag in self._tags))
 
     @hookimpl
     def setup_device(self, request: SetupDevice) -> Prepared:

@@ -19,11 +19,13 @@ from dragoman_multus._pod.annotation import Attachment
 
 
 class Rules:
-    """The controller's settings in the input."""
+    """Checks definitions and pods against the controller's settings that were found in the input."""
 
     def __init__(self) -> None:
         self._serving: list[MultusSettings] = []
+        """The settings that say which namespaces are served."""
         self._with_rules: list[MultusSettings] = []
+        """The same, and also the settings that have only rules."""
 
     def add_settings(self, sections: Sequence[JsonObject]) -> None:
         """Add the section ``multus`` of each set of settings."""
@@ -44,6 +46,7 @@ class Rules:
         """Yield why the controller would refuse a definition that can be translated."""
         if not text_at(body, "metadata", "namespace"):
             return  # Kustomize or Helm decides which rule applies
+
         verdicts = [evaluate(body, settings, driver="") for settings in self._with_rules]
         if verdicts and all(verdict.refusal and not verdict.foreign for verdict in verdicts):
             yield ConfigWarning("", f"would be refused: {verdicts[0].refusal}")

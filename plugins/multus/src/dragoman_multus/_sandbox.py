@@ -1,4 +1,8 @@
-"""What ``dragoman sandbox`` needs in place of the chart. The entry point group is ``dragoman.sandbox``."""
+"""Lets ``dragoman sandbox`` run Multus networks without the Helm chart.
+
+This module supplies what the chart would install: the API kinds, permissive controller settings, and the admission
+policy that converts pods. The sandbox finds it through the entry point group ``dragoman.sandbox``.
+"""
 
 from __future__ import annotations
 

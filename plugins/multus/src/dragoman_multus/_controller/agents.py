@@ -1,4 +1,4 @@
-"""Tells whether all agents understand what only release 0.1.4 and later can serve.
+"""Tracks whether all agents run release 0.1.4 or later, which some generated objects require.
 
 Such an agent renews ``status.chain`` with each write of its NodeReport, and an earlier one does not, also after a
 rollback. The controller watches reports and slices anyway, so the answer costs no request, and a change of either
@@ -21,15 +21,18 @@ from dragoman_kit.networks import VfCount
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Report:
-    """A NodeReport. ``was_valid``: it had not expired when it was read."""
+    """What the controller keeps of a NodeReport."""
 
     causes: NodeCauses
+    """What the node reports about its links and withheld devices."""
     is_upgraded: bool
+    """Whether an agent of 0.1.4 or later wrote the report."""
     was_valid: bool
+    """Whether the report had not expired when it was read."""
 
     @classmethod
     def of(cls, body: JsonObject, driver: str) -> Report | None:
-        """Return None for another driver's report."""
+        """Read a NodeReport. Return None for another driver's report."""
         if (causes := NodeCauses.of(body, driver)) is None:
             return None
         status = body["status"]
@@ -39,35 +42,36 @@ class Report:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Slice:
-    """A ResourceSlice, with the entries of its devices."""
+    """What the controller keeps of a ResourceSlice."""
 
     node: str
     entries: frozenset[str]
+    """The values of its devices' attribute ``entry``, which names the entry of the settings that offers a device."""
     has_vfs: bool
     counts_vfs: bool
+    """Whether a device has the attribute for the count of VFs."""
 
     @classmethod
     def of(cls, body: JsonObject) -> Slice:
-        """Read a stored object."""
-        of_devices = [device.get("attributes") or {} for device in body["spec"].get("devices") or ()]
-        entries = (attributes["entry"].get("string", "") for attributes in of_devices if "entry" in attributes)
+        """Read a ResourceSlice."""
+        attribute_sets = [device.get("attributes") or {} for device in body["spec"].get("devices") or ()]
+        entries = (attributes["entry"].get("string", "") for attributes in attribute_sets if "entry" in attributes)
         return cls(
             node=body["spec"].get("nodeName", ""),
             entries=frozenset(entries),
-            has_vfs=any("resourceName" in attributes for attributes in of_devices),
-            counts_vfs=any(VfCount.ATTRIBUTE in attributes for attributes in of_devices),
+            has_vfs=any("resourceName" in attributes for attributes in attribute_sets),
+            counts_vfs=any(VfCount.ATTRIBUTE in attributes for attributes in attribute_sets),
         )
 
 
 class Agents:
-    """Informers fill ``slices`` first, then ``reports``. ``listeners`` are called when ``are_upgraded`` changes.
-
-    It is False while no agent has reported, and is reliable only once both informers have their lists.
-    """
+    """Knows which nodes run an upgraded agent. Informers fill ``slices`` first, then ``reports``."""
 
     def __init__(self) -> None:
         self.are_upgraded = False
+        """False while no agent has reported. It is reliable only once both informers have their lists."""
         self.listeners: list[Callable[[], object]] = []
+        """Called when ``are_upgraded`` changes."""
         self.slices = Index[str, Slice](lambda _, published: [published.node])
         self.reports = Index[str, Report](lambda _, report: [report.causes.name])
         self._upgraded: set[str] = set()
@@ -90,10 +94,12 @@ class Agents:
                 self._upgraded.add(node)
             elif self._may_run_older_agent(node, report):
                 self._older.add(node)
+
             were_upgraded = self.are_upgraded
             self.are_upgraded = not self._older and (were_upgraded or bool(self._upgraded))
             if self.are_upgraded == were_upgraded:
                 return
+
         for listener in self.listeners:
             listener()
 

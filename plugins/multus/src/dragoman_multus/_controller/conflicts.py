@@ -1,6 +1,7 @@
 """Finds the definitions that compete for a parent or an address. Nothing here talks to a cluster.
 
-A message goes to a tenant, so it has nothing of another definition but its name.
+Each definition is reduced to a ``Footprint``, and footprints on the same layer-2 network (``Wire``) are compared.
+A conflict's message goes to a tenant, so it reveals nothing of another definition but its name.
 """
 
 from __future__ import annotations
@@ -24,43 +25,52 @@ _VLAN, _HOST_DEVICE, _PASSTHRU = "vlan", "host-device", "macvlan in mode passthr
 
 
 class Wire(NamedTuple):
-    """A VLAN, or 0, on a link of the node or on the devices of a resource. "" is the default route's link."""
+    """A layer-2 network, as far as a definition identifies it."""
 
     link: str
+    """A link of the node, or the resource whose devices are used. "" is the default route's link."""
     vlan: int
+    """0 for the untagged network."""
 
 
 class Conflict(Fault):
-    """``reason`` is that of its event."""
+    """A conflict between two definitions."""
 
     reason: ClassVar[str] = "NetworkConflict"
+    """The reason of the event that reports it."""
 
 
 class ParentTaken(Conflict):
-    """Nodes do not offer the network, so its pods wait. Every other conflict is a warning."""
+    """An earlier definition uses the parent in a way that excludes this one.
+
+    Nodes do not offer the network, so its pods wait. Every other conflict is only a warning.
+    """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Footprint:
-    """What a definition occupies. Of two that exclude each other, nodes offer the one whose ``precedence`` sorts first.
-
-    ``use`` is how it occupies ``parent``, if that can exclude others. ``wire`` has its addresses: ``pooled`` ones,
-    which are unique within ``space``, ``static`` ones, those ``on_node``, and the ``routers`` that it expects there.
-    Pools of one space skip each other's ``pool_gateways``.
-    """
+    """What a definition occupies: its parent link, and addresses on its wire."""
 
     name: NetworkName
     precedence: str
+    """Of two definitions that exclude each other, nodes offer the one for which this sorts first."""
     nodes: frozenset[tuple[str, str]]
+    """The node labels that it selects, as key and value. Empty for all nodes."""
     parent: str
     use: str
+    """How it occupies ``parent``, if that can exclude others."""
     wire: Wire
     space: tuple[str, str]
+    """The IPAM plugin and its address space, within which pooled addresses are unique."""
     pooled: Sequence[Span]
+    """The addresses that pods get from ranges."""
     static: Sequence[Span]
     on_node: Sequence[Span]
+    """The addresses that the node itself gets."""
     routers: Sequence[Span]
+    """The routers that it expects on the wire."""
     pool_gateways: Sequence[Span]
+    """The gateways of its pools. Pools of one space skip each other's gateways."""
 
     @property
     def wires(self) -> frozenset[Wire]:
@@ -71,7 +81,7 @@ class Footprint:
 def footprint(network: Network, definition: JsonObject) -> Footprint:
     """Return the footprint of a definition and its translation."""
     ipam = network.ipam
-    routers = [*addressing.routers(network), *(each.gateway for each in ipam.addresses if each.gateway)]
+    routers = [*addressing.routers(network), *(static.gateway for static in ipam.addresses if static.gateway)]
     return Footprint(
         name=network.name,
         # Timestamps have whole seconds, so the name decides between definitions that were applied together.
@@ -81,16 +91,16 @@ def footprint(network: Network, definition: JsonObject) -> Footprint:
         use=parent_use(network.link),
         wire=_wire(network),
         space=(ipam.plugin, ipam.space),
-        pooled=[part for each in ipam.ranges for part in address_spans.pooled(network, each)],
+        pooled=[part for address_range in ipam.ranges for part in address_spans.pooled(network, address_range)],
         static=address_spans.static(network),
-        on_node=[address_spans.span(each.ip) for each in address_spans.on_node(network)],
-        routers=[address_spans.span(each) for each in routers],
+        on_node=[address_spans.span(gateway.ip) for gateway in address_spans.on_node(network)],
+        routers=[address_spans.span(router) for router in routers],
         pool_gateways=address_spans.pool_gateways(network),
     )
 
 
 def with_precedence(body: JsonObject, of: Footprint) -> JsonObject:
-    """Return a generated object. A fragment ranks as its definition does, whenever it is itself created."""
+    """Return a generated object. A fragment is annotated, so that it ranks by its definition's age and not its own."""
     if body["kind"] != "ConfigFragment" or of.precedence.startswith(_NOT_CREATED):
         return body
     annotations = body["metadata"].get("annotations", {}) | {_PRECEDENCE_ANNOTATION: of.precedence}
@@ -117,20 +127,20 @@ class Footprints:
 
     def __init__(self, footprints: Iterable[Footprint] = ()) -> None:
         self._by_wire: dict[Wire, list[Footprint]] = {}
-        for each in footprints:
-            self.add(each)
+        for new in footprints:
+            self.add(new)
 
     def add(self, new: Footprint) -> None:
-        """Add that of another definition."""
+        """Add the footprint of another definition."""
         for wire in new.wires:
             self._by_wire.setdefault(wire, []).append(new)
 
     def conflicts(self, own: Footprint) -> tuple[Fault, ...]:
-        """Return the conflicts of a definition with these."""
+        """Return the conflicts of a definition with the added ones."""
         return conflicts(own, self.beside(own))
 
     def beside(self, own: Footprint) -> list[Footprint]:
-        """Return those that have a wire in common with a definition."""
+        """Return the footprints that have a wire in common with a definition."""
         return [other for wire in own.wires for other in self._by_wire.get(wire, ())]
 
 
@@ -138,6 +148,7 @@ def _wire(network: Network) -> Wire:
     link = network.link
     if link.members:  # Each pod chooses their networks, so the wire is unknown.
         return Wire(f"bond {network.name}", 0)
+
     vlan = link.vlans[0][0] if link.plugin == _VLAN else network.parameters.get("vlan", 0)
     if link.plugin == "bridge" and vlan == 1:  # a bridge's default VLAN, which untagged ports are in
         vlan = 0
@@ -149,11 +160,14 @@ def _wire(network: Network) -> Wire:
 def _parent_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[Fault]:
     # A definition that has itself lost the parent on all the nodes that it shares with this one is no rival.
     offered: dict[object, Footprint] = {}
-    rivals = (each for each in others if own.use and each.use and each.parent == own.parent)
-    for each in (each for each in rivals if each.precedence < own.precedence):
-        if not any(_excludes(first, each) and first.nodes <= each.nodes | own.nodes for first in offered.values()):
-            offered.setdefault((each.use, each.nodes), each)
-    if winner := next((each for each in offered.values() if _excludes(each, own) and _share_nodes(each, own)), None):
+    rivals = (other for other in others if own.use and other.use and other.parent == own.parent)
+    for rival in (rival for rival in rivals if rival.precedence < own.precedence):
+        if not any(_excludes(first, rival) and first.nodes <= rival.nodes | own.nodes for first in offered.values()):
+            offered.setdefault((rival.use, rival.nodes), rival)
+
+    if winner := next(
+        (rival for rival in offered.values() if _excludes(rival, own) and _share_nodes(rival, own)), None
+    ):
         parent = own.parent or "the default route's link"
         where = "nodes" if winner.nodes <= own.nodes else "the nodes that both select"
         yield ParentTaken(
@@ -164,18 +178,20 @@ def _parent_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[F
 
 
 def _excludes(one: Footprint, other: Footprint) -> bool:
+    """Return whether two uses of a parent exclude each other. VLAN links go with all but host-device and passthru."""
     uses = {one.use, other.use}
     return len(uses) > 1 and (_VLAN not in uses or not uses.isdisjoint((_HOST_DEVICE, _PASSTHRU)))
 
 
 def _share_nodes(one: Footprint, other: Footprint) -> bool:
+    """Return whether a node can match both selectors, that is, no label must have two values."""
     labels = one.nodes | other.nodes
     return len(dict(labels)) == len(labels)
 
 
 def _address_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[Fault]:
-    neighbours = (each for each in others if each.wire == own.wire and _share_nodes(each, own))
-    if names := [str(each.name) for each in neighbours if _takes_from(own, each) or _takes_from(each, own)]:
+    neighbours = (other for other in others if other.wire == own.wire and _share_nodes(other, own))
+    if names := [str(other.name) for other in neighbours if _takes_from(own, other) or _takes_from(other, own)]:
         yield Conflict(
             "ipam",
             f"an address can be in use twice on this wire, here and through {some(names)}; "

@@ -1,4 +1,8 @@
-"""Decides what a definition leads to. Nothing here talks to a cluster."""
+"""Evaluates a NetworkAttachmentDefinition: translates it, applies its namespace's rule, and generates its objects.
+
+The result is a ``Definition``, with either a refusal or the pool, fragment and classes that the controller should
+write. Nothing here talks to a cluster.
+"""
 
 from __future__ import annotations
 
@@ -26,20 +30,21 @@ _ORIGIN_ANNOTATION: Final = "dragoman.dev/origin"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Definition:
-    """A definition and its translation. Without ``network``, it is refused, ``foreign`` or of no served namespace.
-
-    ``objects`` are in the order of their creation: a class allocates only once its devices and addresses exist.
-    If it is in the shared form, ``unshared`` is the same definition with a device of its own.
-    """
+    """A NetworkAttachmentDefinition and the result of its evaluation."""
 
     name: NetworkName
     body: JsonObject
     network: Network | None = None
+    """The translation. None if the definition is refused, is left to Multus, or no served namespace may use it."""
     footprint: Footprint | None = None
     objects: tuple[JsonObject, ...] = ()
+    """The generated objects, in the order of creation: a class allocates only once its devices and addresses exist."""
     refusal: str = ""
+    """Why Dragoman does not serve the definition."""
     foreign: bool = False
+    """Whether it is left to Multus, in which case the refusal is no error."""
     unshared: Definition | None = None
+    """If this is the shared form, which uses a trunk's device: the same definition with a device of its own."""
 
     @property
     def entry(self) -> str:
@@ -48,7 +53,7 @@ class Definition:
 
     @property
     def forms(self) -> tuple[Definition, ...]:
-        """Itself, and its other form if it has one."""
+        """This definition, and its unshared form if it has one."""
         return (self, self.unshared) if self.unshared else (self,)
 
 
@@ -59,6 +64,7 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str, routing: R
         return Definition(name=name, body=body)
     if name.name in settings.left_to_multus:
         return Definition(name=name, body=body, refusal="it is listed in multus.leftToMultus", foreign=True)
+
     try:
         network = translate(body, keep_cluster_routes=settings.keep_cluster_routes, routing=routing)
     except InvalidConfig as error:
@@ -66,12 +72,14 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str, routing: R
     if refused := list(violations(network, settings)):
         # A misspelt key may be the cause: without master, a macvlan uses the link of the default route.
         return Definition(name=name, body=body, refusal="; ".join([*refused, *map(str, network.warnings)]))
+
     network = persistent_ips.beside_multus(network) if settings.coexist else network
     if (rule := settings.rule(name.namespace)) and rule.source_check:
         network = replace(network, checks_sources=True)
     occupied = footprint(network, body)
     objects = _objects(network, occupied, settings, driver)
     definition = Definition(name=name, body=body, network=network, footprint=occupied, objects=objects)
+
     if (shared := sharing.shared_form(network, settings.trunks)) is None:
         return definition
     objects = _objects(shared, occupied, settings, driver)
@@ -81,7 +89,7 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str, routing: R
 def _objects(network: Network, occupied: Footprint, settings: MultusSettings, driver: str) -> tuple[JsonObject, ...]:
     namespace = network.name.namespace
     manifests = _generate(network, settings.users(namespace), settings.rule(namespace), driver)
-    objects = tuple(with_precedence(each, occupied) for each in manifests)
+    objects = tuple(with_precedence(manifest, occupied) for manifest in manifests)
     # Quotas for the resource then count the class's claims. But pods that Multus serves would get its devices too.
     if not settings.coexist and "/" in network.link.resource_name:
         objects[-1]["spec"]["extendedResourceName"] = network.link.resource_name
@@ -101,31 +109,37 @@ def for_older_agents(definition: Definition, settings: MultusSettings, driver: s
 def _generate(
     network: Network, users: tuple[str, ...], rule: NamespaceRule | None, driver: str
 ) -> tuple[JsonObject, ...]:
+    """Return the network's pool, fragment and classes, restricted to what the rule allows. The link's class is last."""
     pool, fragment = generated.pool(network), generated.fragment(network)
     device_class = generated.device_class(network, driver)
     parameters = device_class["spec"]["config"][0]["opaque"]["parameters"]
+
     # A tenant can write its own claims, so the class and the pool enforce who uses them, and with which addresses.
-    chosen = "requestedAddresses" if network.ipam.pools else "addresses"
-    if rule and rule.subnets != ALL_SUBNETS and chosen in parameters["allowed"]:
-        parameters["allowed"][chosen]["within"] = [str(ip_network(each, strict=False)) for each in rule.subnets]
+    address_key = "requestedAddresses" if network.ipam.pools else "addresses"
+    if rule and rule.subnets != ALL_SUBNETS and address_key in parameters["allowed"]:
+        parameters["allowed"][address_key]["within"] = [
+            str(ip_network(subnet, strict=False)) for subnet in rule.subnets
+        ]
     if rule and rule.source_check:
         _demand_source_check(parameters, network, rule)
     if users != (ALL,):
         parameters["namespaces"] = list(users)
         if pool:
             pool["spec"]["namespaces"] = list(users)
+
     # Running pods need their devices after a reboot, so a changed fragment is a new object beside the old one.
     if fragment:
         revision = json.dumps(fragment["spec"], sort_keys=True)
         fragment["metadata"]["name"] = f"multus.{label(network.name.namespace, network.name.name, revision)}"
+
     annotations = {DEFINITION_ANNOTATION: str(network.name), _ORIGIN_ANNOTATION: f"network {network.name}"}
     marks = {"labels": {DRIVER_LABEL: driver}, "annotations": annotations}
-    found = (pool, fragment, generated.tag_class(network, driver), device_class)
-    return tuple(each | {"metadata": each["metadata"] | marks} for each in found if each)
+    manifests = (pool, fragment, generated.tag_class(network, driver), device_class)
+    return tuple(manifest | {"metadata": manifest["metadata"] | marks} for manifest in manifests if manifest)
 
 
 def _demand_source_check(parameters: JsonObject, network: Network, rule: NamespaceRule) -> None:
-    """Change a class's parameters. An agent that does not know the link plugin refuses the class's claims."""
+    """Add the link plugin sourceCheck to a class's parameters. An agent without it refuses the class's claims."""
     parameters["linkPlugins"] = parameters.get("linkPlugins", {}) | {"sourceCheck": schema.encode(rule.source_check)}
     if {ALL, "mac"}.isdisjoint(rule.privileged):
         parameters["allowed"].pop("mac", None)

@@ -1,4 +1,4 @@
-"""Events about definitions and pods."""
+"""Writes Kubernetes events about definitions and pods, and fits messages to their size limit."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def shortened(message: str) -> str:
 
 
 def by_reason(notes: Iterable[Fault]) -> dict[str, str]:
-    """Return the message of one event for each kind of note."""
+    """Group notes by the reason of their event, and return one joined message for each reason."""
     groups: dict[str, list[str]] = {}
     for note in notes:
         groups.setdefault(getattr(note, "reason", "NetworkKeysIgnored"), []).append(str(note))
@@ -42,7 +42,7 @@ def record(
 
 @contextmanager
 def _refusal_logged(context: Context, subject: JsonObject) -> Iterator[None]:
-    """A namespace that is being deleted takes no events."""
+    """Log a refused event instead of raising, because a namespace that is being deleted takes no events."""
     try:
         yield
     except ApiRefused as error:

@@ -1,8 +1,8 @@
-"""Chooses between the shared form of a definition and a device of its own, and moves it there without a pause.
+"""Chooses the form of a definition on a VLAN: the device that a trunk's VLANs share, or a device of its own.
 
 A class that selects a device of its own, as after an upgrade, keeps doing so while the nodes get the shared device
 beside it. It changes once all nodes that offer the first also offer the second, so no pod has to wait and no node drops
-out. The slices of a dead node never change, hence the timeout. After a restart, the stored class shows how far it got.
+out. The slices of a dead node never change, hence the timeout. After a restart, the stored class shows the progress.
 
 No definition begins to share while an agent before 0.1.4 runs, which would give the shared VLANs to any class.
 """
@@ -24,14 +24,16 @@ _TIMEOUT_IN_GRACE_PERIODS: Final = 24
 
 
 class Choice(NamedTuple):
-    """The form to write now, and the seconds after which to choose again, or 0."""
+    """The result of ``Forms.choose``."""
 
     definition: Definition | None
+    """The form to write now."""
     retry_after: float = 0
+    """The seconds after which to choose again, or 0."""
 
 
 class Forms:
-    """Reads only caches."""
+    """Chooses each definition's form, and times its move to the shared device. Reads only caches."""
 
     def __init__(self, watches: Watches, grace_seconds: float) -> None:
         self._watches = watches
@@ -39,24 +41,28 @@ class Forms:
         self._moving_since: dict[NetworkName, float] = {}
 
     def choose(self, name: NetworkName, definition: Definition | None, neighbours: Iterable[Footprint]) -> Choice:
-        """``neighbours`` are the definitions on the same wires."""
+        """Return the form to write now. ``neighbours`` are the definitions on the same wires."""
         since = self._moving_since.pop(name, time.monotonic())
         if not (definition and definition.footprint and (unshared := definition.unshared)):
             return Choice(definition)
         if is_contested(definition.footprint, neighbours):
             return Choice(unshared)
+
         classes = self._watches.generated["DeviceClass"].get(name)
         selected = {value for stored in classes for value in selected_values(stored)}
         if self._watches.agents.has_older and definition.entry not in selected:
             return Choice(unshared)
         if unshared.entry not in selected:
             return Choice(definition)
+
+        # The stored class still selects the definition's own device, so the move is under way.
         self._moving_since[name] = since
         timeout = _TIMEOUT_IN_GRACE_PERIODS * self._grace_seconds
         is_overdue = time.monotonic() - since > timeout
         before, after = self._nodes(unshared), self._nodes(definition)
         if before <= after or (is_overdue and before & after):
             return Choice(definition)
+
         fragments = [body for body in definition.objects if body["kind"] == "ConfigFragment"]
         with_both_devices = replace(unshared, objects=(*fragments, *unshared.objects))
         return Choice(with_both_devices, timeout if is_overdue else self._grace_seconds)

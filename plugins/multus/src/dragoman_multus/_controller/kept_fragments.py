@@ -18,17 +18,18 @@ _HOSTNAME: Final = "kubernetes.io/hostname"
 
 
 class KeptFragments:
-    """Reads each Node once, because its hostname label need not be its name."""
+    """Narrows the node selector of fragments. It reads each Node once, for a hostname label need not be its name."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
         self._hostnames: dict[str, str] = {}
 
     def limited(self, fragment: JsonObject, nodes: Set[str]) -> JsonObject:
-        """Return the fragment for at least these nodes. It is equal to the given one if no write is needed."""
+        """Return the fragment with a selector for at least these nodes, or unchanged if no write is needed."""
         needed = set(map(self._hostname, nodes))
         selector = dict(object_at(fragment, "spec", "nodeSelector"))
         listed = {name for term in selector.pop("matchExpressions", None) or () for name in list_at(term, "values")}
+
         if needed and all(needed):
             if needed <= listed and 2 * len(needed) > len(listed):
                 return fragment
@@ -38,13 +39,14 @@ class KeptFragments:
         return fragment | {"spec": fragment["spec"] | {"nodeSelector": selector}}
 
     def forget(self) -> None:
-        """Drop what was read, once no fragment is kept."""
+        """Clear the cached hostnames, once no fragment is kept."""
         self._hostnames.clear()
 
     def _hostname(self, node: str) -> str:
-        """Return "" for a node that no selector can name."""
+        """Return the node's hostname label, or "" for a node that no selector can name."""
         if (hostname := self._hostnames.get(node)) is not None:
             return hostname
+
         try:
             labels = object_at(self._cluster.get(api_path("/api/v1/nodes", node)), "metadata", "labels")
         except ApiRefused as error:

@@ -1,4 +1,4 @@
-"""The controller's entry point."""
+"""The controller's entry point: connects the caches to the reconcilers of definitions and templates, and runs them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def run(request: RunController, context: Context, settings: MultusSettings) -> N
     templates = Templates(cluster, context, settings, watches, networks)
 
     def unready() -> str:
-        waiting = next((each for each in watches.required if not each.synced), None)
+        waiting = next((informer for informer in watches.required if not informer.synced), None)
         return f"waiting for {waiting.paths[0]}: {waiting.refusal or 'not listed yet'}" if waiting else ""
 
     request.ready(unready)

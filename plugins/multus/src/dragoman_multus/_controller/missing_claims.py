@@ -1,4 +1,4 @@
-"""Creates the deleted claim of a waiting pod again if Kubernetes does not.
+"""Recreates the deleted claim of a waiting pod if Kubernetes does not.
 
 The controller manager of Kubernetes 1.36 remembers a claim for an hour after it has created it, even if it is deleted.
 The pod's status then keeps naming that claim, so the replacement takes the same name.
@@ -22,12 +22,13 @@ _GRACE_SECONDS: Final = 5.0
 
 
 class MissingClaims:
-    """Calls for different templates may overlap."""
+    """Recreates the claims that waiting pods have lacked for a while. Calls for different templates may overlap."""
 
     def __init__(self, cluster: Cluster, watches: Watches) -> None:
         self._cluster = cluster
         self._claims = watches.claim_informer
         self._due: dict[TemplateName, dict[Pod, float]] = {}
+        """When to create each pod's claim, by the monotonic clock."""
 
     def restore(self, name: TemplateName, pods: Iterable[Pod], request: Request | None) -> float | None:
         """Create the claims that are overdue, and return the seconds until the next one is. Raises ``DragomanError``.
@@ -38,11 +39,12 @@ class MissingClaims:
         due = {pod: previous.get(pod, now + _GRACE_SECONDS) for pod in pods if self._lacks_claim(pod)}
         if request is None or not due:
             return None
+
         self._due[name] = due
-        for pod, moment in due.items():
-            if moment <= now:
+        for pod, deadline in due.items():
+            if deadline <= now:
                 self._create(pod, request)
-        return min((moment - now for moment in due.values() if moment > now), default=None)
+        return min((deadline - now for deadline in due.values() if deadline > now), default=None)
 
     def _lacks_claim(self, pod: Pod) -> bool:
         return bool(pod.awaited_claim) and self._claims.get(f"{pod.template.namespace}/{pod.awaited_claim}") is None

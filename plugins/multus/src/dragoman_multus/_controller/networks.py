@@ -1,4 +1,8 @@
-"""Keeps the class, fragment and pool of each definition, and reports the result on the definition."""
+"""The reconciler of NetworkAttachmentDefinitions.
+
+It writes the class, fragment and pool of each definition, removes the outdated ones once no claim needs them, and
+reports the outcome on the definition. ``templates`` looks up that outcome to build the claims of pods.
+"""
 
 from __future__ import annotations
 
@@ -49,11 +53,12 @@ class _NameTaken(DragomanError):
 
 
 class Networks:
-    """Reconciles by the name of a definition. ``listeners`` get the name when ``find`` may have a new answer."""
+    """Reconciles the generated objects of each definition, with the definition's name as the queue's key."""
 
     def __init__(self, cluster: Cluster, context: Context, settings: MultusSettings, watches: Watches) -> None:
         self.queue = WorkQueue(self._reconcile, context.logger, workers=2)
         self.listeners: list[Callable[[NetworkName], object]] = []
+        """Called with a definition's name when ``find`` may have a new answer for it."""
         self.rollout = Rollout(watches, settings.grace_seconds)
         self._cluster = cluster
         self._context = context
@@ -78,7 +83,10 @@ class Networks:
         watches.agents.listeners.append(self._agents_changed)
 
     def find(self, name: NetworkName, namespace: str) -> Outcome:
-        """Return a network for pods of a namespace, which is None until its first pass. Raises ``Unavailable``."""
+        """Return a definition's outcome for the pods of a namespace. Raises ``Unavailable``.
+
+        The outcome's ``network`` is None until the definition has been reconciled once.
+        """
         if not self._settings.may_use(namespace, name.namespace):
             advice = how_to_share(self._settings, name.namespace, namespace)
             raise Unavailable(f"namespace {namespace} may not use network {name}; {advice}")
@@ -86,6 +94,7 @@ class Networks:
             raise Unavailable(
                 f"NetworkAttachmentDefinition {name} does not exist", RefusalCause.MISSING_DEFINITION, name
             )
+
         outcome = self._outcomes.get(name, Outcome())
         if outcome.foreign:
             raise Unavailable(
@@ -103,9 +112,9 @@ class Networks:
             self.queue.add(name, after=0.5)
 
     def _offers_changed(self, entry: str) -> None:
-        for each in self._watches.entries.get(entry):
-            if each.name in self._unoffered or not self._watches.offers.first(entry):
-                self.queue.add(each.name, after=1)
+        for definition in self._watches.entries.get(entry):
+            if definition.name in self._unoffered or not self._watches.offers.first(entry):
+                self.queue.add(definition.name, after=1)
 
     def _nodes_changed(self, _key: None) -> None:
         for name in self._unoffered.copy():
@@ -121,12 +130,14 @@ class Networks:
             definition = for_older_agents(definition, self._settings, self._context.driver_name)
         self._unoffered.discard(name)
         self._revisit_neighbours(name, definition.footprint if definition else None)
-        wanted = {(each["kind"], each["metadata"]["name"]): each for each in (definition.objects if definition else ())}
+
+        wanted = {(body["kind"], body["metadata"]["name"]): body for body in (definition.objects if definition else ())}
         stored = {
-            (kind, each["metadata"]["name"]): each
+            (kind, body["metadata"]["name"]): body
             for kind, index in self._watches.generated.items()
-            for each in index.get(name)
+            for body in index.get(name)
         }
+
         delay = self.rollout.delay(name, definition)
         try:
             for key, body in wanted.items():
@@ -143,7 +154,8 @@ class Networks:
             self._record(name, Outcome(network=definition.network, is_pending=True))
             self.queue.add(name, after=delay)
             return
-        refusals = (each for key in wanted.keys() & stored.keys() for each in _refusals(stored[key], wanted[key]))
+
+        refusals = (refusal for key in wanted.keys() & stored.keys() for refusal in _refusals(stored[key], wanted[key]))
         self._record(name, self._outcome(definition, next(refusals, ""), _counted_as(stored, wanted)))
         self._remove(name, {key: body for key, body in stored.items() if key not in wanted})
         self._show(name, definition)
@@ -157,25 +169,26 @@ class Networks:
         return choice.definition
 
     def _neighbours(self, *footprints: Footprint | None) -> list[Footprint]:
-        wires = {wire for each in footprints if each for wire in each.wires}
-        return [each.footprint for wire in wires for each in self._watches.wires.get(wire) if each.footprint]
+        wires = {wire for footprint in footprints if footprint for wire in footprint.wires}
+        return [other.footprint for wire in wires for other in self._watches.wires.get(wire) if other.footprint]
 
     def _revisit_neighbours(self, name: NetworkName, footprint: Footprint | None) -> None:
-        """A conflict shows on both definitions."""
+        """Queue the definitions on the same wires if a footprint has changed, because a conflict shows on both."""
         if (old := self._footprints.pop(name, None)) != footprint:
-            for each in self._neighbours(old, footprint):
-                self.queue.add(each.name, after=1)
+            for neighbour in self._neighbours(old, footprint):
+                self.queue.add(neighbour.name, after=1)
         if footprint:
             self._footprints[name] = footprint
 
     def _outcome(self, definition: Definition | None, error: str, counted_as: str = "") -> Outcome | None:
-        """``error`` is about the generated objects."""
+        """Return the outcome with its notes, or None for a deleted definition. ``error`` is about generated objects."""
         if definition is None:
             return None
         if error or not (definition.network and definition.footprint):
             return Outcome(refusal=events.shortened(error or definition.refusal), foreign=definition.foreign)
+
         notes = (*conflicts(definition.footprint, self._neighbours(definition.footprint)), *definition.network.notes)
-        if not any(isinstance(each, ParentTaken) for each in notes):
+        if not any(isinstance(note, ParentTaken) for note in notes):
             notes = (*self._not_offered(definition.network, definition.entry), *notes)
         notes = (*notes, *numa.definition_notes(definition.network, numa.Alignment(self._settings.numa_aligned)))
         return Outcome(network=definition.network, counted_as=counted_as, notes=notes)
@@ -188,13 +201,15 @@ class Networks:
         if self._watches.offers.first(entry):
             self._unoffered.discard(network.name)
             return []
+
         nodes = [report.causes for report in self._watches.nodes.get(None)]
         causes = why_not_offered(network, nodes, are_all=True)
-        if sum(len(each.nodes or nodes) for each in causes) < len(nodes):
+        if sum(len(cause.nodes or nodes) for cause in causes) < len(nodes):
             return []
-        return [NotOffered("", each.text, each.advice) for each in causes]
+        return [NotOffered("", cause.text, cause.advice) for cause in causes]
 
     def _write(self, body: JsonObject, stored: JsonObject | None) -> None:
+        """Create a generated object, or update the stored one if it differs."""
         collection, metadata = COLLECTIONS[body["kind"]], body["metadata"]
         path = api_path(collection, metadata["name"])
         if stored is None:
@@ -210,6 +225,7 @@ class Networks:
                 (stored["metadata"].get("labels") or {}).get(DRIVER_LABEL) != self._context.driver_name
             ):
                 raise _NameTaken(f"{body['kind']} {metadata['name']} exists and was not generated: delete it")
+
         repaired = annotated(stored, _LAST_CLAIM, "") | {"spec": body["spec"]}
         for part in ("labels", "annotations"):
             repaired["metadata"][part] = (repaired["metadata"].get(part) or {}) | metadata[part]
@@ -219,7 +235,7 @@ class Networks:
                 self._renew_resource(stored)
 
     def _renew_resource(self, gone: JsonObject) -> None:
-        """Update another class with the extended resource that this one had.
+        """Update another class that has the extended resource which ``gone`` had.
 
         When any of a resource's classes goes, Kubernetes forgets the resource until one of the others changes, and its
         quotas stop counting claims (dynamic-resource-allocation, deviceclass/extendedresourcecache).
@@ -228,30 +244,36 @@ class Networks:
             return
         path, uid = COLLECTIONS["DeviceClass"], gone["metadata"]["uid"]
         classes = self._cluster.list(api_path(path, labels={DRIVER_LABEL: self._context.driver_name}))
-        if other := next((each for each in classes if _resource(each) == _resource(gone)), None):
+        if other := next((candidate for candidate in classes if _resource(candidate) == _resource(gone)), None):
             body = {"apiVersion": DRA_VERSION, "kind": "DeviceClass"} | annotated(other, _RENEWED, uid)
             self._cluster.update(api_path(path, other["metadata"]["name"]), body)
 
     def _remove(self, name: NetworkName, outdated: _Objects) -> None:
-        """Delete a class at once, because allocations have a copy. Keep the rest for the claims that hold devices."""
+        """Delete outdated objects.
+
+        A class goes at once, because allocations have a copy. The rest stays for the claims that hold devices.
+        """
         now, known = time.monotonic(), self._outdated.get(name, {})
-        since = {body["metadata"]["uid"]: known.get(body["metadata"]["uid"], now) for body in outdated.values()}
-        if since:
-            self._outdated[name] = since
+        outdated_since = {
+            body["metadata"]["uid"]: known.get(body["metadata"]["uid"], now) for body in outdated.values()
+        }
+        if outdated_since:
+            self._outdated[name] = outdated_since
         else:
             self._outdated.pop(name, None)
         if not self._outdated:
             self._kept_fragments.forget()
+
         for (kind, object_name), body in outdated.items():
             path, uid = api_path(COLLECTIONS[kind], object_name), body["metadata"]["uid"]
-            last = annotation(body, _LAST_CLAIM)
+            cutoff = annotation(body, _LAST_CLAIM)
             if kind == "DeviceClass":
                 self._cluster.delete(path, uid=uid)
                 self._renew_resource(body)
-            elif not last and (left := since[uid] + self._settings.grace_seconds - now) > 0:
-                self.queue.add(name, after=left)
-            elif claims := [claim for claim in self._watches.claims.get(name) if not last or claim.created <= last]:
-                kept = annotated(body, _LAST_CLAIM, last or max(claim.created for claim in claims))
+            elif not cutoff and (grace_left := outdated_since[uid] + self._settings.grace_seconds - now) > 0:
+                self.queue.add(name, after=grace_left)
+            elif claims := [claim for claim in self._watches.claims.get(name) if not cutoff or claim.created <= cutoff]:
+                kept = annotated(body, _LAST_CLAIM, cutoff or max(claim.created for claim in claims))
                 if kind == "ConfigFragment":
                     kept = self._kept_fragments.limited(kept, {claim.node for claim in claims if claim.node})
                 if kept != body:
@@ -272,7 +294,7 @@ class Networks:
 
     def _report_problems(self, _key: str) -> None:
         outcomes = sorted(self._outcomes.copy().items())
-        self._context.report_problems(each for name, outcome in outcomes for each in outcome.problems(name))
+        self._context.report_problems(problem for name, outcome in outcomes for problem in outcome.problems(name))
 
     def _show(self, name: NetworkName, definition: Definition | None) -> None:
         if definition is None:
@@ -286,14 +308,17 @@ def _resource(body: JsonObject) -> str:
 
 
 def _counted_as(stored: _Objects, wanted: _Objects) -> str:
-    """Look at the stored class too, because without its feature gate the API server drops the resource."""
-    both = (_resource(stored[key]) for key in stored.keys() & wanted.keys())
-    return next((each for each in both if each and each in map(_resource, wanted.values())), "")
+    """Return the extended resource whose quotas count the definition's devices, or "".
+
+    The stored class must have it too, because without its feature gate the API server drops the resource.
+    """
+    resources = (_resource(stored[key]) for key in stored.keys() & wanted.keys())
+    return next((resource for resource in resources if resource and resource in map(_resource, wanted.values())), "")
 
 
 def _refusals(stored: JsonObject, wanted: JsonObject) -> Iterator[str]:
     """Yield why the address controller refuses a pool in its present form."""
     conditions = (stored.get("status") or {}).get("conditions") or () if stored["spec"] == wanted["spec"] else ()
-    for each in conditions:
-        if (each["type"], each["status"]) == ("Ready", "False"):
-            yield f"{wanted['kind']} {wanted['metadata']['name']}: {each.get('message') or each['reason']}"
+    for condition in conditions:
+        if (condition["type"], condition["status"]) == ("Ready", "False"):
+            yield f"{wanted['kind']} {wanted['metadata']['name']}: {condition.get('message') or condition['reason']}"

@@ -1,4 +1,4 @@
-"""Says why nodes do not offer a network, from what their agents report. Nothing here talks to a cluster."""
+"""Explains why nodes publish no device for a network, from their NodeReports. Nothing here talks to a cluster."""
 
 from __future__ import annotations
 
@@ -22,29 +22,31 @@ _LINKS_SHOWN: Final = 8
 
 @dataclass(frozen=True, slots=True)
 class NotOffered(Fault):
-    """A note that no node offers the network, so its pods wait. ``reason`` is that of its event."""
+    """A note that no node offers the network, so its pods wait."""
 
     reason: ClassVar[str] = "NetworkNotOffered"
+    """The reason of the event that reports it."""
     advice: str
 
 
 def why_not_offered(network: Network, nodes: Sequence[NodeCauses], *, are_all: bool) -> list[Cause]:
     """Return why these nodes do not offer the network, as far as they report it, the commonest cause first.
 
-    ``are_all``: the cluster has no other nodes. A cause that they all share then names none.
+    ``are_all`` means that the cluster has no other nodes. A cause that they all share then names no node.
     """
     key = _parent_key(network)
     groups: defaultdict[Problem | None, list[NodeCauses]] = defaultdict(list)  # None: the link is missing
-    for node in sorted(nodes, key=lambda each: each.name):
+    for node in sorted(nodes, key=lambda node: node.name):
         reported = node.withheld.get(network.link.attributes.get("entry", ""))
         lacks_link = key and node.links is not None and network.link.parent not in node.links
         if reported and (reported.reason in _BEFORE_A_MISSING_LINK or not lacks_link):
             groups[reported].append(node)
         elif lacks_link:
             groups[None].append(node)
+
     causes = []
     for reported, group in sorted(groups.items(), key=lambda item: -len(item[1])):
-        names = [] if are_all and len(group) == len(nodes) else [each.name for each in group]
+        names = [] if are_all and len(group) == len(nodes) else [node.name for node in group]
         causes.append(_withheld(network, reported, names) if reported else _missing(network, key, group, names))
     return causes
 
@@ -69,10 +71,12 @@ def _parent_key(network: Network) -> str:
 
 
 def _missing(network: Network, key: str, nodes: Sequence[NodeCauses], names: Sequence[str]) -> Cause:
+    """Return the cause for nodes that lack the parent link, with a hint from the links that they have."""
     parent = network.link.parent
     links = Counter(sorted(link for node in nodes for link in node.links or () if link != "lo"))
     who = f"{node_names(names)} {'lack' if names[1:] else 'lacks'}" if names else "no node has"
     advice = f'correct "{key}" in {definition(network)}, or create the link on the nodes'
+
     base, _, vlan = parent.rpartition(".")
     if vlan.isdecimal() and base in links:
         hint = f"there is only {base}"
@@ -83,16 +87,20 @@ def _missing(network: Network, key: str, nodes: Sequence[NodeCauses], names: Seq
         common = sorted(link for link, _ in links.most_common(_LINKS_SHOWN))
         rare = [link for link in links if link not in common]
         hint = f"the links there are {some([*common, *rare], _LINKS_SHOWN)}" if common else ""
+
     text = f"network {network.name} needs link {parent}, which {who}{hint and f' ({hint})'}"
     return Cause(text=text, advice=advice, nodes=names)
 
 
 def _near(name: str, links: Sequence[str]) -> list[str]:
-    """Link names are so short that all of eth0 to eth9 are close to each, so swapped letters count for more."""
-    swapped = sorted(each for each in links if sorted(each.lower()) == sorted(name.lower()))
+    """Return the links that a misspelt name may mean.
+
+    Link names are so short that eth0 to eth9 are all similar, so a name with swapped letters comes first.
+    """
+    swapped = sorted(link for link in links if sorted(link.lower()) == sorted(name.lower()))
     return swapped[:_NAMES_SHOWN] or sorted(similar_names(name, links, cutoff=0.7))
 
 
 def definition(network: Network) -> str:
-    """Name the object that the user wrote."""
+    """Return the kind and name of the object that the user wrote, for a message."""
     return f"NetworkAttachmentDefinition {network.name}"

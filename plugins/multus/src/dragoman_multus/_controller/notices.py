@@ -1,4 +1,4 @@
-"""Events about converted pods."""
+"""Composes the warning events about converted pods, such as why a pod waits or which of its settings are ignored."""
 
 from __future__ import annotations
 
@@ -20,9 +20,12 @@ _SETTLE_SECONDS: Final = 1
 
 
 def writer(cluster: Cluster, context: Context) -> Notices[TemplateName]:
-    """Return what writes the notices about each template's pods. It repeats only those of waiting pods."""
+    """Return the writer of the notices about each template's pods. It repeats only those of waiting pods."""
     return Notices(
-        cluster, settle_seconds=_SETTLE_SECONDS, repeats=lambda each: each.reason == UNAVAILABLE, logger=context.logger
+        cluster,
+        settle_seconds=_SETTLE_SECONDS,
+        repeats=lambda warning: warning.reason == UNAVAILABLE,
+        logger=context.logger,
     )
 
 
@@ -45,11 +48,13 @@ def facts(pods: Iterable[Pod], refusal: Refusal | None) -> dict[Notice, Mapping[
 
 
 def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:
+    """Yield the reason and the message of each warning that is not a refusal."""
     if request:
         yield from events.by_reason(request.notes).items()
         if unused := sorted(set(pod.limits) - request.resources):
             message = f"its limit for {', '.join(unused)} was removed, but none of its networks gives it such a device"
             yield "ResourceLimitRemoved", message
+
     if pod.for_multus and differ(pod.text.networks, pod.for_multus, pod.template.namespace):
         yield PARTLY_CONVERTED, f"{partly_converted(pod.for_multus)}: {WEBHOOK_ADVICE}"
     elif differ(pod.text.networks, pod.requested, pod.template.namespace):
@@ -61,6 +66,7 @@ def _messages(pod: Pod, request: Request | None) -> Iterator[tuple[str, str]]:
                 "has LiveMigrate; otherwise migrate or restart the virtual machine"
             )
         yield "NetworkChangeNeedsNewPod", f"{message}: {advice}"
+
     if pod.is_longhorn:
         message = "Longhorn deletes a pod whose nodeName was moved to an affinity, so its storage network needs Multus"
         yield "NeedsMultus", f"{message}: keep Multus and the chart value multus.coexist=true, and recreate the pod"

@@ -1,4 +1,4 @@
-"""Finds a DeviceClass whose pods the counting device would break.
+"""Finds a user's DeviceClass whose pods would break if nodes published the device that counts VFs (``_pod.vf_count``).
 
 On nodes that have only VFs, a selector may read their attributes without ``has()``, or take any device of the driver.
 With the counting device, the first aborts scheduling, and the second gives a pod that device in place of a VF.
@@ -20,9 +20,10 @@ from dragoman_multus._pod import vf_count
 
 def first_disturbed(classes: Iterable[JsonObject], driver: str) -> str:
     """Return the name of a class that does not clearly reject the counting device, or ""."""
-    texts = {"deviceManager": _node_tags.TYPE, "entry": VfCount.DEVICE, "pool": "dragoman.dev/fragments"}
-    attributes = {key: {"string": text} for key, text in texts.items()}
+    values = {"deviceManager": _node_tags.TYPE, "entry": VfCount.DEVICE, "pool": "dragoman.dev/fragments"}
+    attributes = {key: {"string": value} for key, value in values.items()}
     counter = decode(Device, {"name": VfCount.DEVICE, "attributes": attributes, "allowMultipleAllocations": True})
+
     environment = Environment()
     for body in classes:
         name: str = body["metadata"]["name"]

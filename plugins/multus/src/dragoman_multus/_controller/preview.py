@@ -18,6 +18,7 @@ def preview(request: PreviewChange) -> Iterator[Consequence]:
     old, new = request.settings_before or MultusSettings(), request.settings_after or MultusSettings()
     if old.namespaces is None and new.namespaces is None:
         return
+
     stored = {title(body): body for body in request.objects_before.list(NETWORK_DEFINITIONS) or ()}
     for body in request.objects_after.list(NETWORK_DEFINITIONS) or ():
         present = stored.get(title(body))
@@ -45,10 +46,10 @@ def _still_served(
     before: Definition, after: Definition, old: MultusSettings, new: MultusSettings
 ) -> Iterator[Consequence]:
     name = after.name
-    had, has = old.users(name.namespace), new.users(name.namespace)
-    if ALL not in has and (lost := sorted(set(had) - set(has))):
-        where = f"outside namespace {some(has)}" if ALL in lost else f"in namespace {some(lost)}"
+    old_users, new_users = old.users(name.namespace), new.users(name.namespace)
+    if ALL not in new_users and (lost := sorted(set(old_users) - set(new_users))):
+        where = f"outside namespace {some(new_users)}" if ALL in lost else f"in namespace {some(lost)}"
         text = f"network {name} would no longer be served {where}"
-        yield Consequence(text=text, device_class=class_name(name), except_namespaces=has)
+        yield Consequence(text=text, device_class=class_name(name), except_namespaces=new_users)
     elif kinds := [body["kind"] for body in after.objects if body not in before.objects]:
         yield Consequence(text=f"network {name} changes for new pods, in its generated {some(kinds)}")

@@ -1,4 +1,8 @@
-"""Turns the annotation of a namespace's pods into the spec of their claims."""
+"""Turns a pod's networks annotation into the spec of its claim, or into the reason why the pod must wait.
+
+``_pod.claims`` builds the spec. This module adds what depends on the cluster: the definitions, the namespace's quotas
+and the counting of VFs.
+"""
 
 from __future__ import annotations
 
@@ -28,26 +32,27 @@ from dragoman_multus._pod.refusal import RefusalCause
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Request:
-    """The claim for ``text``, with its notes and the extended resources that it replaces.
-
-    ``is_pending``: the class of one of its networks is not up to date yet.
-    """
+    """The claim that an annotation asks for."""
 
     text: RequestText
+    """The annotations from which it was built."""
     spec: JsonObject
     notes: tuple[Fault, ...]
+    """Warnings for the pods' events."""
     resources: frozenset[str]
+    """The extended resources that the claim replaces."""
     is_pending: bool
+    """Whether the class of one of its networks is not up to date yet."""
 
     @property
     def claim_hash(self) -> str:
-        """Stands for the spec."""
+        """A hash of the spec, by which outdated templates and claims are recognised."""
         return hashlib.sha256(json.dumps(self.spec, sort_keys=True).encode()).hexdigest()[:20]
 
 
 @dataclass(frozen=True, slots=True)
 class Requests:
-    """Reads only caches."""
+    """Builds the ``Request`` for an annotation. Reads only caches."""
 
     context: Context
     settings: MultusSettings
@@ -56,20 +61,21 @@ class Requests:
     counts: VfCounts
 
     def of(self, text: RequestText, namespace: str, *, for_guest: bool = False) -> Request | None:
-        """Return None until the networks and the counts of VFs are known. Raises ``Unavailable``.
+        """Return the request, or None until the networks and the counts of VFs are known. Raises ``Unavailable``.
 
-        ``for_guest``: one of the pods is a virtual machine's.
+        ``for_guest`` means that one of the pods runs a virtual machine.
         """
         if not self.settings.serves(namespace):
             raise Unavailable(
                 f"the pod was converted, but the chart value multus.namespaces does not list {namespace}: recreate it "
                 "from its original manifest"
             )
+
         try:
             return self._translate(text, namespace, for_guest=for_guest)
         except InvalidConfig as error:
-            if all(isinstance(each, link_sysctls.SysctlRefused) for each in error.faults):
-                raise Unavailable("; ".join(f"its sysctl {each.message}" for each in error.faults)) from error
+            if all(isinstance(fault, link_sysctls.SysctlRefused) for fault in error.faults):
+                raise Unavailable("; ".join(f"its sysctl {fault.message}" for fault in error.faults)) from error
             message = f"the annotation {NETWORKS_ANNOTATION} is refused: {error}"
             raise Unavailable(message, RefusalCause.INVALID_ANNOTATION) from error
         except Unavailable:
@@ -83,46 +89,51 @@ class Requests:
         attachments = parse_annotation(text.networks, namespace)
         if not attachments:
             raise InvalidConfig.at("networks", "is empty")
-        outcomes = {each.network: self.networks.find(each.network, namespace) for each in attachments}
-        networks = {name: each.network for name, each in outcomes.items() if each.network}
+        outcomes = {attachment.network: self.networks.find(attachment.network, namespace) for attachment in attachments}
+        networks = {name: outcome.network for name, outcome in outcomes.items() if outcome.network}
         if len(networks) < len(outcomes):
             return None
+
         claim = claim_spec(attachments, networks, self.context.driver_name, link_sysctls.decode(text.sysctls))
         unreferenced = ipam_claims.unreferenced(attachments, networks) if for_guest else []
         if unreferenced and self.settings.coexist:
             raise Unavailable(ipam_claims.refusal(unreferenced[0]))
-        users: defaultdict[str, dict[NetworkName, Outcome]] = defaultdict(dict)
+
+        by_resource: defaultdict[str, dict[NetworkName, Outcome]] = defaultdict(dict)
         for name, network in networks.items():
             for resource in network.replaced_limits:
-                users[resource][name] = outcomes[name]
-        is_pending = any(each.is_pending for each in outcomes.values())
-        for resource in () if is_pending else sorted(users):
-            self._check_quotas(namespace, resource, users[resource])
+                by_resource[resource][name] = outcomes[name]
+        is_pending = any(outcome.is_pending for outcome in outcomes.values())
+        for resource in () if is_pending else sorted(by_resource):
+            self._check_quotas(namespace, resource, by_resource[resource])
+
         attached = [networks[attachment.network] for attachment in attachments]
         if vfs := vf_count.needed(attached).total():
             if (obstacle := self.counts.obstacle(namespace, vfs)) is None:
                 return None
             claim = vf_count.with_count(claim, attached, obstacle)
+
         taken = [
             ParentTaken(str(name), note.message)
             for name, outcome in outcomes.items()
             for note in outcome.notes
             if isinstance(note, ParentTaken)
         ]
-        absent = [note for each in outcomes.values() for note in each.notes if isinstance(note, NotOffered)]
+        absent = [note for outcome in outcomes.values() for note in outcome.notes if isinstance(note, NotOffered)]
         notes = (*taken, *absent, *claim.notes, *map(ipam_claims.warning, unreferenced))
         if for_guest:
             notes = (*notes, *guests.migration_warnings(attachments, networks))
-        return Request(text=text, spec=claim.spec, notes=notes, resources=frozenset(users), is_pending=is_pending)
+        return Request(text=text, spec=claim.spec, notes=notes, resources=frozenset(by_resource), is_pending=is_pending)
 
     def _check_quotas(self, namespace: str, resource: str, outcomes: Mapping[NetworkName, Outcome]) -> None:
         """Raise ``Unavailable`` if the pod's devices would escape a quota, because it has lost its limit."""
         if (refusal := self.watches.quota_informer.refusal) and refusal.status == HTTPStatus.FORBIDDEN:
             raise Unavailable(f"a ResourceQuota may limit {resource}, and the controller cannot read them: {refusal}")
+
         quotas = self.watches.quotas.get(namespace)
         # Of two classes of one resource in a claim, Kubernetes charges only one (quota/v1/evaluator/core).
-        is_counted = [each.counted_as for each in outcomes.values()] == [resource]
-        escaped = [each.name for each in quotas if each.limit(resource) and (each.has_scopes or not is_counted)]
+        is_counted = [outcome.counted_as for outcome in outcomes.values()] == [resource]
+        escaped = [quota.name for quota in quotas if quota.limit(resource) and (quota.has_scopes or not is_counted)]
         if escaped and (missing := unreplaced(quotas, outcomes)):
             keys = " and ".join(map(replacement_key, missing))
             raise Unavailable(

@@ -18,7 +18,9 @@ _CLAIMS_TIMEOUT: Final = 30
 
 
 class Rollout:
-    """The scheduler places all waiting pods the moment that a class fits. Two things must have happened by then.
+    """Delays the write of a definition's class until pods can be placed well.
+
+    The scheduler places all waiting pods the moment that a class fits. Two things must have happened by then.
 
     All nodes with the parent must offer the device, or the first one gets every replica. Nobody knows how many they
     are, so the class waits until no further node has come for half of ``grace_seconds``, and at most twice that value.
@@ -30,7 +32,9 @@ class Rollout:
         self._watches = watches
         self._grace_seconds = grace_seconds
         self._began: dict[NetworkName, tuple[float, dict[str, object]]] = {}
+        """For each waiting definition: when the wait began, and the selectors that it is for."""
         self._last_offer: dict[str, float] = {}
+        """When a slice with each entry's devices last changed."""
         watches.offers.listeners.append(self._offers_changed)
 
     def delay(self, name: NetworkName, definition: Definition | None) -> float:
@@ -38,19 +42,21 @@ class Rollout:
         network, forms = (definition.network, definition.forms) if definition else (None, ())
         stored = _selectors(self._watches.generated["DeviceClass"].get(name))
         # ``Forms`` has waited for the nodes before it moves a class to the shared device, and the claims stay the same.
-        of_forms = [_selectors(body for body in form.objects if body["kind"] == "DeviceClass") for form in forms]
-        if network is None or any(selectors.items() <= stored.items() for selectors in of_forms):
+        form_selectors = [_selectors(body for body in form.objects if body["kind"] == "DeviceClass") for form in forms]
+        if network is None or any(selectors.items() <= stored.items() for selectors in form_selectors):
             self._began.pop(name, None)
             return 0
-        now, wanted = time.monotonic(), of_forms[0]
+
+        now, wanted = time.monotonic(), form_selectors[0]
         if name not in self._began or self._began[name][1] != wanted:
             self._began[name] = now, wanted
             if stored:
                 return _POLL_SECONDS  # the stale claims are known once the caller has published the new network
+
         waited = now - self._began[name][0]
         tag = tag_name(network.node_label) if network.node_label else None
         entries = filter(None, (network.link.attributes.get("entry"), tag))
-        is_spreading = any(now - self._last_offer.get(each, now) < self._grace_seconds / 2 for each in entries)
+        is_spreading = any(now - self._last_offer.get(entry, now) < self._grace_seconds / 2 for entry in entries)
         if is_spreading and waited < 2 * self._grace_seconds:
             return _POLL_SECONDS
         return _POLL_SECONDS if stored and waited < _CLAIMS_TIMEOUT and self.has_stale_claims(name) else 0

@@ -1,4 +1,4 @@
-"""Advice on the change of ``multus.rules`` that lifts a refusal."""
+"""Words the advice in a refusal: how to change the chart value ``multus.rules`` so that a definition is allowed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Checks a translated network against the administrator's rule for its namespace."""
+"""Checks a translated network against the administrator's rule for its namespace.
+
+A ``NamespaceRule`` lists the parents, VLANs, subnets and privileges that the namespace's definitions may use. Each
+violation knows the entries that the rule lacks, so that the refusal can show the rule that would allow the network.
+"""
 
 from __future__ import annotations
 
@@ -30,23 +34,26 @@ _PCI_WITHOUT_DOMAIN: Final = re.compile(r"[0-9a-f?]{2}:[0-9a-f?*]{1,2}\.[0-7?*]"
 
 
 class _Violation(NamedTuple):
-    """``what`` is allowed once the rule's list ``key`` has ``entries``."""
+    """Something that a network uses without permission."""
 
     what: str
+    """Its description in the refusal."""
     key: str
+    """The field of the rule that would allow it."""
     entries: Sequence[int | str]
+    """What must be added to that field."""
 
 
 def violations(network: Network, settings: MultusSettings) -> Iterator[str]:
     """Yield what the network uses without permission, with the chart values that would allow it."""
     namespace = network.name.namespace
     rule = settings.rule(namespace)
-    if found := list(_forbidden(network, rule or NamespaceRule())):
+    if forbidden := list(_forbidden(network, rule or NamespaceRule())):
         if rule is None:
             cause = "may not define networks, unlike namespace default"
         else:
-            cause = "may not use " + ", nor ".join(dict.fromkeys(each.what for each in found))
-        yield f"namespace {namespace} {cause}; {how_to_allow(settings, namespace, _entries_by_list(found))}"
+            cause = "may not use " + ", nor ".join(dict.fromkeys(violation.what for violation in forbidden))
+        yield f"namespace {namespace} {cause}; {how_to_allow(settings, namespace, _entries_by_list(forbidden))}"
     if rule and (resource := network.link.resource_name) and resource not in settings.resources:
         yield f"a pod's limit for {resource} would take a second device: add it to the chart value multus.resources"
 
@@ -58,8 +65,8 @@ def missing_entries(network: Network, rule: NamespaceRule) -> dict[str, list[int
 
 def _entries_by_list(found: Iterable[_Violation]) -> dict[str, list[int | str]]:
     missing: dict[str, list[int | str]] = defaultdict(list)
-    for each in found:
-        missing[each.key] += each.entries
+    for violation in found:
+        missing[violation.key] += violation.entries
     return missing
 
 
@@ -93,15 +100,17 @@ def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
             yield _Violation(what, key, [glob.escape(name) or ALL])
         if not _is_on_vlan_link(network.link):
             yield from _vlans_outside(network, rule)
-    subnets = [span(ip_network(each)) for each in rule.subnets]
+
+    subnets = [span(ip_network(subnet)) for subnet in rule.subnets]
     yield from _addresses_outside(network, subnets)
     for pool in network.ipam.pools:
-        if not any(fnmatchcase(pool, each) for each in rule.nv_ipam_pools):
+        if not any(fnmatchcase(pool, pattern) for pattern in rule.nv_ipam_pools):
             yield _Violation(f"the nv-ipam pool {pool}", "nv_ipam_pools", [pool])
+
     if ALL not in rule.privileged:
         limits_ipv4 = any(without([_ALL_IPV4], subnets))
         needed = _privileges(network, limits_ipv4=limits_ipv4, checks_sources=rule.source_check is not None)
-        yield from (_Violation(each, "privileged", [each]) for each in needed if each not in rule.privileged)
+        yield from (_Violation(name, "privileged", [name]) for name in needed if name not in rule.privileged)
 
 
 def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
@@ -118,19 +127,24 @@ def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[_Violation
 
 
 def _as_ranges(vlans: set[int]) -> list[int | str]:
-    firsts = sorted(each for each in vlans if each - 1 not in vlans)
-    lasts = sorted(each for each in vlans if each + 1 not in vlans)
+    firsts = sorted(vlan for vlan in vlans if vlan - 1 not in vlans)
+    lasts = sorted(vlan for vlan in vlans if vlan + 1 not in vlans)
     return [first if first == last else f"{first}-{last}" for first, last in zip(firsts, lasts, strict=True)]
 
 
 def _addresses_outside(network: Network, subnets: Sequence[Span]) -> Iterator[_Violation]:
-    """A pod's prefix length and routers describe the wire, which other teams may share, so they do not count."""
+    """Yield the addresses of pods and of the node that lie outside the rule's subnets.
+
+    A pod's prefix length and routers describe the wire, which other teams may share, so they do not count.
+    """
     for source in network.ipam.ranges:
         if outside := list(without(address_spans.pooled(network, source), subnets)):
             what = f"the addresses {outside[0]}{' and more' if outside[1:] else ''} of {source.subnet}"
-            yield _Violation(what, "subnets", [str(address_spans.enclosing(each)) for each in outside])
+            yield _Violation(what, "subnets", [str(address_spans.enclosing(part)) for part in outside])
+
     for address in without(address_spans.static(network), subnets):
         yield _Violation(f"the address {address}", "subnets", [str(address_spans.enclosing(address))])
+
     for gateway in address_spans.on_node(network):
         if any(without([span(gateway.ip)], subnets)):
             what = f"the gateway address {gateway.ip} for the node's bridge"
@@ -142,9 +156,11 @@ def _addresses_outside(network: Network, subnets: Sequence[Span]) -> Iterator[_V
 
 
 def _matches(name: str, entry: str) -> bool:
+    """Return whether a link's name, MAC or PCI address matches a rule's pattern, however the pattern spells it."""
     # MACs and PCI addresses have colons, which the name of a link cannot have.
     if ":" not in name:
         return fnmatchcase(name, entry)
+
     pattern = values.PCI_ADDRESS.normalise(values.MAC.normalise(entry)).lower()
     if _MAC_WITH_DASHES.fullmatch(pattern):
         pattern = pattern.replace("-", ":")
@@ -154,11 +170,13 @@ def _matches(name: str, entry: str) -> bool:
 
 
 def _privileges(network: Network, *, limits_ipv4: bool, checks_sources: bool) -> list[str]:
+    """Return the privileges that the network needs. Some count only if the rule limits addresses or checks sources."""
     parameters = class_parameters(network)
     entries = network.link.settings.get("macvlan", {}).get("ifaces", ())
+
     # A VF's spoof check is a privilege when it is off.
     used = parameters | {"spoofCheck": parameters.get("spoofCheck") is False}
-    used["passthru"] = any(each["mode"] == "passthru" for each in entries)
+    used["passthru"] = any(entry["mode"] == "passthru" for entry in entries)
     used["nodeAccess"] = node_access.PLUGIN in parameters.get("linkPlugins", {})
     # A bond takes its addresses to any network that the pod may use, also to those of other namespaces.
     used["bond"] = bool(network.link.members)

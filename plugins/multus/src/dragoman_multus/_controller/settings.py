@@ -83,12 +83,12 @@ class NamespaceRule:
 
     def vlan_ranges(self) -> list[range]:
         """Return ``vlans`` as ranges. Raises ``InvalidConfig``."""
-        found = []
+        ranges = []
         for index, item in enumerate(self.vlans):
             if message := VLANS.error(item):
                 raise InvalidConfig.at(f"vlans[{index}]", message)
-            found.append(VLANS.parse(item))
-        return found
+            ranges.append(VLANS.parse(item))
+        return ranges
 
 
 def _check_namespaces(path: str, names: tuple[str, ...]) -> None:
@@ -107,6 +107,7 @@ def trunk_error(link: str, vlans: Sequence[int | str]) -> str:
 
 
 def _shared(*privileged: Privilege) -> NamespaceRule:
+    """Return a rule that allows all links and VLANs, and lets all namespaces use the definitions."""
     lists = dict.fromkeys(("parents", "bridges", "devices", "resources", "nv_ipam_pools", "usable_by"), (ALL,))
     return NamespaceRule(**lists, vlans=("0-4094",), privileged=privileged, source_check=None)
 

@@ -1,4 +1,4 @@
-"""Shows on a definition what became of it."""
+"""Reports on a NetworkAttachmentDefinition whether it is ready, refused or left to Multus, by annotation and events."""
 
 from __future__ import annotations
 
@@ -26,17 +26,18 @@ _RENEW_SECONDS: Final = 1800
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outcome:
-    """What became of a definition.
-
-    ``network`` is set if pods may use it, which they can unless it ``is_pending``. ``refusal`` says why they may not;
-    ``foreign``: that is no error. ``counted_as`` is the extended resource whose quotas count its devices.
-    """
+    """The result of reconciling a definition."""
 
     network: Network | None = None
+    """Set if pods may use the network."""
     is_pending: bool = False
+    """Whether pods must still wait for the network's class to be written."""
     refusal: str = ""
+    """Why pods may not use the network."""
     foreign: bool = False
+    """Whether the definition is left to Multus, in which case the refusal is no error."""
     counted_as: str = ""
+    """The extended resource whose quotas count its devices."""
     notes: tuple[Fault, ...] = ()
 
     @property
@@ -63,7 +64,7 @@ class Outcome:
                 message=f"NetworkAttachmentDefinition {name} is refused: {self.refusal}",
                 advice="correct or delete it, or list it in the chart value multus.leftToMultus",
             )
-        for note in (each for each in self.notes if isinstance(each, NotOffered)):
+        for note in (note for note in self.notes if isinstance(note, NotOffered)):
             yield Problem(reason="NetworkNotOffered", message=note.message, advice=note.advice)
 
 
@@ -92,16 +93,19 @@ class StatusWriter:
         self._attempts.pop(name, None)
 
     def write(self, definition: Definition, outcome: Outcome) -> float | None:
-        """Return the seconds after which to call this again, if an event must be renewed."""
+        """Write the status. If an event must be renewed, return the seconds after which to call this again."""
         name, body, text = definition.name, definition.body, outcome.text
         if text == annotation(body, STATUS_ANNOTATION):
             return None
+
         version = (body["metadata"]["uid"], text, json.dumps(body.get("spec")))
         if (attempts := self._attempts.get(name)) is None or attempts.version != version:
             self._warn(definition, outcome)
             attempts = self._attempts[name] = _Attempts(version)
         if attempts.count < _MAX_WRITES and self._annotate(definition, text, attempts):
             return None
+
+        # The annotation does not stay, so fall back to an event.
         attempts.count = _MAX_WRITES
         if not text:
             return None
@@ -121,7 +125,7 @@ class StatusWriter:
             events.warn(self._cluster, self._context, _subject(definition), reason, message)
 
     def _annotate(self, definition: Definition, text: str, attempts: _Attempts) -> bool:
-        """Return False if admission refuses or removes the annotation, of which the watch reports nothing."""
+        """Write the annotation. Return False if admission refuses or removes it, of which the watch reports nothing."""
         name = definition.name
         path = api_path(f"/apis/{_API_VERSION}/namespaces", name.namespace, "network-attachment-definitions", name.name)
         try:
@@ -139,8 +143,8 @@ class StatusWriter:
 
 def is_transient(error: ApiRefused) -> bool:
     """Return whether the same request may succeed later."""
-    passing = (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND, HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.UNAUTHORIZED)
-    return error.status in passing or error.status >= HTTPStatus.INTERNAL_SERVER_ERROR
+    transient = (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND, HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.UNAUTHORIZED)
+    return error.status in transient or error.status >= HTTPStatus.INTERNAL_SERVER_ERROR
 
 
 def _subject(definition: Definition) -> JsonObject:

@@ -1,4 +1,8 @@
-"""Keeps the claim template that converted pods name, and the claims of those that wait."""
+"""The reconciler of the ResourceClaimTemplates that converted pods name.
+
+Admission gives an annotated pod a claim from a template whose name is derived from the annotation. This module creates
+that template, replaces it and the claims of waiting pods when a definition changes, and deletes it once it is unused.
+"""
 
 from __future__ import annotations
 
@@ -39,9 +43,11 @@ class _State:
     """A template, its pods and what it should be. Without ``request`` and ``refusal``, that is not known yet."""
 
     text: RequestText | None
+    """The annotations that lead to the template's name, if the template or one of its pods has them."""
     stored: Template | None
     pods: Sequence[Pod]
     waiting_claims: Sequence[Claim]
+    """The unallocated claims of the pods that have no node."""
     request: Request | None
     refusal: Refusal | None
 
@@ -53,18 +59,19 @@ class _State:
 
     @property
     def stale_claims(self) -> list[Claim]:
-        return [each for each in self.waiting_claims if self._is_stale_claim(each)]
+        return [claim for claim in self.waiting_claims if self._is_stale_claim(claim)]
 
     def _is_stale_claim(self, claim: Claim) -> bool:
         if self.request is None:
             return bool(self.refusal)
         if claim.claim_hash:
             return claim.claim_hash != self.request.claim_hash
+        # Claims from release 0.1.1 have no hash.
         return self.stored is None or self.is_stale or claim.created < self.stored.created
 
 
 class Templates:
-    """Reconciles by the name of a template. Pods with the same annotation share one."""
+    """Reconciles claim templates, with a template's name as the queue's key. Pods with equal annotations share one."""
 
     def __init__(
         self, cluster: Cluster, context: Context, settings: MultusSettings, watches: Watches, networks: Networks
@@ -80,6 +87,7 @@ class Templates:
         self._notices = notices.writer(cluster, context)
         self._missing_claims = MissingClaims(cluster, watches)
         self._unused_since: dict[TemplateName, float] = {}
+
         watches.templates.listeners.append(self.queue.add)
         watches.pods.listeners.append(self._pods_changed)
         watches.pending_claims.listeners.append(self._claim_changed)
@@ -115,21 +123,24 @@ class Templates:
 
     def _texts(self) -> Iterator[tuple[TemplateName, str]]:
         for index in (self._watches.pods, self._watches.templates):
-            yield from ((name, each.text.networks) for name, each in index.snapshot().items())
+            yield from ((name, holder.text.networks) for name, holder in index.snapshot().items())
 
     def _users(self, network: NetworkName) -> set[TemplateName]:
+        """Return the templates whose annotation may name the network."""
         # JSON can spell a name with escapes.
         return {name for name, text in self._texts() if network.name in text or "\\" in text}
 
     def _state(self, name: TemplateName) -> _State:
         pods, stored = self._watches.pods.get(name), self._watches.templates.first(name)
         texts = dict.fromkeys([*([stored.text] if stored else []), *(pod.text for pod in pods)])
-        text = next((each for each in texts if _leads_to(each, name)), None)
+        text = next((candidate for candidate in texts if _leads_to(candidate, name)), None)
+
         request, refusal, for_guest = None, None, any(pod.is_virtual_machine for pod in pods)
         try:
             request = None if text is None else self._requests.of(text, name.namespace, for_guest=for_guest)
         except Unavailable as error:
             refusal = error.refusal
+
         claims = [claim for pod in pods if not pod.has_node for claim in self._watches.pending_claims.get(pod.uid)]
         return _State(text=text, stored=stored, pods=pods, waiting_claims=claims, request=request, refusal=refusal)
 
@@ -140,6 +151,7 @@ class Templates:
         elif self._has_expired(name):
             self._delete(state.stored)
             return
+
         # A template's spec is immutable. Kubernetes creates a deleted claim again, from the new template.
         if state.stored and state.is_stale:
             self._delete(state.stored)
@@ -147,25 +159,31 @@ class Templates:
             with _unless_changed():
                 path = _path(name.namespace, "resourceclaims", claim.name)
                 self._cluster.delete(path, uid=claim.uid, resource_version=claim.version)
+
         refusal = state.refusal
         if state.request and not state.request.is_pending and (state.stored is None or state.is_stale):
             refusal = self._create(name, state.request)
-        found = (each for pod in state.pods for each in _notices(pod, state, refusal))
-        if (seconds := self._notices.report(name, found, annotations=notices.facts(state.pods, refusal))) is not None:
+
+        warnings = (notice for pod in state.pods for notice in _notices(pod, state, refusal))
+        if (
+            seconds := self._notices.report(name, warnings, annotations=notices.facts(state.pods, refusal))
+        ) is not None:
             self.queue.add(name, after=seconds)
+
         in_force = state.request if state.stored and not state.is_stale else None
         served = (pod for pod in state.pods if pod.text == state.text)
         if (seconds := self._missing_claims.restore(name, served, in_force)) is not None:
             self.queue.add(name, after=seconds)
 
     def _has_expired(self, name: TemplateName) -> bool:
+        """Return whether an unused template has been idle for long enough. If not, queue it for that time."""
         now = time.monotonic()
         if (left := self._unused_since.setdefault(name, now) + self._settings.idle_seconds - now) > 0:
             self.queue.add(name, after=left)
         return left <= 0
 
     def _create(self, name: TemplateName, request: Request) -> Refusal | None:
-        """Return why the API server refuses the template, if it does."""
+        """Create the template. Return why the API server refuses it, if it does."""
         hashed = {CLAIM_ANNOTATION: request.claim_hash}
         metadata = {
             "name": name.name,
@@ -178,6 +196,7 @@ class Templates:
             "metadata": metadata,
             "spec": {"metadata": {"annotations": hashed}, "spec": request.spec},
         }
+
         try:
             self._cluster.create(_path(name.namespace, "resourceclaimtemplates"), body)
         except ApiRefused as error:
@@ -191,9 +210,9 @@ class Templates:
 
     def _replace_unlabelled(self, name: TemplateName) -> None:
         """Delete a template of this name that has lost its label. Otherwise the cache was merely behind."""
-        found = self._cluster.get(_template_path(name))
-        if annotation(found, CLAIM_ANNOTATION) and DRIVER_LABEL not in (found["metadata"].get("labels") or {}):
-            self._cluster.delete(_template_path(name), uid=found["metadata"]["uid"])
+        stored = self._cluster.get(_template_path(name))
+        if annotation(stored, CLAIM_ANNOTATION) and DRIVER_LABEL not in (stored["metadata"].get("labels") or {}):
+            self._cluster.delete(_template_path(name), uid=stored["metadata"]["uid"])
             self.queue.add(name)
 
     def _delete(self, template: Template) -> None:

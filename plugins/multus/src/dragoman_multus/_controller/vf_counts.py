@@ -30,11 +30,12 @@ _KUEUE: Final = (
 
 
 class VfCounts:
-    """``listeners`` are called when ``obstacle`` may have a new answer for all namespaces."""
+    """Turns the counting of VFs on when a pod needs it, and knows what keeps a claim from being counted."""
 
     def __init__(self, cluster: Cluster, context: Context, settings: MultusSettings, watches: Watches) -> None:
         self.queue = WorkQueue(self._reconcile, context.logger)
         self.listeners: list[Callable[[], object]] = []
+        """Called when ``obstacle`` may have a new answer for all namespaces."""
         self._cluster = cluster
         self._driver = context.driver_name
         self._settings = settings
@@ -43,7 +44,9 @@ class VfCounts:
         self._is_wanted = False
         self._created_at = -float("inf")
         self._uncounted_since: dict[str, float] = {}
+        """When each node was first seen to publish VFs without a count."""
         self._lock = threading.Lock()
+
         if settings.count_vfs != "never":
             watches.agents.slices.listeners.append(self._slices_changed)
             watches.agents.listeners.append(self._schedule)
@@ -57,6 +60,7 @@ class VfCounts:
             return "the chart value multus.countVfs is never"
         if self._settings.count_vfs == "auto" and (of_kueue := self._kueue_obstacle(namespace)):
             return of_kueue
+
         if vfs < vf_count.MANY:
             return self._obstacle
         if not self._is_wanted:
@@ -115,15 +119,17 @@ class VfCounts:
         return first_disturbed(self._cluster.list(COLLECTIONS["DeviceClass"]), self._driver)
 
     def _check_nodes(self) -> None:
+        """Announce whether all nodes count their VFs. The node that has lacked a count longest decides."""
         with self._lock:
             oldest = min(((since, node) for node, since in self._uncounted_since.items()), default=None)
         if oldest is None:
             self._announce("")
             return
+
         since, node = oldest
-        left = max(since, self._created_at) + 2 * self._settings.grace_seconds - time.monotonic()
-        if left > 0:
-            self.queue.add(vf_count.NAME, after=left)
+        grace_left = max(since, self._created_at) + 2 * self._settings.grace_seconds - time.monotonic()
+        if grace_left > 0:
+            self.queue.add(vf_count.NAME, after=grace_left)
             if self._obstacle is None:
                 self._announce(_NOT_YET)
         elif self._watches.agents.are_upgraded:
@@ -137,6 +143,7 @@ class VfCounts:
             if stored["spec"] != body["spec"]:
                 self._cluster.update(api_path(collection, vf_count.NAME), body | {"metadata": stored["metadata"]})
             return
+
         metadata = body["metadata"] | {"labels": {DRIVER_LABEL: self._driver}}
         try:
             self._cluster.create(collection, body | {"metadata": metadata})

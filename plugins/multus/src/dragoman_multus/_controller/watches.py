@@ -1,4 +1,8 @@
-"""The controller's caches."""
+"""The controller's caches of cluster objects.
+
+Informers watch definitions, generated objects, claims, pods, slices and more. Each object is reduced to a small record
+and put into indexes, which the reconcilers read and listen to.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +43,7 @@ COLLECTIONS: Final = {
     "ConfigFragment": f"/apis/{API_VERSION}/configfragments",
     "DeviceClass": f"/apis/{DRA_VERSION}/deviceclasses",
 }
-"""Of the objects that a definition leads to."""
+"""The API paths of the kinds that are generated from a definition."""
 CLAIM_ANNOTATION: Final = "multus.dragoman.dev/claim-hash"
 
 _LOCAL_QUEUES: Final = ("/apis/kueue.x-k8s.io/v1beta2/localqueues", "/apis/kueue.x-k8s.io/v1beta1/localqueues")
@@ -66,89 +70,95 @@ class RequestText(NamedTuple):
 
     @property
     def annotations(self) -> dict[str, str]:
-        """What ``of`` reads."""
+        """The annotations to put on a template, which ``of`` reads back."""
         return {REQUEST_ANNOTATION: self.networks} | ({link_sysctls.ANNOTATION: self.sysctls} if self.sysctls else {})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Claim:
-    """A claim for devices of these networks. ``created`` is by the API server's clock, and sorts as text.
-
-    ``pod_uid`` and ``version`` are set only for the claim of a converted pod that the scheduler has not taken up yet.
-    ``claim_hash`` is that of its template; release 0.1.1 did not pass it on.
-    """
+    """A ResourceClaim that asks for a device of a generated class."""
 
     name: str
     uid: str
     networks: frozenset[NetworkName]
     created: str
+    """The creation time by the API server's clock. It sorts as text."""
     is_allocated: bool
     node: str = ""
     pod_uid: str = ""
+    """Set only for the claim of a converted pod that the scheduler has not begun to allocate."""
     version: str = ""
+    """The resource version. Set only together with ``pod_uid``."""
     claim_hash: str = ""
+    """The hash of its template. Release 0.1.1 did not pass it on."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pod:
-    """A converted pod that has not ended.
-
-    ``requested`` is what somebody has changed the networks in ``text`` to. ``limits`` were removed.
-    ``for_multus`` is what Multus still finds in its annotation, if any networks are left to Multus.
-    ``awaited_claim`` is the claim that its status names, as long as it waits for a node.
-    """
+    """A converted pod that has not terminated."""
 
     name: str
     uid: str
     template: TemplateName
     text: RequestText
     requested: str
+    """What somebody has changed the networks in ``text`` to."""
     for_multus: str
+    """What Multus still finds in the pod's annotation, if any networks are left to Multus."""
     limits: tuple[str, ...]
+    """The extended resources whose limits admission has removed."""
     has_node: bool
     awaited_claim: str
+    """The claim that the pod's status names, as long as the pod waits for a node."""
     is_longhorn: bool
     is_virtual_machine: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Template:
-    """A generated template. The API server adds defaults to its spec, so ``claim_hash`` stands for that."""
+    """A generated ResourceClaimTemplate."""
 
     name: TemplateName
     uid: str
     created: str
     text: RequestText
     claim_hash: str
+    """Stands for the spec, which cannot be compared because the API server adds defaults to it."""
 
 
 class Watches:
-    """All caches. Of pods and generated kinds, only labelled objects are watched.
-
-    ``informers`` are in the order in which to start them. ``offers`` has the slices by the entries of their devices,
-    and ``entries`` the definitions by the entry that offers them. ``nodes`` has all reports under the key None.
-    """
+    """All informers and their indexes. Of pods and generated kinds, only labelled objects are watched."""
 
     def __init__(self, cluster: Cluster, context: Context, settings: MultusSettings) -> None:
         self.informers: list[Informer[Any]] = []
+        """In the order in which to start them."""
         self._cluster = cluster
         self._context = context
         self._settings = settings
-        self.definitions = Index[NetworkName, Definition](lambda _, each: [each.name])
-        self.wires = Index[Wire, Definition](lambda _, each: each.footprint.wires if each.footprint else ())
+        self.definitions = Index[NetworkName, Definition](lambda _, definition: [definition.name])
+        self.wires = Index[Wire, Definition](
+            lambda _, definition: definition.footprint.wires if definition.footprint else ()
+        )
         self.generated = {kind: Index(_owner) for kind in COLLECTIONS}
-        self.claims = Index[NetworkName, Claim](lambda _, each: each.networks if each.is_allocated else ())
-        self.pending_claims = Index[str, Claim](lambda _, each: [each.pod_uid] if each.pod_uid else ())
-        self.templates = Index[TemplateName, Template](lambda _, each: [each.name])
-        self.pods = Index[TemplateName, Pod](lambda _, each: [each.template])
-        self.pods_by_uid = Index[str, Pod](lambda _, each: [each.uid])
+        """For each kind, the generated objects by their definition."""
+        self.claims = Index[NetworkName, Claim](lambda _, claim: claim.networks if claim.is_allocated else ())
+        """The allocated claims by network."""
+        self.pending_claims = Index[str, Claim](lambda _, claim: [claim.pod_uid] if claim.pod_uid else ())
+        """The unallocated claims by their pod's UID."""
+        self.templates = Index[TemplateName, Template](lambda _, template: [template.name])
+        self.pods = Index[TemplateName, Pod](lambda _, pod: [pod.template])
+        self.pods_by_uid = Index[str, Pod](lambda _, pod: [pod.uid])
         self.offers = Index[str, Slice](lambda _, published: published.entries)
+        """The slices by the entries of their devices."""
         self.entries = Index[str, Definition](lambda _, definition: {form.entry for form in definition.forms} - {""})
+        """The definitions by the entry that offers them."""
         self.nodes = Index[None, Report](lambda *_: [None])
+        """All NodeReports, under the key None."""
         self.agents = Agents()
         self.vf_count = {kind: Index[str, JsonObject](lambda name, _: {name} & {vf_count.NAME}) for kind in COLLECTIONS}
         self.queues = Index[str, str](lambda _, namespace: [namespace])
-        self.quotas = Index[str, Quota](lambda _, each: [each.namespace])
+        """The namespaces that have a LocalQueue of Kueue."""
+        self.quotas = Index[str, Quota](lambda _, quota: [quota.namespace])
 
         ours, dra = {DRIVER_LABEL: context.driver_name}, f"/apis/{DRA_VERSION}"
         self._watch(DEFINITIONS, self._definition, self.wires, self.entries, self.definitions)
@@ -163,6 +173,7 @@ class Watches:
         )
         slices = api_path(f"{dra}/resourceslices", fields={"spec.driver": context.driver_name})
         self._watch(slices, Slice.of, self.offers, self.agents.slices)
+
         reports = f"/apis/{API_VERSION}/nodereports"
         node_informer = self._watch(
             reports, lambda body: Report.of(body, context.driver_name), self.nodes, self.agents.reports, optional=True
@@ -215,7 +226,7 @@ def annotation(body: JsonObject, key: str) -> str:
 
 def annotated(body: JsonObject, key: str, value: str) -> JsonObject:
     """Return a copy with this annotation, or without it if the value is empty."""
-    others = {name: each for name, each in (body["metadata"].get("annotations") or {}).items() if name != key}
+    others = {name: kept for name, kept in (body["metadata"].get("annotations") or {}).items() if name != key}
     return body | {"metadata": body["metadata"] | {"annotations": others | ({key: value} if value else {})}}
 
 
@@ -225,11 +236,15 @@ def _owner(_key: str, body: JsonObject) -> list[NetworkName]:
 
 
 def _claim(body: JsonObject, driver: str) -> Claim | None:
+    """Read a ResourceClaim. Return None if it asks for no generated class."""
     metadata, requests = body["metadata"], (body["spec"].get("devices") or {}).get("requests") or ()
-    choices = [each for request in requests for each in request.get("firstAvailable") or [request.get("exactly") or {}]]
-    networks = frozenset(filter(None, (network_of(each.get("deviceClassName", "")) for each in choices)))
+    choices = [
+        choice for request in requests for choice in request.get("firstAvailable") or [request.get("exactly") or {}]
+    ]
+    networks = frozenset(filter(None, (network_of(choice.get("deviceClassName", "")) for choice in choices)))
     if not networks:
         return None
+
     results = list_at(body, "status", "allocation", "devices", "results")
     claim = Claim(
         name=metadata["name"],
@@ -239,7 +254,8 @@ def _claim(body: JsonObject, driver: str) -> Claim | None:
         is_allocated=bool((body.get("status") or {}).get("allocation")),
         node=next((result["pool"] for result in results if result["driver"] == driver), ""),
     )
-    pods = [each["uid"] for each in metadata.get("ownerReferences") or () if each["kind"] == "Pod"]
+
+    pods = [owner["uid"] for owner in metadata.get("ownerReferences") or () if owner["kind"] == "Pod"]
     # The scheduler adds its finalizer just before the allocation.
     is_taken = claim.is_allocated or _SCHEDULERS_FINALIZER in (metadata.get("finalizers") or ())
     if is_taken or metadata.get("deletionTimestamp") or not pods or annotation(body, POD_CLAIM_NAME) != POD_CLAIM:
@@ -259,13 +275,17 @@ def _template(body: JsonObject) -> Template:
 
 
 def _pod(body: JsonObject, *, multus_has_networks: bool) -> Pod | None:
+    """Read a pod. Return None if it has terminated or names no generated template."""
     metadata, status = body["metadata"], body.get("status") or {}
     claim = next(filter(named_template, body["spec"].get("resourceClaims") or ()), None)
     if claim is None or status.get("phase") in ("Succeeded", "Failed"):
         return None
+
     annotations, text = metadata.get("annotations") or {}, RequestText.of(body)
     has_node = bool(body["spec"].get("nodeName"))
-    generated = {each["name"]: each.get("resourceClaimName", "") for each in status.get("resourceClaimStatuses") or ()}
+    generated = {
+        entry["name"]: entry.get("resourceClaimName", "") for entry in status.get("resourceClaimStatuses") or ()
+    }
     return Pod(
         name=metadata["name"],
         uid=metadata["uid"],

@@ -1,4 +1,7 @@
-"""Sets of addresses as intervals, because a range can have 2**64 of them."""
+"""Sets of IP addresses as intervals, because a range can have 2**64 of them.
+
+The controller uses them to compare a network's addresses with its namespace's rule, and with those of other networks.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +23,7 @@ class Span(NamedTuple):
 
     def __str__(self) -> str:
         address = IPv4Address if self.version == 4 else IPv6Address
-        return "-".join(str(address(each)) for each in sorted({self.first, self.last}))
+        return "-".join(str(address(bound)) for bound in sorted({self.first, self.last}))
 
 
 def span(addresses: Ip | Subnet) -> Span:
@@ -52,18 +55,19 @@ def without(spans: Iterable[Span], removed: Iterable[Span]) -> Iterator[Span]:
 
 def overlap(one: Iterable[Span], other: Iterable[Span]) -> bool:
     """Return whether two sets have an address in common."""
+    # Sweep over the spans in order. For each set, ``reach`` has the IP version and the highest address so far.
     reach = [(0, -1), (0, -1)]
-    for each, side in sorted([*((each, 0) for each in one), *((each, 1) for each in other)]):
-        if (each.version, each.first) <= reach[1 - side]:
+    for part, side in sorted([*((part, 0) for part in one), *((part, 1) for part in other)]):
+        if (part.version, part.first) <= reach[1 - side]:
             return True
-        reach[side] = max(reach[side], (each.version, each.last))
+        reach[side] = max(reach[side], (part.version, part.last))
     return False
 
 
 def pooled(network: Network, source: Range) -> list[Span]:
     """Return the addresses that the network's AddressPool can assign from one of its ranges."""
     version, first, last = span(source.subnet)
-    first, last = first + 1, last - (version == 4)
+    first, last = first + 1, last - (version == 4)  # without the network address, and IPv4's broadcast address
     bounded = Span(version, max(first, int(source.start or first)), min(last, int(source.end or last)))
     skipped = [*map(span, (*source.exclude, *addressing.routers(network))), *pool_gateways(network), *static(network)]
     return list(without([bounded], skipped))
@@ -71,12 +75,14 @@ def pooled(network: Network, source: Range) -> list[Span]:
 
 def pool_gateways(network: Network) -> list[Span]:
     """Return the gateways that the network's AddressPool lists, and that all pools of its address space skip."""
-    return [span(each.gateway) for each in network.ipam.ranges if each.gateway and each.gateway in each.subnet]
+    return [
+        span(source.gateway) for source in network.ipam.ranges if source.gateway and source.gateway in source.subnet
+    ]
 
 
 def static(network: Network) -> list[Span]:
     """Return the addresses that the definition gives to each of its pods."""
-    return [span(each.address.ip) for each in network.ipam.addresses]
+    return [span(entry.address.ip) for entry in network.ipam.addresses]
 
 
 def on_node(network: Network) -> list[Cidr]:

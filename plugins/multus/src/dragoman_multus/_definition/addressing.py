@@ -1,4 +1,8 @@
-"""The parameters that depend on a link's addresses: routes, rules and the bridge's gateway addresses."""
+"""Derives a network's routes, rules and bridge gateway addresses from its IPAM settings, as Dragoman's parameters.
+
+CNI plugins leave much implied: a route without a gateway takes that of the address, and ``isDefaultGateway`` and the
+source-based routing plugin (sbr) add default routes. This module spells all of that out.
+"""
 
 from __future__ import annotations
 
@@ -18,30 +22,35 @@ MAIN_TABLE = 254
 
 
 def parameters(network: Network) -> JsonObject:
-    """Return the parameters, without the source of pooled addresses."""
+    """Return the class's parameters that depend on addresses, except for the source of pooled addresses."""
     sbr, ipam = network.source_routing, network.ipam
-    found: JsonObject = {
-        "addresses": list(dict.fromkeys(str(each.address) for each in ipam.addresses)),
+    derived: JsonObject = {
+        "addresses": list(dict.fromkeys(str(static.address) for static in ipam.addresses)),
         "dhcp": ipam.plugin == "dhcp",
         "dhcpSendHostname": ipam.sends_pod_name,
         "routes": [encode(route) for route in _routes(network) if not _follows_range(network, route)],
         "sourceRouting": network.has_own_table,
         "confineRoutes": network.confines_routes,
     }
+
     if network.keeps_subnet and network.confines_routes:
         for subnet, _ in ipam.gateways:
-            if (direct := encode(Route(destination=subnet))) not in found["routes"]:
-                found["routes"].append(direct)
-    elif network.keeps_subnet and ipam.plugin == "dhcp" and not found["routes"]:
+            if (direct := encode(Route(destination=subnet))) not in derived["routes"]:
+                derived["routes"].append(direct)
+    elif network.keeps_subnet and ipam.plugin == "dhcp" and not derived["routes"]:
         # No route can name the subnet, so the link is not confined. This protects eth0 instead.
-        found["keepClusterRoutes"] = True
+        derived["keepClusterRoutes"] = True
+
     if sbr and sbr.table:
-        sources = [*(each.subnet for each in ipam.ranges), *(ip_network(each.address.ip) for each in ipam.addresses)]
-        found["rules"] = [{"source": str(source), "table": sbr.table} for source in dict.fromkeys(sources)]
+        sources = [
+            *(span.subnet for span in ipam.ranges),
+            *(ip_network(static.address.ip) for static in ipam.addresses),
+        ]
+        derived["rules"] = [{"source": str(source), "table": sbr.table} for source in dict.fromkeys(sources)]
     if network.is_gateway:
         addresses = (f"{gateway}/{subnet.prefixlen}" for subnet, gateway in _gateways(network) if gateway)
-        found["gatewayAddresses"] = list(dict.fromkeys(addresses))
-    return {key: value for key, value in found.items() if value}
+        derived["gatewayAddresses"] = list(dict.fromkeys(addresses))
+    return {key: value for key, value in derived.items() if value}
 
 
 def pool_routes(network: Network) -> list[JsonObject]:
@@ -58,10 +67,11 @@ def routed_subnets(network: Network, path: str) -> Iterator[SubnetRouted]:
     """Yield a warning for each of the routes at ``path`` that sends the link's own subnet to a router."""
     # These links reach their neighbours on the node only that way.
     macvlans = network.link.settings.get("macvlan", {}).get("ifaces", ())
-    if network.parameters.get("portIsolation") or any(each["mode"] in ("private", "vepa") for each in macvlans):
+    if network.parameters.get("portIsolation") or any(entry["mode"] in ("private", "vepa") for entry in macvlans):
         return
+
     # A link can be its own gateway, which is a way to write a route without one.
-    own = {each.address.ip for each in network.ipam.addresses}
+    own = {static.address.ip for static in network.ipam.addresses}
     indexes = {route.destination: index for index, route in enumerate(network.ipam.routes)}
     for route in _cni_routes(network):
         if _overrides_subnet_route(route, network) and route.gateway not in own and route.destination in indexes:
@@ -75,14 +85,16 @@ def routed_subnets(network: Network, path: str) -> Iterator[SubnetRouted]:
 def gateways_outside(network: Network) -> Iterator[tuple[Subnet, Ip]]:
     """Yield each gateway that the link cannot reach directly, with the subnet that it is meant for."""
     direct = [subnet for subnet, _ in network.ipam.gateways]
-    direct += [each.destination for each in _routes(network) if each.gateway and each.gateway.is_unspecified]
+    direct += [route.destination for route in _routes(network) if route.gateway and route.gateway.is_unspecified]
+
     pairs = network.ipam.gateways
     subnets = {subnet.version: subnet for subnet, _ in pairs}
-    pairs += [(subnets[each.version], each) for each in routers(network) if each.version in subnets]
+    pairs += [(subnets[router.version], router) for router in routers(network) if router.version in subnets]
+
     for subnet, gateway in dict.fromkeys(pairs):
         if gateway is None or gateway.is_link_local or gateway.is_unspecified:
             continue
-        if not any(gateway in each for each in direct):
+        if not any(gateway in reachable for reachable in direct):
             yield subnet, gateway
 
 
@@ -135,18 +147,22 @@ def _gateways(network: Network) -> Iterator[tuple[Subnet, Ip | None]]:
 
 
 def _first_gateway(network: Network, version: int) -> Ip | None:
-    if len({each.gateway for each in network.ipam.ranges if each.subnet.version == version}) > 1:
+    """Return the gateway for routes that name none, or None if there is none or it depends on the range."""
+    if len({span.gateway for span in network.ipam.ranges if span.subnet.version == version}) > 1:
         return None
     return next((gateway for _, gateway in _gateways(network) if gateway and gateway.version == version), None)
 
 
 def _follows_range(network: Network, route: Route) -> bool:
     version = route.destination.version
-    return route.gateway is None and any(each.gateway for each in network.ipam.ranges if each.subnet.version == version)
+    return route.gateway is None and any(span.gateway for span in network.ipam.ranges if span.subnet.version == version)
 
 
 def _routes(network: Network) -> list[Route]:
-    """CNI lets a route take precedence over the kernel's route to the same subnet. So do its two halves."""
+    """Return the link's routes, with a route to its own subnet split in two.
+
+    CNI lets a route take precedence over the kernel's route to the same subnet. So do its two halves.
+    """
     return [
         replace(route, destination=part)
         for route in _cni_routes(network)
@@ -155,6 +171,7 @@ def _routes(network: Network) -> list[Route]:
 
 
 def _cni_routes(network: Network) -> list[Route]:
+    """Return the routes that the CNI plugins would install, with their gateways filled in."""
     # CNI puts each route in front of an equal one, so the last counts.
     kept: dict[object, Route] = {}
     gateways = {version: _first_gateway(network, version) for version in DEFAULT}
@@ -165,9 +182,10 @@ def _cni_routes(network: Network) -> list[Route]:
         key = (route.destination, route.options.get("table"), route.options.get("metric"))
         kept[key] = replace(route, gateway=gateway)
     routes = list(kept.values())
+
     if network.has_own_table:
         # sbr takes routes out of the main table. Those that the link's default route covers need no other place.
-        defaults = [each for each in routes if each.destination.prefixlen == 0 and not each.options]
+        defaults = [route for route in routes if route.destination.prefixlen == 0 and not route.options]
         covered = [route for route in routes if route not in defaults and _as_default(route) in defaults]
         if network.routing is not Routing.LEGACY:
             covered = [route for route in covered if not _is_exception(route, routes)]
@@ -197,7 +215,7 @@ def _implied_defaults(network: Network) -> Iterator[Route]:
         for version in sorted({subnet.version for subnet, via in _gateways(network) if via and not via.is_unspecified}):
             yield Route(destination=DEFAULT[version])
     if sbr and not sbr.table:
-        yield from (Route(destination=DEFAULT[each.version], gateway=each) for each in sbr.gateways)
+        yield from (Route(destination=DEFAULT[gateway.version], gateway=gateway) for gateway in sbr.gateways)
 
 
 def _overrides_subnet_route(route: Route, network: Network) -> bool:

@@ -1,4 +1,4 @@
-"""The API server's limits for generated objects, in terms of the definition. CNI has none."""
+"""Checks that generated objects fit the API server's limits, which CNI lacks. Errors name the definition's keys."""
 
 from __future__ import annotations
 
@@ -21,9 +21,10 @@ def of_network(network: Network, ipam_path: str) -> Iterator[Fault]:
         yield Fault("spec.config", message)
     if (pool := generated.pool(network)) is None:
         return
-    for each in pool["spec"]["ranges"]:
-        if (count := len(each.get("exclude", ()))) > _MAX_EXCLUSIONS:
-            cause = f"has {count} exclusions in {each['cidr']}, counting routers and static addresses"
+
+    for pool_range in pool["spec"]["ranges"]:
+        if (count := len(pool_range.get("exclude", ()))) > _MAX_EXCLUSIONS:
+            cause = f"has {count} exclusions in {pool_range['cidr']}, counting routers and static addresses"
             yield Fault(ipam_path, f"{cause}; the limit is {_MAX_EXCLUSIONS}, so exclude fewer and wider subnets")
     if (count := len(pool["spec"].get("routes", ()))) > _MAX_POOL_ROUTES:
         cause = f"has {count} routes whose gateway depends on the range"
@@ -39,6 +40,6 @@ def too_large(parameters: JsonObject) -> str:
 
 
 def _size(value: object) -> int:
-    """Go writes each of ``<``, ``>`` and ``&`` as an escape of six bytes."""
+    """Return the size as JSON. Go writes each of ``<``, ``>`` and ``&`` as an escape of six bytes."""
     text = json.dumps(value, separators=(",", ":"))
     return len(text) + 5 * sum(map(text.count, "<>&"))

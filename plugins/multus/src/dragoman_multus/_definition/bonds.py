@@ -1,4 +1,4 @@
-"""bond-cni with ``linksInContainer``: a bond over the pod's earlier attachments."""
+"""The MAC of a bond that the CNI plugin bond creates over a pod's earlier attachments (``linksInContainer``)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from dragoman_multus._json.go_json import Fields
 
 
 def without_ignored_mac(plugin: Fields, network: Network) -> Network:
-    """The kernel ignores a new MAC for a bond that takes its active member's, so tuning has no effect on it."""
+    """Return the network without a MAC if it is a bond that takes its active member's. The kernel would ignore it."""
     if not network.link.members or sets_macs(network):
         return network
     if "mac" in network.parameters:

@@ -1,4 +1,8 @@
-"""The plugins that follow the main one in a list."""
+"""Translates the CNI plugins that follow the main one in a list, such as tuning, sbr and bandwidth.
+
+``READERS`` has a function for each plugin type. It takes the plugin's keys and the network so far, records errors and
+notes on those keys, and returns the changed network.
+"""
 
 from __future__ import annotations
 
@@ -19,6 +23,7 @@ _LINK_SYSCTL = re.compile(r"net\.ipv([46])\.conf\.IFNAME\.([^.]+)")
 
 
 def _with(network: Network, parameters: JsonObject, *accepts: str) -> Network:
+    """Return the network with these parameters merged in, and accepting further keys of a pod's annotation."""
     merged = dict(network.parameters)
     for key, value in parameters.items():
         if value is not None and value != {}:
@@ -48,24 +53,25 @@ def _tuning(plugin: Fields, network: Network) -> Network:
 
 
 def _sysctls(source: Fields) -> JsonObject:
-    found: JsonObject = {"interfaceSysctlIPv4": {}, "interfaceSysctlIPv6": {}, "podSysctls": {}}
+    """Sort tuning's sysctls into the parameters for the link and for the whole pod."""
+    parameters: JsonObject = {"interfaceSysctlIPv4": {}, "interfaceSysctlIPv6": {}, "podSysctls": {}}
     for key, value in source.mapping("sysctl").items():
         name = key.replace("/", ".").strip(".")
         if not isinstance(value, str):
             source.error("sysctl", f"the value of {shown(key)} must be a string, not {shown(value)}")
         elif not name.startswith("net."):
             source.error("sysctl", f"{shown(key)} is not a network sysctl")
-        elif own := _LINK_SYSCTL.fullmatch(name):
-            found[f"interfaceSysctlIPv{own[1]}"][own[2]] = value.strip()
+        elif match := _LINK_SYSCTL.fullmatch(name):
+            parameters[f"interfaceSysctlIPv{match[1]}"][match[2]] = value.strip()
         else:
-            found["podSysctls"][name] = " ".join(value.split())
-    return found
+            parameters["podSysctls"][name] = " ".join(value.split())
+    return parameters
 
 
 def _sbr(plugin: Fields, network: Network) -> Network:
     keeps_subnet = bool(plugin.flag("addSourceHints"))
     table, gateways = plugin.number("table", 1, _U32), plugin.each("gateways", parse_ip, "a list of IP addresses")
-    if len({each.version for each in gateways}) < len(gateways):
+    if len({gateway.version for gateway in gateways}) < len(gateways):
         plugin.error("gateways", "takes one address of each IP family")
     if table and network.ipam.is_external:
         plugin.error("table", f"cannot be combined with {network.ipam.plugin}; remove it, and a table is chosen")
@@ -95,17 +101,17 @@ def _vrf(plugin: Fields, network: Network) -> Network:
 
 def rate_limit(entry: Fields) -> JsonObject:
     """Return the parameter ``rateLimit`` for the rates and bursts of the bandwidth plugin, which are in bits."""
-    found = {}
+    limit = {}
     for direction in ("ingress", "egress"):
         rate, burst = entry.number(f"{direction}Rate", 0, 2**64), entry.number(f"{direction}Burst", 0, 8 * _U32)
         if rate and rate < _MIN_RATE:
             entry.error(f"{direction}Rate", f"must be 0 or at least {_MIN_RATE} bits per second, not {rate}")
         elif rate:
-            found[direction] = min(rate, _MAX_RATE)
-            found |= {f"{direction}Burst": max(burst // 8, 1)} if burst else {}
+            limit[direction] = min(rate, _MAX_RATE)
+            limit |= {f"{direction}Burst": max(burst // 8, 1)} if burst else {}
         elif burst:
             entry.error(f"{direction}Burst", f"needs {direction}Rate")
-    return found
+    return limit
 
 
 def _bandwidth(plugin: Fields, network: Network) -> Network:
@@ -133,7 +139,7 @@ def _firewall(plugin: Fields, network: Network) -> Network:
     plugin.skip("backend", "iptablesAdminChainName", "firewalldZone")
     isolates = plugin.choice("ingressPolicy", "open", "same-bridge", "isolated") not in ("", "open")
     ipvlans = network.link.settings.get("ipvlan", {}).get("ifaces", ())
-    is_forwarded = network.link.plugin == "bridge" or any(each["mode"] != "l2" for each in ipvlans)
+    is_forwarded = network.link.plugin == "bridge" or any(entry["mode"] != "l2" for entry in ipvlans)
     if isolates or (is_forwarded and network.ipam.plugin):
         message = "firewall changes the node's rules for this link, which Dragoman does not, so it stays with Multus"
         raise StaysWithMultus([Fault(plugin.path("type"), message)])

@@ -1,4 +1,7 @@
-"""Names the traffic that does not go where it went under Multus. ``tests/cni`` finds these flows with packets."""
+"""Notes for a definition's author about traffic that takes another path than under Multus.
+
+``tests/cni`` finds these flows by sending packets.
+"""
 
 from __future__ import annotations
 

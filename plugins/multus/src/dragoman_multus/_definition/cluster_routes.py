@@ -1,4 +1,7 @@
-"""Whether a link's routes take a pod's traffic to Services and DNS away from eth0."""
+"""Finds out whether a link's routes take a pod's traffic to Services and DNS away from eth0.
+
+If so, the network gets the parameter ``keepClusterRoutes`` where the user has asked for it, and a note otherwise.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +27,7 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
     parameters = addressing.parameters(network)
     keeps = (default if annotated is None else annotated) and "vrf" not in network.parameters
     network = replace(network, keeps_cluster_routes=keeps)
+
     is_routed = network.ipam.plugin and not network.is_vfio
     # A route such as 10.0.0.0/8 may take Services too, and a subnet may contain nodes. Only the author can know that.
     # The routes in a pool of nv-ipam are unknown here.
@@ -31,6 +35,7 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
     is_asked = may_take and keeps and is_routed and not _has_source_routed_default(network, parameters)
     if not (takes_default(network, parameters) or is_asked):
         return network
+
     if keeps:
         return replace(network, parameters=network.parameters | {PARAMETER: True})
     return replace(network, notes=(note(path, "this link", "the definition"), *network.notes))
@@ -38,13 +43,15 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
 
 def takes_default(network: Network, parameters: JsonObject) -> bool:
     """Return whether a link with these parameters gets the default route of an IP family, or half of it."""
-    found = list(_preferred(network, parameters))
-    families: list[list[Any]] = [[each for each in found if each.version == version] for version in addressing.METRICS]
+    preferred = list(_preferred(network, parameters))
+    families: list[list[Any]] = [
+        [subnet for subnet in preferred if subnet.version == version] for version in addressing.METRICS
+    ]
     return any(whole.prefixlen <= 1 for family in families for whole in collapse_addresses(family))
 
 
 def may_have_ipv4_default(network: Network, parameters: JsonObject) -> bool:
-    """Return whether the link has such a route before that of eth0, or may get one from its server or pool."""
+    """Return whether the link has an IPv4 default route before that of eth0, or may get one from its server or pool."""
     is_unknown = "dhcpDefaultRoute" in parameters or bool(network.ipam.pools)
     return is_unknown or addressing.DEFAULT[4] in _preferred(network, parameters)
 
@@ -59,9 +66,9 @@ def note(path: str, link: str, definition: str) -> DefaultRouteMoved:
 
 
 def _has_source_routed_default(network: Network, parameters: JsonObject) -> bool:
-    """The parameter would make such a route the default of the whole pod."""
+    """Return whether the link may have a default route in its own table, which the parameter would make the pod's."""
     routes = (*parameters.get("routes", ()), *addressing.pool_routes(network))
-    has_default = any(not ip_network(each["destination"]).prefixlen for each in routes)
+    has_default = any(not ip_network(route["destination"]).prefixlen for route in routes)
     return "sourceRouting" in parameters and (has_default or bool(network.ipam.pools))
 
 

@@ -1,4 +1,8 @@
-"""What defines the devices of an extended resource: a SriovNetworkNodePolicy, or the device plugin's ConfigMap."""
+"""Translates the objects that define an SR-IOV extended resource into ConfigFragments that offer the same devices.
+
+These are the SR-IOV operator's SriovNetworkNodePolicy and the device plugin's ConfigMap. The devices get the resource's
+name as attributes, by which the class of a definition with that resource selects them.
+"""
 
 from __future__ import annotations
 
@@ -49,6 +53,7 @@ def of_policy(body: Fields) -> list[Resource]:
     if count == 0:
         spec.note("numVfs", "is 0, so the policy offers nothing; existing VFs are not removed")
         return []
+
     _refuse_unsupported(spec, nic)
     name, nodes = _resource_name(spec, ""), _node_labels(spec)
     hardware = {"vendorIDs": _id(nic, "vendor"), "deviceIDs": _id(nic, "deviceID")}
@@ -63,6 +68,7 @@ def of_policy(body: Fields) -> list[Resource]:
         "priority": spec.number("priority", 0, 99),
     }
     groups = [common | group for group in _by_pf(nic, hardware)]
+
     if spec.flag("externallyManaged"):
         spec.note("externallyManaged", HOST_SETS_PF_UP)
     if spec.raw("numVfs") is None:
@@ -70,6 +76,7 @@ def of_policy(body: Fields) -> list[Resource]:
     if not any(group.get("pfs") for group in groups):
         spec.error("nicSelector", "needs vendor, deviceID, pfNames or rootDevices")
     spec.finish("the SR-IOV operator")
+
     source = label(metadata.text("name"), metadata.text("namespace"), "policy", shown=1)
     body.findings.check()
     return [_with_topology(_resource(name, source, groups, [], nodes), spec)]
@@ -86,23 +93,23 @@ def _refuse_unsupported(spec: Fields, nic: Fields) -> None:
 
 
 def _node_labels(spec: Fields) -> JsonObject:
-    found = spec.mapping("nodeSelector")
-    for key, value in found.items():
+    labels = spec.mapping("nodeSelector")
+    for key, value in labels.items():
         if not isinstance(value, str):
             spec.error("nodeSelector", f"the value of {shown(key)} must be a string; put {shown(value)} in quotes")
             return {}
     try:
-        LabelSelector(match_labels=found)
+        LabelSelector(match_labels=labels)
     except InvalidConfig as error:
         spec.error("nodeSelector", error.faults[0].message)
-    return found
+    return labels
 
 
 def _id(nic: Fields, key: str) -> list[str]:
     # An unquoted 8086 is a number in YAML, but means the same digits.
     text = str(value) if type(value := nic.raw(key)) is int else nic.text(key)
-    found = nic.parsed(key, text, values.PCI_ID.parse, values.PCI_ID.expected)
-    return [found] if found else []
+    pci_id = nic.parsed(key, text, values.PCI_ID.parse, values.PCI_ID.expected)
+    return [pci_id] if pci_id else []
 
 
 def is_device_plugin_config(body: JsonObject) -> bool:
@@ -116,7 +123,7 @@ def _has_resources(text: object) -> bool:
 
 def of_config_map(body: Fields) -> list[Resource]:
     """Translate the device plugin's configuration. Raises ``InvalidConfig``."""
-    metadata, found = body.section("metadata"), []
+    metadata, resources = body.section("metadata"), []
     name, namespace = metadata.text("name"), metadata.text("namespace")
     for key, text in body.mapping("data").items():
         if not _has_resources(text):
@@ -128,12 +135,13 @@ def of_config_map(body: Fields) -> list[Resource]:
         for position, entry in enumerate(config.sections("resourceList")):
             resource = _resource_name(entry, entry.text("resourcePrefix"))
             source = label(resource, namespace, name, key, str(position), shown=1)
-            found.append(_with_topology(_resource(resource, source, *_devices(entry, position), nodes), entry))
+            resources.append(_with_topology(_resource(resource, source, *_devices(entry, position), nodes), entry))
         config.finish("the device plugin")
-    if found:
+
+    if resources:
         body.note("", f"the device plugin creates no VFs, and neither do these settings; {HOST_SETS_PF_UP}")
     body.findings.check()
-    return found
+    return resources
 
 
 def _of_node(name: str) -> JsonObject:
@@ -154,6 +162,7 @@ def _devices(entry: Fields, position: int) -> tuple[list[JsonObject], list[JsonO
         return [], []
     entry.refuse("the variables have no room for extra information", "additionalInfo")
     entry.drop(_TOPOLOGY, "excludeTopology")
+
     groups, nics = list[JsonObject](), list[JsonObject]()
     listed = entry.sections("selectors") if isinstance(entry.raw("selectors"), list) else [entry.section("selectors")]
     for selectors in listed:
@@ -162,6 +171,7 @@ def _devices(entry: Fields, position: int) -> tuple[list[JsonObject], list[JsonO
         hardware, rdma, vhost = _set(_hardware(selectors)), selectors.flag("isRdma"), selectors.flag("needVhostNet")
         layers = selectors.each("linkTypes", _link_layer, "ether or infiniband")
         common = {"linkLayer": layers[0] if len(set(layers)) == 1 else None, "rdma": rdma}
+
         # The device plugin gives a device to the first resource that matches it.
         own = {"selectors": [hardware] if hardware else None, "needVhostNet": vhost, "priority": position}
         by_pf = _by_pf(selectors, {})
@@ -174,14 +184,14 @@ def _devices(entry: Fields, position: int) -> tuple[list[JsonObject], list[JsonO
 
 def _hardware(selectors: Fields) -> JsonObject:
     drivers = selectors.texts("drivers")
-    if uio := [each for each in drivers if each in _UIO_DRIVERS]:
+    if uio := [driver for driver in drivers if driver in _UIO_DRIVERS]:
         report = selectors.error if len(uio) == len(drivers) else selectors.note
         report("drivers", f"devices that are bound to {uio[0]} are not offered; bind them to vfio-pci")
     return {
         "vendorIDs": list(selectors.each("vendors", values.PCI_ID.parse, values.PCI_ID.expected)),
         "deviceIDs": list(selectors.each("devices", values.PCI_ID.parse, values.PCI_ID.expected)),
         "pciAddrs": list(selectors.each("pciAddresses", values.PCI_ADDRESS.parse, values.PCI_ADDRESS.expected)),
-        "drivers": [each for each in drivers if each not in _UIO_DRIVERS],
+        "drivers": [driver for driver in drivers if driver not in _UIO_DRIVERS],
     }
 
 
@@ -218,6 +228,7 @@ def _by_pf(selectors: Fields, hardware: JsonObject) -> list[JsonObject]:
     if len(names) + len(addresses) > _MAX_ENTRIES:
         selectors.error("", f"lists more than {_MAX_ENTRIES} PFs")
         return []
+
     groups = (
         {"pfs": [pf] if (pf := _set(hardware | {"ifNames": some, "pciAddrs": others})) else None, "indexes": a + b}
         for a, some in _by_indexes(names)
@@ -227,15 +238,17 @@ def _by_pf(selectors: Fields, hardware: JsonObject) -> list[JsonObject]:
 
 
 def _by_indexes(choices: Sequence[_Choice]) -> Iterator[tuple[list[str], list[str]]]:
+    """Yield each distinct list of VF indexes, with the PFs that have it. Without PFs, yield one empty pair."""
     for indexes in dict.fromkeys(indexes for _, indexes in choices) or [()]:
         yield list(indexes), [pf for pf, own in choices if own == indexes]
 
 
 def _choice(text: str) -> _Choice:
+    """Parse a PF with optional ranges of VFs, such as ``ens1f0#0-3,6``. Raises ``ValueError``."""
     pf, mark, ranges = text.partition("#")
-    indexes = tuple(each.strip() for each in ranges.split(",")) if mark else ()
-    for each in indexes:
-        match = re.fullmatch(r"([0-9]{1,5})(?:-([0-9]{1,5}))?", each)
+    indexes = tuple(part.strip() for part in ranges.split(",")) if mark else ()
+    for index_range in indexes:
+        match = re.fullmatch(r"([0-9]{1,5})(?:-([0-9]{1,5}))?", index_range)
         if not match or not int(match[1]) <= int(match[2] or match[1]) < _MAX_VFS:
             raise ValueError(text)
     return pf, indexes
@@ -273,7 +286,7 @@ def _resource(
     name: str, source: str, groups: Sequence[JsonObject], nics: Sequence[JsonObject], nodes: JsonObject
 ) -> Resource:
     def named(entries: Sequence[JsonObject]) -> list[JsonObject]:
-        by_name = {label(name, source, json.dumps(_set(each)), shown=1): _set(each) for each in entries}
+        by_name = {label(name, source, json.dumps(_set(entry)), shown=1): _set(entry) for entry in entries}
         return [{"name": entry_name, **entry} for entry_name, entry in by_name.items()]
 
     managers = {"sriov": {"groups": named(groups)}} | ({"netdev": {"selectors": named(nics)}} if nics else {})

@@ -1,4 +1,8 @@
-"""The manifests that stand for a translated network."""
+"""Builds the manifests for a translated network.
+
+The DeviceClass selects the device and holds the parameters, the ConfigFragment makes nodes offer the device, and the
+AddressPool has the addresses. A network with a node selector also gets a class for its node tag (``_node_tags``).
+"""
 
 from __future__ import annotations
 
@@ -29,8 +33,8 @@ PARAMETER_OF_KEY = {"mac": "mac", "bandwidth": "rateLimit", "infiniband-guid": "
 
 def objects(network: Network, driver: str) -> list[JsonObject]:
     """Return all objects of a network."""
-    found = (fragment(network), pool(network), device_class(network, driver), tag_class(network, driver))
-    return [each for each in found if each]
+    manifests = (fragment(network), pool(network), device_class(network, driver), tag_class(network, driver))
+    return [manifest for manifest in manifests if manifest]
 
 
 def fragment(network: Network) -> JsonObject | None:
@@ -50,7 +54,7 @@ def config_fragment(name: str, settings: JsonObject, node_labels: JsonObject | N
 
 
 def device_class(network: Network, driver: str) -> JsonObject:
-    """Return the DeviceClass."""
+    """Return the DeviceClass of the network's link."""
     link = network.link
     required, optional = resource_attributes(link.resource_name) if link.resource_name else (link.attributes, {})
     spec = {
@@ -78,12 +82,12 @@ def _device_class(name: str, spec: JsonObject) -> JsonObject:
 
 
 def class_config(network: Network) -> JsonObject:
-    """Return the parameters of the class, with its rules."""
+    """Return the parameters of the class, with ``locked`` and ``allowed``, which limit what a claim may set."""
     return class_parameters(network) | {"locked": ["*"], "allowed": _allowed(network)}
 
 
 def class_parameters(network: Network) -> JsonObject:
-    """Return the parameters of the class, without its rules."""
+    """Return the parameters of the class, without ``locked`` and ``allowed``."""
     source = {"addressFrom": {"pool": pool_name(network.name)}} if network.ipam.ranges else {}
     if network.ipam.pools:
         source = {"addressFrom": {"cni": nv_ipam.source(network.ipam)}}
@@ -98,6 +102,7 @@ def _allowed(network: Network) -> JsonObject:
         allowed["ipamClaim.name"] = {}
     if network.keeps_cluster_routes or network.has_own_table or network.has_leased_default:
         allowed["keepClusterRoutes"] = {}
+
     if network.ipam.takes_requests:
         allowed["requestedAddresses"] = {}
     elif network.ipam.plugin in ("static", "whereabouts"):
@@ -110,7 +115,10 @@ def _allowed(network: Network) -> JsonObject:
 
 
 def _selectors(required: Mapping[str, str], optional: Mapping[str, str], driver: str) -> list[JsonObject]:
-    """The scheduler runs this on every device, so the first term rejects nearly all of them with one lookup."""
+    """Return a class's CEL selector for devices with these attributes. A device may lack the ``optional`` ones.
+
+    The scheduler runs it on every device, so the first term rejects nearly all of them with one lookup.
+    """
     domain = json.dumps(driver)  # A JSON string is a CEL string with the same text.
 
     def equals(key: str, text: str, default: str = "") -> str:
@@ -132,8 +140,9 @@ def pool(network: Network) -> JsonObject | None:
     ipam = network.ipam
     if not ipam.ranges:
         return None
+
     # Definitions may repeat or overlap a range, as copies of one network in several namespaces do.
-    spec: JsonObject = {"ranges": [_range(each, network) for each in ipam.ranges], "allowOverlap": True}
+    spec: JsonObject = {"ranges": [_range(span, network) for span in ipam.ranges], "allowOverlap": True}
     if ipam.space:
         spec["network"] = label(ipam.space, ipam.plugin, shown=1)
     if ipam.plugin == "whereabouts":
@@ -145,14 +154,16 @@ def pool(network: Network) -> JsonObject | None:
 
 
 def _range(span: Range, network: Network) -> JsonObject:
+    """Return a range of the AddressPool, which excludes the network's routers and static addresses."""
     subnet = span.subnet
     gateway = span.gateway if span.gateway and span.gateway in subnet else None
-    in_use = (*addressing.routers(network), *(each.address.ip for each in network.ipam.addresses))
-    exclude = [each for each in span.exclude if each.version == subnet.version and each.overlaps(subnet)]
-    exclude += [ip_network(each) for each in in_use if each in subnet and each != gateway]
-    found: JsonObject = {
+    in_use = (*addressing.routers(network), *(static.address.ip for static in network.ipam.addresses))
+    exclude = [block for block in span.exclude if block.version == subnet.version and block.overlaps(subnet)]
+    exclude += [ip_network(address) for address in in_use if address in subnet and address != gateway]
+
+    pool_range: JsonObject = {
         key: str(value)
         for key, value in {"cidr": subnet, "start": span.start, "end": span.end, "gateway": gateway}.items()
         if value is not None
     }
-    return found | ({"exclude": list(map(str, dict.fromkeys(exclude)))} if exclude else {})
+    return pool_range | ({"exclude": list(map(str, dict.fromkeys(exclude)))} if exclude else {})

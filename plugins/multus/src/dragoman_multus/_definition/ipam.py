@@ -1,4 +1,8 @@
-"""The ``ipam`` section: static, host-local, whereabouts and dhcp."""
+"""Translates the ``ipam`` section of a CNI configuration into an ``Ipam`` record.
+
+``READERS`` has a function for each IPAM plugin: static, host-local, whereabouts, dhcp and nv-ipam. A reader records
+errors and notes on the section's keys and goes on, so that one run reports all mistakes.
+"""
 
 from __future__ import annotations
 
@@ -41,9 +45,9 @@ def read_ipam(section: Fields, network: str) -> Ipam:
 
 def why_not_assigned(address: Ip, ranges: Sequence[Range]) -> str:
     """Return why host-local would not assign an address of one of these subnets, or ""."""
-    if any(address == each.gateway for each in ranges):
+    if any(address == span.gateway for span in ranges):
         return "is the gateway"
-    spans = (_bounds(each) for each in ranges if address in each.subnet)
+    spans = (_bounds(span) for span in ranges if address in span.subnet)
     return "" if any(low <= int(address) <= high for low, high in spans) else "is outside the assignable range"
 
 
@@ -52,13 +56,13 @@ def _static(section: Fields, _network: str) -> Ipam:
 
 
 def _addresses(section: Fields, read_cidr: Callable[[str], Cidr]) -> tuple[Address, ...]:
-    found = []
+    addresses = []
     for entry in section.sections("addresses"):
         if address := entry.parsed("address", entry.text("address"), read_cidr, "an address with a prefix length"):
-            found.append(Address(address=address, gateway=entry.ip("gateway")))
+            addresses.append(Address(address=address, gateway=entry.ip("gateway")))
         elif not entry.raw("address"):
             entry.error("address", "is required")
-    return tuple(found)
+    return tuple(addresses)
 
 
 def _routes(section: Fields) -> tuple[Route, ...]:
@@ -76,6 +80,7 @@ def _route(entry: Fields) -> Route | None:
         options["scope"] = _SCOPES.get(scope)
         if scope not in _SCOPES:
             entry.error("scope", f"must be 0 (global), 253 (link) or 254 (host), not {scope}")
+
     if destination is None:
         if not entry.raw("dst"):
             entry.error("dst", "is required")
@@ -93,20 +98,23 @@ def _host_local(section: Fields, network: str) -> Ipam:
     section.note("type", "addresses become unique in the cluster, not on each node, so the ranges must hold all pods")
     section.drop("not needed: the addresses come from an AddressPool", "dataDir")
     section.drop("only fills in dns of the status annotation; set dns instead", "resolvConf")
+
+    # A link gets one address from each set of ranges. A subnet in the section itself is a set of its own.
     sets = [[section]] if section.raw("subnet") else []
     listed = section.raw("ranges") or []
-    if not isinstance(listed, list) or not all(isinstance(each, list) and each for each in listed):
+    if not isinstance(listed, list) or not all(isinstance(range_set, list) and range_set for range_set in listed):
         section.error("ranges", 'must be a list of lists of ranges, such as [[{"subnet": "192.0.2.0/24"}]]')
         listed = []
-    sets += [section.sections_of(f"{section.path('ranges')}[{index}]", each) for index, each in enumerate(listed)]
+    sets += [section.sections_of(f"{section.path('ranges')}[{index}]", entries) for index, entries in enumerate(listed)]
     if not sets and not section.raw("ranges"):
         section.error("", "needs subnet or ranges")
+
     ranges = [tuple(filter(None, map(_host_local_range, entries))) for entries in sets]
-    if any(len({each.subnet.version for each in found}) > 1 for found in ranges):
+    if any(len({span.subnet.version for span in range_set}) > 1 for range_set in ranges):
         section.error("ranges", "mixes IPv4 and IPv6 in one list; give each family its own")
-    elif _repeats_family(found[0] for found in ranges if found):
+    elif _repeats_family(range_set[0] for range_set in ranges if range_set):
         section.error("ranges", _ONE_PER_FAMILY)
-    flat = tuple(each for found in ranges for each in found)
+    flat = tuple(span for range_set in ranges for span in range_set)
     _check_ranges(section, "ranges", flat)
     return Ipam(plugin="host-local", ranges=flat, routes=_routes(section), space=network)
 
@@ -117,6 +125,7 @@ def _host_local_range(entry: Fields) -> Range | None:
         if not entry.raw("subnet"):
             entry.error("subnet", "is required")
         return None
+
     subnet = cidr.network
     if subnet.num_addresses < 4:
         entry.error("subnet", f"{subnet} is too small to assign addresses from")
@@ -128,6 +137,7 @@ def _host_local_range(entry: Fields) -> Range | None:
     if start and end and int(end) < int(start):
         entry.error("rangeEnd", f"{end} is before rangeStart {start}")
         return None
+
     span = Range(subnet=subnet, start=start, end=end, gateway=gateway or subnet[1])
     return _not_empty(span, entry, "rangeStart" if start else "rangeEnd", entry)
 
@@ -138,14 +148,16 @@ def _whereabouts(section: Fields, _network: str) -> Ipam:
     section.drop("not needed: nodes take blocks of the AddressPool as they need them", "node_slice_size")
     if section.raw("enable_overlapping_ranges") is False:
         section.note("enable_overlapping_ranges", _ALWAYS_UNIQUE)
+
     entries = [section] * bool(section.raw("range")) + section.sections("ipRanges")
     gateway = section.parsed("gateway", section.text("gateway"), _sloppy_ip, "an IP address")
     ranges: tuple[Range, ...] = ()
     for entry in entries:
-        if found := _whereabouts_range(entry):
-            found = replace(found, gateway=gateway) if gateway and gateway.version == found.subnet.version else found
+        if span := _whereabouts_range(entry):
+            span = replace(span, gateway=gateway) if gateway and gateway.version == span.subnet.version else span
             bound = next((key for key in ("range_start", "range_end") if entry.raw(key)), "range")
-            ranges += (_not_empty(found, entry, bound, section),)
+            ranges += (_not_empty(span, entry, bound, section),)
+
     if not entries:
         section.error("", "needs range or ipRanges")
     if _repeats_family(ranges):
@@ -163,19 +175,20 @@ def _whereabouts(section: Fields, _network: str) -> Ipam:
 def _whereabouts_range(entry: Fields) -> Range | None:
     exclude = entry.each("exclude", _excluded, "a list of networks or addresses")
     bounds = {key: entry.text(key) for key in ("range_start", "range_end")}
-    found = entry.parsed("range", entry.text("range"), _span, "like 192.0.2.0/24 or 192.0.2.10-192.0.2.99/24")
-    if found is None:
+    span = entry.parsed("range", entry.text("range"), _span, "like 192.0.2.0/24 or 192.0.2.10-192.0.2.99/24")
+    if span is None:
         if not entry.raw("range"):
             entry.error("range", "is required")
         return None
-    if found.start is not None:
+    if span.start is not None:
         entry.drop("ignored, as by whereabouts, because range has its own bounds", *bounds)
-        return replace(found, exclude=exclude)
-    start, end = (_bound(entry, key, text, found.subnet) for key, text in bounds.items())
+        return replace(span, exclude=exclude)
+
+    start, end = (_bound(entry, key, text, span.subnet) for key, text in bounds.items())
     if start and end and int(end) < int(start):
         entry.warn("range_end", "ignored, as by whereabouts, because it is before range_start")
         end = None
-    return replace(found, start=start, end=end, exclude=exclude)
+    return replace(span, start=start, end=end, exclude=exclude)
 
 
 def _bound(entry: Fields, key: str, text: str, subnet: Subnet) -> Ip | None:
@@ -189,6 +202,7 @@ def _bound(entry: Fields, key: str, text: str, subnet: Subnet) -> Ip | None:
 
 
 def _span(text: str) -> Range:
+    """Parse a range of whereabouts: a subnet, or ``first-last/prefix``. Raises ``ValueError``."""
     first, dash, rest = text.rpartition("-")
     last = _sloppy_cidr(rest)
     if not dash:
@@ -219,7 +233,7 @@ def _sloppy_cidr(text: str) -> Cidr:
 
 
 def _repeats_family(ranges: Iterable[Range]) -> bool:
-    versions = [each.subnet.version for each in ranges]
+    versions = [span.subnet.version for span in ranges]
     return len(set(versions)) < len(versions)
 
 
@@ -237,6 +251,7 @@ def _not_empty(span: Range, entry: Fields, bound: str, section: Fields) -> Range
     """Record an error for the key that leaves a range empty: its ``bound``, exclusions, or the section's gateway."""
     if _has_addresses(span):
         return span
+
     nothing = f"leaves no address of {span.subnet} to assign"
     if not _has_addresses(replace(span, gateway=None, exclude=())):
         entry.error(bound, f"{nothing}, because pods get neither its network nor its broadcast address; widen it")
@@ -251,13 +266,14 @@ def _not_empty(span: Range, entry: Fields, bound: str, section: Fields) -> Range
 
 
 def _bounds(span: Range) -> tuple[int, int]:
+    """Return the first and last assignable address, which are never the network or IPv4 broadcast address."""
     first, last = int(span.subnet[0]) + 1, int(span.subnet[-1]) - (span.subnet.version == 4)
     return max(first, int(span.start or first)), min(last, int(span.end or last))
 
 
 def _has_addresses(span: Range) -> bool:
     free, last = _bounds(span)
-    taken = [(int(each[0]), int(each[-1])) for each in span.exclude if each.version == span.subnet.version]
+    taken = [(int(block[0]), int(block[-1])) for block in span.exclude if block.version == span.subnet.version]
     taken += [(int(span.gateway), int(span.gateway))] if span.gateway else []
     for low, high in sorted(taken):
         if low <= free <= high:
@@ -268,6 +284,7 @@ def _has_addresses(span: Range) -> bool:
 def _dhcp(section: Fields, _network: str) -> Ipam:
     section.drop("not needed: the agent is the DHCP client", "daemonSocketPath")
     section.refuse("the agent's DHCP client chooses the metric of its routes", "priority")
+
     skips_defaults = names_router = False
     for entry in section.sections("request"):
         skips_defaults |= bool(entry.raw("skipDefault"))

@@ -1,4 +1,8 @@
-"""The main plugins, which give the pod its link."""
+"""Translates the main CNI plugin of a definition, which gives the pod its link: macvlan, bridge, sriov and so on.
+
+``READERS`` has a function for each plugin type. It takes the plugin's keys and the definition's extended resource, if
+any. It returns the device to offer and the link's parameters, and records errors and notes on the keys.
+"""
 
 from __future__ import annotations
 
@@ -25,11 +29,13 @@ _HASH_POLICIES = ("layer2", "layer2+3", "layer3+4", "encap2+3", "encap3+4", "vla
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Main:
-    """What a main plugin contributes to a ``Network``. A parameter that is None is not set."""
+    """What a main plugin contributes to a ``Network``."""
 
     link: Link
     parameters: JsonObject = field(default_factory=dict)
+    """A parameter that is None is not set."""
     takes_mac: bool = False
+    """Whether a pod's annotation may set the link's MAC."""
     is_gateway: bool = False
     is_default_gateway: bool = False
 
@@ -49,6 +55,7 @@ def offered(manager: str, key: str, entry: JsonObject, hint: str) -> tuple[dict[
 
 
 def _stacked(plugin: Fields, kind: str, entry: JsonObject, vlans: tuple[range, ...] = ()) -> Link:
+    """Return a link that is created on the plugin's ``master``, or else on the link of the default route."""
     plugin.refuse("the parent must be a link of the node", "linkInContainer")
     master = plugin.link_name("master")
     parent = {"parentIfName": master} if master else {"selectors": [{"defaultRoute": True}]}
@@ -97,17 +104,20 @@ def _bridge(plugin: Fields, resource: str) -> Main:
         advice = f"use the type macvlan, or name a bridge that has {master} as a port"
         plugin.warn("master", f"the bridge plugin ignores it, so pods are not connected to {master}; {advice}")
     plugin.drop("other addresses of the bridge are never removed", "forceAddress")
+
     name, vlan, trunk = plugin.link_name("bridge") or "cni0", plugin.number("vlan", 0, 4094), _trunk(plugin)
     vlans = (range(vlan, vlan + 1), *trunk) if vlan else trunk
     # KubeVirt's marker advertises the nodes on which somebody else has created the bridge.
     entry: JsonObject = {"ifName": name, "create": not resource.startswith(BRIDGE_RESOURCE)}
     entry |= {"vlans": _spelt(vlans)} if vlans else {}
     attributes, settings = offered("bridge", "bridges", entry, f"bridge-{name}")
+
     keeps_default = plugin.flag("preserveDefaultVlan")
     if trunk and not vlan and keeps_default is False:
         plugin.warn("preserveDefaultVlan", "the port stays in the bridge's default VLAN; set vlan to take it out")
     reached = vlans if vlan and not keeps_default else (UNTAGGED, *vlans)
     link = Link(plugin="bridge", attributes=attributes, parent=name, vlans=reached, settings=settings)
+
     switches = {
         "hairpin": plugin.flag("hairpinMode"),
         "promiscuousBridge": plugin.flag("promiscMode"),
@@ -121,13 +131,14 @@ def _bridge(plugin: Fields, resource: str) -> Main:
     parameters["mac"] = plugin.section("args").section("cni").mac("mac")
     if plugin.flag("enabledad"):
         parameters["interfaceSysctlIPv6"] = {"accept_dad": "1", "enhanced_dad": "1"}
+
     is_default = bool(plugin.flag("isDefaultGateway"))
     is_gateway = bool(plugin.flag("isGateway")) or is_default
     return Main(link=link, parameters=parameters, takes_mac=True, is_gateway=is_gateway, is_default_gateway=is_default)
 
 
 def _trunk(plugin: Fields) -> tuple[range, ...]:
-    found = []
+    vlans = []
     for entry in plugin.sections("vlanTrunk"):
         single, low, high = (entry.number(key, 1, 4094) for key in ("id", "minID", "maxID"))
         if (entry.raw("minID") is None) != (entry.raw("maxID") is None):
@@ -135,14 +146,15 @@ def _trunk(plugin: Fields) -> tuple[range, ...]:
         elif low and high and low > high:
             entry.error("minID", f"{low} is greater than maxID")
         elif low and high:
-            found.append(range(low, high + 1))
+            vlans.append(range(low, high + 1))
         if single:
-            found.append(range(single, single + 1))
-    return tuple(dict.fromkeys(found))
+            vlans.append(range(single, single + 1))
+    return tuple(dict.fromkeys(vlans))
 
 
 def _spelt(vlans: tuple[range, ...]) -> list[int | str]:
-    return [each[0] if len(each) == 1 else f"{each[0]}-{each[-1]}" for each in dict.fromkeys(vlans)]
+    """Return VLAN ranges as settings write them, such as ``[7, "100-199"]``."""
+    return [span[0] if len(span) == 1 else f"{span[0]}-{span[-1]}" for span in dict.fromkeys(vlans)]
 
 
 def _of_resource(plugin: str, resource: str, vlans: tuple[range, ...] = ()) -> Link:
@@ -151,21 +163,23 @@ def _of_resource(plugin: str, resource: str, vlans: tuple[range, ...] = ()) -> L
 
 def _host_device(plugin: Fields, resource: str) -> Main:
     keys = ("device", "hwaddr", "kernelpath", "pciBusID")
-    given = [key for key in keys if plugin.text(key)]
+    set_keys = [key for key in keys if plugin.text(key)]
     # Multus writes the allocated device into pciBusID, which the plugin tries last.
-    if resource and not set(given) - {"pciBusID"}:
+    if resource and not set(set_keys) - {"pciBusID"}:
         plugin.drop("ignored, as under Multus, because the resource chooses the device", "pciBusID")
         return Main(link=_of_resource("host-device", resource), parameters={"resourceName": resource})
-    if not given:
+    if not set_keys:
         plugin.error("", f"needs one of {', '.join(keys)}, or the annotation {RESOURCE_ANNOTATION}")
         return Main(link=Link(plugin="host-device"))
-    plugin.drop(f"ignored, as by host-device, because {given[0]} is set", *given[1:])
-    parent, selector = _host_selector(plugin, given[0])
+
+    plugin.drop(f"ignored, as by host-device, because {set_keys[0]} is set", *set_keys[1:])
+    parent, selector = _host_selector(plugin, set_keys[0])
     attributes, settings = offered("netdev", "selectors", selector, f"host-device-{parent}")
     return Main(link=Link(plugin="host-device", attributes=attributes, parent=parent, settings=settings))
 
 
 def _host_selector(plugin: Fields, key: str) -> tuple[str, JsonObject]:
+    """Return the name or address by which a key of host-device names its device, and netdev's selector for it."""
     if key == "hwaddr":
         mac = plugin.mac(key) or ""
         return mac, {"macs": [mac]}
@@ -175,6 +189,7 @@ def _host_selector(plugin: Fields, key: str) -> tuple[str, JsonObject]:
         if not re.fullmatch(r"[!-.0-9;-~]{1,127}", name) or unrendered(name):
             plugin.link_name(key)
         return name, {"ifNames": [literal_pattern(name)]}
+
     text = plugin.text(key)
     if key == "kernelpath":
         if link := re.search(r"/net/([!-.0-9;-~]{1,15})/?$", text):
@@ -192,10 +207,12 @@ def literal_pattern(name: str) -> str:
 
 
 def _vf(plugin: Fields, kind: str, resource: str, vlans: tuple[range, ...] = ()) -> Link:
+    """Return the link for a VF of the resource, or else for the one VF that ``deviceID`` names."""
     plugin.drop("only concerns the CNI plugin's own log", "logLevel", "logFile")
     if resource:
         plugin.drop("ignored, as under Multus, because the resource chooses the device", "deviceID")
         return _of_resource(kind, resource, vlans)
+
     address = plugin.parsed("deviceID", plugin.text("deviceID"), values.PCI_ADDRESS.parse, "a PCI address") or ""
     if not plugin.raw("deviceID"):
         plugin.error("", f"needs the annotation {RESOURCE_ANNOTATION}, which names the pool of VFs")
@@ -218,6 +235,7 @@ def _sriov(plugin: Fields, resource: str) -> Main:
             plugin.error(key, "needs a vlan other than 0")
     if low and high and low > high:
         plugin.error("min_tx_rate", "is greater than max_tx_rate")
+
     parameters = {
         "resourceName": resource or None,
         "vlan": vlan,
@@ -249,12 +267,13 @@ def _ib_sriov(plugin: Fields, resource: str) -> Main:
 
 
 def _bond(plugin: Fields, _resource: str) -> Main:
-    members = tuple(each.link_name("name") for each in plugin.sections("links"))
+    members = tuple(link.link_name("name") for link in plugin.sections("links"))
     if len(members) < 2 or not all(members) or len(set(members)) < len(members):
         plugin.error("links", 'must name two or more interfaces, each once: [{"name": "net1"}, {"name": "net2"}]')
     for key in ("mode", "miimon"):
         if plugin.raw(key) in (None, ""):
             plugin.error(key, "is required")
+
     mode, fail_over_mac = plugin.choice("mode", *_BOND_MODES), plugin.number("failOverMac", 0, 2) or 0
     dynamic, policy = plugin.number("tlbDynamicLb", 0, 1), plugin.choice("xmitHashPolicy", *_HASH_POLICIES)
     balances_load = mode in ("balance-tlb", "balance-alb")
@@ -266,6 +285,7 @@ def _bond(plugin: Fields, _resource: str) -> Main:
     for key, applies in (("failOverMac", mode == "active-backup"), ("xmitHashPolicy", hashes)):
         if not applies:
             plugin.drop(f"ignored, as by the kernel, in mode {mode}", key)
+
     parameters = {
         "bondMode": mode,
         "failOverMac": ("none", "active", "follow")[fail_over_mac] if mode == "active-backup" else None,

@@ -1,4 +1,4 @@
-"""Multus's names, and those of generated objects."""
+"""The names of Multus's annotations, and the functions that name the objects generated from a definition."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def class_name(network: NetworkName) -> str:
 
 
 def network_of(device_class: str) -> NetworkName | None:
-    """Return the definition that a DeviceClass stands for."""
+    """Return the definition that a DeviceClass was generated from, or None for any other class."""
     prefix, *parts = device_class.split(".", 2)
     return NetworkName(*parts) if prefix == _CLASS_PREFIX and len(parts) == 2 else None
 

@@ -1,4 +1,7 @@
-"""The typed result of translating a NetworkAttachmentDefinition."""
+"""``Network``, the typed result of translating a NetworkAttachmentDefinition, with its parts and its kinds of notes.
+
+A note is a ``Fault`` that does not refuse the definition. Its class's ``reason`` is that of the event that reports it.
+"""
 
 from __future__ import annotations
 
@@ -18,21 +21,21 @@ class StaysWithMultus(InvalidConfig):
 
 @dataclass(frozen=True, slots=True)
 class DefaultRouteMoved(Fault):
-    """A note that a link takes the pod's traffic to Services and DNS. ``reason`` is that of its event."""
+    """A note that a link takes the pod's traffic to Services and DNS."""
 
     reason: ClassVar[str] = "DefaultRouteMoved"
 
 
 @dataclass(frozen=True, slots=True)
 class SubnetRouted(ConfigWarning):
-    """A note that a route sends the link's own subnet to a router. ``reason`` is that of its event."""
+    """A note that a route sends the link's own subnet to a router."""
 
     reason: ClassVar[str] = "SubnetRouted"
 
 
 @dataclass(frozen=True, slots=True)
 class FlowChanged(Fault):
-    """A note that some traffic does not go where it went under Multus. ``reason`` is that of a pod's event."""
+    """A note that some traffic does not go where it went under Multus. Its event is written for pods only."""
 
     reason: ClassVar[str] = "FlowChanged"
 
@@ -41,6 +44,7 @@ class Routing(Enum):
     """Which routes a network's pods get."""
 
     MULTUS = auto()
+    """The routes that match Multus's behaviour. This is the default."""
     UNTIL_UPGRADED = auto()
     """Only what agents of 0.1.3 understand."""
     LEGACY = auto()
@@ -49,7 +53,7 @@ class Routing(Enum):
 
 @dataclass(frozen=True, slots=True, order=True)
 class NetworkName:
-    """Names a definition."""
+    """The namespace and name of a definition."""
 
     namespace: str
     name: str
@@ -70,22 +74,25 @@ class NodeLabel(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Link:
-    """The device that a pod gets.
-
-    ``plugin`` is the main CNI plugin. ``parent`` is the host link that it uses: a master, a bridge, or the name or
-    address of a host device. It is empty for the default route's link, and for devices chosen by ``resource_name``.
-    ``vlans`` are all VLANs that the pod can reach. ``attributes`` are those that the device must have, and
-    ``settings`` is the part of ``deviceManagerConfigs`` that offers the device. ``members`` are the pod's interfaces
-    that a bond joins.
-    """
+    """The device that a pod gets."""
 
     plugin: str
+    """The main CNI plugin."""
     attributes: Mapping[str, str] = field(default_factory=dict)
+    """The attributes that the device must have."""
     parent: str = ""
+    """The host link that it uses: a master, a bridge, or the name or address of a host device.
+
+    It is empty for the default route's link, and for devices chosen by ``resource_name``.
+    """
     vlans: tuple[range, ...] = ()
+    """All VLANs that the pod can reach."""
     resource_name: str = ""
+    """The extended resource whose devices are used, if any."""
     settings: JsonObject = field(default_factory=dict)
+    """The part of ``deviceManagerConfigs`` that offers the device."""
     members: tuple[str, ...] = ()
+    """The pod's interfaces that a bond joins."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,32 +116,36 @@ class Range:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Route:
-    """A CNI route. Without ``gateway`` it takes that of the address. ``options`` are keys of Dragoman's routes."""
+    """A CNI route."""
 
     destination: Subnet
     gateway: Ip | None = None
+    """If None, the route takes the gateway of the address."""
     options: Mapping[str, int | str] = field(default_factory=dict)
+    """Further keys of Dragoman's routes, such as ``metric``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ipam:
-    """Where addresses come from.
-
-    ``space`` names the set of networks among which an address is unique: ``network_name`` for whereabouts, and the
-    configuration's name for host-local. ``pools`` and ``pool_type`` are those of nv-ipam.
-    ``asks_for_router``: the dhcp plugin would request that option. ``sends_pod_name``: it would send the pod's name
-    as ``host-name``.
-    """
+    """Where a link's addresses come from."""
 
     plugin: Literal["", "static", "host-local", "whereabouts", "dhcp", "nv-ipam"] = ""
     addresses: tuple[Address, ...] = ()
     ranges: tuple[Range, ...] = ()
     routes: tuple[Route, ...] = ()
     space: str = ""
+    """Names the set of networks among which an address is unique.
+
+    It is ``network_name`` for whereabouts, and the configuration's name for host-local.
+    """
     pools: tuple[str, ...] = ()
+    """The pools of nv-ipam."""
     pool_type: str = ""
+    """The type of those pools."""
     asks_for_router: bool = False
+    """Whether the dhcp plugin would request the router option."""
     sends_pod_name: bool = False
+    """Whether the dhcp plugin would send the pod's name as ``host-name``."""
 
     @property
     def takes_requests(self) -> bool:
@@ -155,45 +166,49 @@ class Ipam:
     @property
     def gateways(self) -> list[tuple[Subnet, Ip | None]]:
         """The subnet and gateway of each address, in the order of the IPAM plugin's result."""
-        of_ranges = [(each.subnet, each.gateway) for each in self.ranges]
-        return of_ranges + [(each.address.network, each.gateway) for each in self.addresses]
+        of_ranges = [(span.subnet, span.gateway) for span in self.ranges]
+        return of_ranges + [(static.address.network, static.gateway) for static in self.addresses]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SourceRouting:
-    """The settings of the sbr plugin. ``keeps_subnet`` is ``addSourceHints``."""
+    """The settings of sbr, the CNI plugin for source-based routing."""
 
     table: int | None = None
     gateways: tuple[Ip, ...] = ()
     keeps_subnet: bool = False
+    """The key ``addSourceHints``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Network:
-    """A translated definition. ``_objects`` turns it into manifests.
-
-    ``parameters`` are those of the class that do not depend on addresses. ``accepts`` has the optional keys of a pod's
-    annotation that its plugins act on: ``mac``, ``bandwidth``, ``infiniband-guid``, ``portMappings``,
-    ``ipam-claim-reference``, and ``ips`` if they replace the static addresses.
-    ``is_gateway``: the bridge has the gateway's address. ``is_default_gateway``: it
-    also gets the pod's default route. ``marker`` is the resource by which KubeVirt's bridge marker would choose nodes.
-    ``keeps_cluster_routes``: Services stay on eth0, also if a pod's annotation gives the link the default route.
-    ``checks_sources``: the rule of its namespace demands the source check.
-    """
+    """A translated definition. The module ``generated`` turns it into manifests."""
 
     name: NetworkName
     link: Link
     parameters: JsonObject = field(default_factory=dict)
+    """The parameters of the class that do not depend on addresses."""
     ipam: Ipam = field(default_factory=Ipam)
     source_routing: SourceRouting | None = None
     is_gateway: bool = False
+    """Whether the bridge has the gateway's address."""
     accepts: frozenset[str] = frozenset()
+    """The optional keys of a pod's annotation that the network's plugins act on.
+
+    These are ``mac``, ``bandwidth``, ``infiniband-guid``, ``portMappings``, ``ipam-claim-reference``, and ``ips`` if
+    they replace the static addresses.
+    """
     is_default_gateway: bool = False
+    """Whether the bridge also gets the pod's default route."""
     chained: tuple[str, ...] = ()
+    """The types of the plugins after the main one."""
     marker: str = ""
+    """The resource by which KubeVirt's bridge marker would choose nodes."""
     node_label: NodeLabel | None = None
     keeps_cluster_routes: bool = False
+    """Whether Services stay on eth0, also if a pod's annotation gives the link the default route."""
     checks_sources: bool = False
+    """Whether the rule of its namespace demands the source check."""
     routing: Routing = Routing.MULTUS
     notes: tuple[Fault, ...] = ()
 

@@ -1,4 +1,4 @@
-"""The annotation with which a definition lets nodes reach their own pods."""
+"""Translates the annotation that lets nodes reach their own macvlan and ipvlan pods into the link plugin nodeAccess."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""nv-ipam, the IPAM plugin of NVIDIA's Network Operator. Agents call it, because only its daemon knows what is free."""
+"""Translates the settings of nv-ipam, the IPAM plugin of NVIDIA's Network Operator.
+
+Its pools do not become AddressPools. Agents call the plugin instead, because only its daemon knows what is free.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,7 @@ from dragoman_multus._definition.network import Ipam
 from dragoman_multus._json.go_json import Fields, shown
 
 NAME: Final = "nv-ipam"
-"""Of the plugin, and of its entry in the agents' settings."""
+"""The name of the plugin, and of its entry in the agents' settings."""
 _FIXED_ADDRESS: Final = ("allocateDefaultGateway", "allocateIPWithIndex")
 ARGUMENTS: Final = ("poolNames", "poolType", *_FIXED_ADDRESS)
 """The keys of ``args.cni`` and of a pod's ``cni-args`` that it reads, besides ``ips``."""
@@ -36,6 +39,7 @@ def with_arguments(plugin: Fields, ipam: Ipam) -> Ipam:
     for key in _FIXED_ADDRESS:
         if is_given(arguments, key):
             arguments.error(key, f"is not passed to {NAME}; use ips in the pod's annotation, or keep Multus for this")
+
     overriding = arguments.texts("poolNames")
     place, key = (arguments, "poolNames") if overriding else (plugin.section("ipam"), "poolName")
     pools = overriding or ipam.pools

@@ -1,4 +1,4 @@
-"""``allowPersistentIPs`` and ``ipam-claim-reference``, by which a virtual machine keeps its addresses.
+"""Translates ``allowPersistentIPs`` and ``ipam-claim-reference``, by which a virtual machine keeps its addresses.
 
 KubeVirt's ipam-extensions creates an IPAMClaim for each network that allows it, and adds the reference to the
 annotation in a webhook. Webhooks run after the admission policy, which has moved the annotation by then if Multus may
@@ -26,8 +26,11 @@ class NotPersistent(Fault):
 
 
 def read(config: Fields, main: Fields, network: Network) -> Network:
-    """Return the network with what its definition allows. ipam-extensions writes its ``name`` into IPAMClaims."""
-    if not (places := [each for each in (config, main) if each.flag(KEY)]):
+    """Return the network with persistent addresses, if its definition allows them and its IPAM plugin can keep them.
+
+    ipam-extensions writes the configuration's ``name`` into IPAMClaims, so the parameter has that name.
+    """
+    if not (places := [section for section in (config, main) if section.flag(KEY)]):
         return network
     if not network.ipam.ranges:
         message = "ignored, because only the addresses of whereabouts and host-local can be kept"
@@ -36,6 +39,7 @@ def read(config: Fields, main: Fields, network: Network) -> Network:
         else:
             places[0].note(KEY, message)
         return network
+
     if not config.flag(KEY):
         message = "KubeVirt's ipam-extensions does not read it here, so virtual machines get no IPAMClaim"
         main.warn(KEY, f"{message}; move it to the top of the configuration, beside plugins")

@@ -1,4 +1,7 @@
-"""The keys that NVIDIA's build of the rdma plugin adds. The upstream build ignores them, so none is an error."""
+"""Translates the keys that NVIDIA's build of the rdma CNI plugin adds, such as traffic classes.
+
+The upstream build ignores them, so none is an error.
+"""
 
 from __future__ import annotations
 
@@ -31,11 +34,12 @@ def _traffic_classes(plugin: Fields) -> dict[str, int]:
         if written is not None:
             plugin.warn("rdmaQoS", f"{_UNMARKED}; write an object with tos and tc, not {shown(written)}")
         return {}
-    section, found = plugin.section("rdmaQoS"), {}
+
+    section, classes = plugin.section("rdmaQoS"), {}
     for key, parameter in _PARAMETER_OF_KEY.items():
         value = section.raw(key)
         if value is not None and (type(value) is not int or not 0 <= value <= 255):
             section.warn(key, f"{_UNMARKED}; write a number from 0 to 255, not {shown(value)}")
         elif value:  # to NVIDIA's plugin, 0 means the node's value
-            found[parameter] = value
-    return found
+            classes[parameter] = value
+    return classes

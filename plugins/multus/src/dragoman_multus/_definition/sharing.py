@@ -39,6 +39,7 @@ def shared_form(network: Network, trunks: Trunks) -> Network | None:
     if link.plugin == "bridge":
         (entry,) = link.settings["bridge"]["bridges"]
         return _with_all_vlans(network, "bridges", entry) if "vlans" in entry else None
+
     trunk, vlan = split_vlan_link(link.parent)
     if not possible_trunk(network) or not any(vlan in VLANS.parse(item) for item in trunks.get(trunk, ())):
         return None

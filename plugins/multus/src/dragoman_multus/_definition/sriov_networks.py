@@ -1,4 +1,4 @@
-"""SriovNetworks and SriovIBNetworks, as the definitions that their operator generates."""
+"""Turns a SriovNetwork or SriovIBNetwork into the definition that the SR-IOV operator would generate from it."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ _ETHERNET = {
 def definition(body: Fields, plugin: str, prefix: str) -> JsonObject:
     """Return the definition; ``prefix`` is that of the operator's resources. Raises ``InvalidConfig``."""
     metadata, spec = body.section("metadata"), body.section("spec")
+
     # The operator always sets a VLAN, and so removes one that the VF has.
     main: JsonObject = {"type": plugin} | ({"vlan": 0} if plugin == "sriov" else {})
     for key, cni_key in (_COMMON | (_ETHERNET if plugin == "sriov" else {})).items():
@@ -38,6 +39,7 @@ def definition(body: Fields, plugin: str, prefix: str) -> JsonObject:
             main[key] = go_json.parse(text, spec.path(key))
     chained = go_json.parse(f"[{spec.text('metaPlugins')}]", spec.path("metaPlugins"))
     spec.drop("only concerns the CNI plugin's own log", "logLevel", "logFile")
+
     if not (resource := spec.text("resourceName")):
         raise InvalidConfig.at("spec.resourceName", "is required")
     generated = {

@@ -1,4 +1,4 @@
-"""The sysctls that a definition sets, and those that it leaves to its pods."""
+"""Decides which sysctls of a link a pod's claim may set: the harmless ones that its definition does not set itself."""
 
 from __future__ import annotations
 
@@ -22,7 +22,10 @@ FOR_PODS: Final = {
         "use_tempaddr",
     ),
 }
-"""Neither Pod Security nor the kubelet checks a claim. So none of these lets a pod forward, or answer for others."""
+"""The sysctls that a claim may set.
+
+Neither Pod Security nor the kubelet checks a claim. So none of these lets a pod forward, or answer for others.
+"""
 NO_EXTRA_LINKS: Final = ("", "all", "default", "lo", "eth0")
 _KERNELS_TUNNELS: Final = ("tunl0", "sit0", "ip6tnl0", "gre0", "gretap0", "erspan0", "ip6gre0", "ip_vti0", "ip6_vti0")
 """Every network namespace has them, once their modules are loaded."""
@@ -40,7 +43,7 @@ class Sysctl:
         """The folders and the file. In a name with dots, a slash stands for a dot in the name of a link."""
         if self.name.startswith("net/"):
             return self.name.split("/")
-        return [each.replace("/", ".") for each in self.name.split(".")]
+        return [part.replace("/", ".") for part in self.name.split(".")]
 
     @property
     def link(self) -> str:
@@ -68,15 +71,18 @@ def allowed(network: Network) -> list[str]:
 
 def of_definition(network: Network) -> dict[str, str]:
     """Return the sysctls that a definition sets, by their names in the tuning plugin."""
-    found = dict(network.parameters.get("podSysctls", {}))
+    sysctls = dict(network.parameters.get("podSysctls", {}))
     for family, parameter in PARAMETERS.items():
         for leaf, value in network.parameters.get(parameter, {}).items():
-            found[f"net.{family}.conf.IFNAME.{leaf}"] = value
-    return found
+            sysctls[f"net.{family}.conf.IFNAME.{leaf}"] = value
+    return sysctls
 
 
 def is_fixed(network: Network, family: str, leaf: str) -> bool:
-    """A definition may also set it for ``all`` links, or for a name that the pod can give to this one."""
+    """Return whether the definition sets a sysctl of its link.
+
+    It may also do so for ``all`` links, or for a name that the pod can give to this one.
+    """
     for name, value in of_definition(network).items():
         sysctl = Sysctl(name, value)
         if sysctl.link not in ("lo", "eth0") and sysctl.parts == ["net", family, "conf", sysctl.link, leaf]:

@@ -1,4 +1,8 @@
-"""Translate a NetworkAttachmentDefinition. Nothing here reads a cluster or a node."""
+"""Translates a NetworkAttachmentDefinition into a ``Network``. Nothing here reads a cluster or a node.
+
+``translate`` parses the CNI configuration, reads the main plugin and its IPAM section, applies each chained plugin and
+the definition's annotations, and then checks the result as the agent and the API server would.
+"""
 
 from __future__ import annotations
 
@@ -42,6 +46,7 @@ def name_of(definition: JsonObject, namespace: str = "default") -> NetworkName:
     metadata = Fields(definition, findings).section("metadata")
     name = NetworkName(metadata.text("namespace") or namespace, metadata.text("name"))
     findings.check()
+
     for key, text in (("namespace", name.namespace), ("name", name.name)):
         _check_rendered(f"metadata.{key}", text)
     if message := rules.dns_label(name.namespace):
@@ -71,6 +76,7 @@ def translate(
     config = _config(body.section("spec"))
     main, *later_plugins = _plugins(config)
     plugin_types.check(main, later_plugins)
+
     network = _main(main, name, _annotation(annotations, RESOURCE_ANNOTATION), config.text("name") or name.name)
     network = persistent_ips.read(config, main, network)
     for plugin in later_plugins:
@@ -78,6 +84,8 @@ def translate(
         network = replace(chained.READERS[kind](plugin, network), chained=(*network.chained, kind.removeprefix("cnv-")))
     network = bonds.without_ignored_mac(main, network)
     findings.notes += addressing.routed_subnets(network, main.section("ipam").path("routes"))
+
+    # Each key that no reader has used gets a note.
     main.section("args").finish(f"the {main.text('type')} plugin", free_form=True)
     for plugin in (main, *later_plugins):
         plugin.skip("cniVersion", "cniVersions", "name", "capabilities")
@@ -85,6 +93,7 @@ def translate(
         plugin.finish(f"the {plugin.text('type')} plugin")
     config.skip("cniVersion", "cniVersions", "name", "disableCheck", "disableGC", "loadOnlyInlinedPlugins")
     config.finish("CNI outside the list of plugins")
+
     network = replace(network, routing=Routing.LEGACY if _flag(annotations, LEGACY_ROUTES_ANNOTATION) else routing)
     findings.notes += changed_flows.of_definition(network)
     network = cluster_routes.decide(
@@ -94,6 +103,7 @@ def translate(
         default=keep_cluster_routes,
     )
     network = node_access.enabled(network) if _flag(annotations, node_access.ANNOTATION) else network
+
     findings.errors += (
         Fault("spec.config", f"gives an invalid parameter {fault}")
         for fault in parameter_faults(class_parameters(network))
@@ -143,18 +153,20 @@ def _node_label(annotations: JsonObject) -> NodeLabel | None:
 
 
 def _config(spec: Fields) -> Fields:
+    """Parse the JSON in ``spec.config``. Raises ``InvalidConfig``."""
     if isinstance(spec.raw("config"), dict):
         message = "must be a string, not an object; write config: | and the JSON below it"
         raise InvalidConfig([SyntaxFault("spec.config", message)])
     text = spec.text("config")
     spec.findings.check()
+
     data = go_json.parse(text, "spec.config") if text.strip() else {}
     if not isinstance(data, dict):
         raise InvalidConfig.at("spec.config", f"must be a JSON object, not {shown(data)}")
     if not data:
         spec.finish("Multus")
         empty = Fault("spec.config", "is empty, so Multus reads a file on each node; copy that file into it")
-        raise InvalidConfig([empty, *(Fault(each.path, each.message) for each in spec.findings.notes)])
+        raise InvalidConfig([empty, *(Fault(note.path, note.message) for note in spec.findings.notes)])
     return Fields(data, spec.findings)
 
 
@@ -170,23 +182,29 @@ def _plugins(config: Fields) -> list[Fields]:
 
 
 def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) -> Network:
+    """Return the network that the main plugin and its ``ipam`` section describe."""
     main = main_plugins.READERS[plugin.text("type")](plugin, resource)
     report = {"name": str(name)} | _dns(plugin)
     ipam = read_ipam(plugin.section("ipam"), config_name)
+
     marker = resource if resource.startswith(main_plugins.BRIDGE_RESOURCE) else ""
     if main.link.resource_name:
-        plugin.findings.errors += (Fault(RESOURCE_ANNOTATION, f.message) for f in vfio.resource_name_faults(resource))
+        plugin.findings.errors += (
+            Fault(RESOURCE_ANNOTATION, fault.message) for fault in vfio.resource_name_faults(resource)
+        )
     elif resource not in ("", main_plugins.BRIDGE_RESOURCE + main.link.parent):
         message = "does not choose this link; a pod that needs it, as for shared RDMA, must have its limit"
         if marker:
             message = f"ignored: pods go to the nodes that have {main.link.parent or 'a default route'}"
         plugin.findings.notes.append(Fault(RESOURCE_ANNOTATION, message))
+
     accepts = {
         "mac": main.takes_mac,
         "ips": chained.has_capability(plugin, "ips"),
         "infiniband-guid": main.link.plugin == "ib-sriov" and chained.has_capability(plugin, "infinibandGUID"),
     }
     parameters = {key: value for key, value in main.parameters.items() if value is not None}
+
     if parameters.get("leaveDown") and ipam.plugin:
         plugin.error("disableContainerInterface", "cannot be combined with ipam")
     if main.is_gateway and ipam.is_external:
@@ -197,6 +215,7 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
     for subnet, gateway in ipam.gateways if main.is_gateway else ():
         if gateway and gateway.version != subnet.version:
             plugin.error("ipam", f"the gateway {gateway} and its subnet {subnet} are of different IP families")
+
     return Network(
         name=name,
         link=main.link,
@@ -214,15 +233,15 @@ def _with_arguments(plugin: Fields, ipam: Ipam) -> Ipam:
     if ipam.takes_requests:
         arguments.refuse("would give every pod the same address; use ips in the pod's annotation", "ips")
     if ipam.plugin == "static" and (ips := arguments.each("ips", parse_cidr, "a list of addresses with prefix length")):
-        return replace(ipam, addresses=tuple(Address(address=each) for each in ips))
+        return replace(ipam, addresses=tuple(Address(address=address) for address in ips))
     return nv_ipam.with_arguments(plugin, ipam) if ipam.plugin == nv_ipam.NAME else ipam
 
 
 def _dns(plugin: Fields) -> JsonObject:
-    """Multus reports these settings in the status annotation, and does nothing else with them."""
-    found: JsonObject = {}
+    """Return the DNS settings for ``reportAs``. Multus only reports them in the status annotation."""
+    report: JsonObject = {}
     for source in (plugin.section("ipam").section("dns"), plugin.section("dns")):
         lists = {key: list(source.texts(key)) for key in ("nameservers", "search", "options")}
         if dns := {key: value for key, value in {**lists, "domain": source.text("domain")}.items() if value}:
-            found = {"dns": dns}
-    return found
+            report = {"dns": dns}
+    return report

@@ -1,4 +1,4 @@
-"""Check generated parameters by the agent's rules, so that a mistake shows on the definition and not on a pod."""
+"""Checks generated parameters by the agent's rules, so that a mistake shows on the definition and not on a pod."""
 
 from __future__ import annotations
 
@@ -14,13 +14,14 @@ from dragoman_kit.hardware import vfio
 def parameter_faults(parameters: JsonObject, *, complete: bool = False) -> Sequence[Fault]:
     """Return the errors in the common parameters. Those of a device manager are checked where they are read.
 
-    ``complete``: a pod's annotation is applied, so nothing adds addresses later.
+    ``complete`` means that a pod's annotation is applied already, so nothing adds addresses later.
     """
     common = set(schema.keys(Parameters))
     try:
         decoded = schema.decode(Parameters, {key: parameters[key] for key in parameters if key in common})
     except InvalidConfig as error:
         return error.faults
+
     faults = check_parameters(decoded, complete=complete)
     if parameters.get("driver") == "vfio-pci":
         faults += vfio.parameter_faults(
@@ -30,8 +31,8 @@ def parameter_faults(parameters: JsonObject, *, complete: bool = False) -> Seque
 
 
 def _of_the_bridge(parameters: JsonObject) -> Iterator[Fault]:
-    gateways = [ip_interface(each).ip for each in parameters.get("gatewayAddresses", ())]
-    for gateway in (each for each in gateways if each.is_unspecified or each.is_multicast or each.is_loopback):
+    gateways = [ip_interface(address).ip for address in parameters.get("gatewayAddresses", ())]
+    for gateway in (ip for ip in gateways if ip.is_unspecified or ip.is_multicast or ip.is_loopback):
         yield Fault("gatewayAddresses", f"the bridge cannot have the gateway's address {gateway}")
-    for address in (each for each in parameters.get("addresses", ()) if ip_interface(each).ip in gateways):
+    for address in (static for static in parameters.get("addresses", ()) if ip_interface(static).ip in gateways):
         yield Fault("addresses", f"{address} is the gateway's address, which the bridge has")

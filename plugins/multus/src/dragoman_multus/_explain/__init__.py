@@ -1,4 +1,8 @@
-"""What ``dragoman explain`` and ``status`` show about annotations and definitions."""
+"""What ``dragoman explain`` and ``status`` show about annotations and definitions.
+
+An explainer gets the subject, such as a pod, with access to the cluster's objects. It yields a ``Cause`` for each thing
+that is wrong, and a ``Fact`` for what is only worth knowing. Each module here covers one kind of question.
+"""
 
 from __future__ import annotations
 

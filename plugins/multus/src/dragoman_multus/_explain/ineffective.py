@@ -31,15 +31,18 @@ _ONLY_NEW: Final = "recreate the pod: it gets its networks only when it is creat
 
 def explain_annotation(request: ExplainSubject) -> Iterator[Cause | Fact]:
     """Yield what keeps Multus's annotation from having an effect on a pod."""
-    for each in _findings(request):
+    for finding in _findings(request):
         # None of this keeps a pod from starting.
-        yield Fact(text=f"{each.text}; {each.advice}") if request.stuck and isinstance(each, Cause) else each
+        yield (
+            Fact(text=f"{finding.text}; {finding.advice}") if request.stuck and isinstance(finding, Cause) else finding
+        )
 
 
 def _findings(request: ExplainSubject) -> Iterator[Cause | Fact]:
     pod = request.subject
     if pod["kind"] != "Pod" or object_at(pod, "status").get("phase") in ("Succeeded", "Failed"):
         return
+
     annotations = object_at(pod, "metadata", "annotations")
     if template_of(pod):
         yield from _changed(request, annotations)
@@ -62,6 +65,7 @@ def _unconverted(request: ExplainSubject) -> Iterator[Cause | Fact]:
     links = list(multus_links(object_at(request.subject, "metadata", "annotations")))
     lacks_links = not links and object_at(request.subject, "status").get("phase") == "Running"
     yield from links
+
     why = why_left_to_multus(request.subject, request.objects)
     if why and lacks_links:
         yield Cause(
@@ -75,13 +79,14 @@ def _unconverted(request: ExplainSubject) -> Iterator[Cause | Fact]:
 
 
 def _changed(request: ExplainSubject, annotations: JsonObject) -> Iterator[Cause]:
+    """Yield a cause if a converted pod's annotation has changed since the pod was created."""
     old, new = str(annotations.get(admission.REQUEST_ANNOTATION, "")), str(admission.requested(annotations))
     if not differ(old, new, request.subject["metadata"]["namespace"]):
         return
     if NETWORKS_ANNOTATION in annotations and _is_partly_converted(request):
         yield Cause(text=admission.partly_converted(new), advice=admission.WEBHOOK_ADVICE)
     else:
-        old, new = (" ".join(each.split()) for each in (old, new))
+        old, new = (" ".join(value.split()) for value in (old, new))
         yield Cause(
             text=f"its annotation {NETWORKS_ANNOTATION} was changed from '{old}' to '{new}' after it was created",
             advice=_ONLY_NEW,
@@ -89,7 +94,10 @@ def _changed(request: ExplainSubject, annotations: JsonObject) -> Iterator[Cause
 
 
 def _is_partly_converted(request: ExplainSubject) -> bool:
-    """The controller's event expires, and a tenant may be unable to read the definition, so either is enough."""
+    """Return whether a webhook has added a network for Multus to the converted pod.
+
+    The controller's event expires, and a tenant may be unable to read the definition, so either is enough.
+    """
     if why_left_to_multus(request.subject, request.objects):
         return True
     return any(event.get("reason") == admission.PARTLY_CONVERTED for event in own_events(request))
@@ -114,12 +122,14 @@ def _like_ours(keys: JsonObject) -> list[str]:
 
 
 def _of_workload(request: ExplainSubject) -> Iterator[Cause]:
+    """Yield a cause if the pod's workload asks for networks in a way that has not reached the pod."""
     kind, _, name = request.workload.partition(" ")
     if kind not in _WORKLOADS:
         return
+
     collection = ObjectKind(_WORKLOADS[kind], kind, f"{kind.lower()}s", namespaced=True)
     workloads = request.objects.list(collection, request.subject["metadata"]["namespace"]) or ()
-    workload = next((each for each in workloads if each["metadata"]["name"] == name), {})
+    workload = next((body for body in workloads if body["metadata"]["name"] == name), {})
     if admission.asks_for_networks(
         object_at(workload, "spec", "template", "metadata", "annotations").get(NETWORKS_ANNOTATION)
     ):
@@ -132,23 +142,26 @@ def _of_workload(request: ExplainSubject) -> Iterator[Cause]:
 
 
 def _not_converted(request: ExplainSubject) -> Cause:
+    """Return why admission has not converted an annotated pod, as exactly as the readable objects show it."""
     namespace = request.subject["metadata"]["namespace"]
     start = "it has no extra link, because"
     uncovered = f"the chart value multus.namespaces does not cover namespace {namespace}"
     late = f"its annotation {NETWORKS_ANNOTATION} was added after it was created"
     ask = f"have {namespace} added to multus.namespaces"
+
     policies = admission_policies(request.objects)
     covering = [policy for policy in policies or () if covers(policy, namespace)]
     if policies is not None and not covering:
         other = "" if policies else WITHOUT_ADMISSION
         return Cause(text=f"{start} {uncovered}", advice=f"{ask}, then recreate the pod{other}")
+
     if any(
-        each.get("name") == "is-not-left-to-multus"
-        for one in covering
-        for each in one["spec"].get("matchConditions") or ()
+        condition.get("name") == "is-not-left-to-multus"
+        for policy in covering
+        for condition in policy["spec"].get("matchConditions") or ()
     ):
         late = f"multus.leftToMultus names its network, or {late}"
     pods = () if covering else request.objects.list(PODS, namespace) or ()
-    if covering or any(admission.CONVERTED_LABEL in object_at(each, "metadata", "labels") for each in pods):
+    if covering or any(admission.CONVERTED_LABEL in object_at(pod, "metadata", "labels") for pod in pods):
         return Cause(text=f"{start} {late}, or its namespace was not served then", advice=_ONLY_NEW)
     return Cause(text=f"{start} {uncovered}, or {late}", advice=f"recreate the pod; if that does not help, {ask}")

@@ -1,4 +1,4 @@
-"""The objects that the explainers read."""
+"""Looks up a NetworkAttachmentDefinition by its name for the explainers, as stored or translated."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from dragoman_multus._definition.translate import translate
 
 def find_definition(objects: ObjectReader, name: NetworkName) -> JsonObject | None:
     """Return a definition, unless it does not exist or may not be read."""
-    found = objects.list(NETWORK_DEFINITIONS, name.namespace) or ()
-    return next((each for each in found if each["metadata"]["name"] == name.name), None)
+    definitions = objects.list(NETWORK_DEFINITIONS, name.namespace) or ()
+    return next((body for body in definitions if body["metadata"]["name"] == name.name), None)
 
 
 def find_network(objects: ObjectReader, name: NetworkName) -> Network | None:
@@ -27,7 +27,7 @@ def find_network(objects: ObjectReader, name: NetworkName) -> Network | None:
 
 
 def find_served_network(objects: ObjectReader, name: NetworkName) -> Network | None:
-    """Return the same with the device that its class selects."""
+    """Return a definition's network in the form, shared or not, that its stored class selects."""
     if (network := find_network(objects, name)) is None:
         return None
     classes = (body for body in objects.list(DEVICE_CLASSES) or () if body["metadata"]["name"] == class_name(name))

@@ -28,7 +28,7 @@ def explain_offers(request: ExplainSubject) -> Iterator[Cause]:
     for device_class, name in classes(request).items() if request.unmatched else ():
         if network := find_served_network(request.objects, name):
             unlabelled = request.unmatched.get(tag_class_name(name), ())
-            others = [each for each in request.unmatched.get(device_class, ()) if each not in set(unlabelled)]
+            others = [node for node in request.unmatched.get(device_class, ()) if node not in set(unlabelled)]
             yield from _without_device(request, network, others) if others else ()
             yield from [_without_label(network, unlabelled)] if unlabelled else ()
 
@@ -37,11 +37,11 @@ def missing_everywhere(request: ExplainSubject, name: NetworkName) -> list[Cause
     """Return the cause for which no node can offer a network, if they report one."""
     network = find_served_network(request.objects, name)
     causes = why_not_offered(network, _nodes(request), are_all=True) if network else ()
-    return [each for each in causes if not each.nodes]
+    return [cause for cause in causes if not cause.nodes]
 
 
 def _nodes(request: ExplainSubject) -> list[NodeCauses]:
-    return [node for each in request.objects.list(NODE_REPORTS) or () if (node := NodeCauses.of(each, request.driver))]
+    return [node for body in request.objects.list(NODE_REPORTS) or () if (node := NodeCauses.of(body, request.driver))]
 
 
 def _without_label(network: Network, names: Sequence[str]) -> Cause:
@@ -57,25 +57,29 @@ def _without_device(request: ExplainSubject, network: Network, names: Sequence[s
     if network.link.resource_name:
         yield _without_resource(request, network, names)
         return
+
     reported, wanted = _nodes(request), set(names)
-    nodes = [each for each in reported if each.name in wanted]
+    nodes = [node for node in reported if node.name in wanted]
     causes = why_not_offered(network, nodes, are_all=len(nodes) == len(reported))
     yield from causes
-    explained = {name for each in causes for name in each.nodes or names}
-    if rest := [each for each in names if each not in explained]:
+
+    explained = {name for cause in causes for name in cause.nodes or names}
+    if rest := [name for name in names if name not in explained]:
         yield _unexplained(network, rest, reported)
 
 
 def _unexplained(network: Network, names: Sequence[str], reported: Sequence[NodeCauses]) -> Cause:
+    """Return the cause for nodes whose reports do not say why they lack the network."""
     start = f"network {network.name} is not offered on {node_names(names)}"
     wanted = set(names)
-    nodes = [each for each in reported if each.name in wanted]
+    nodes = [report for report in reported if report.name in wanted]
     if reported and not nodes:
         return Cause(text=f"{start}, where no agent reports", advice="check the agent's pod there", nodes=names)
+
     parent = network.link.parent or "a default route"
     text = start if network.link.members else f"{start}, where it needs {parent}"
-    if node := next((each for each in nodes if each.warnings), None):
-        quoted = some([f'"{each}"' for each in node.warnings])
+    if node := next((report for report in nodes if report.warnings), None):
+        quoted = some([f'"{warning}"' for warning in node.warnings])
         text += f"; node {node.name} reports, about this network or another: {quoted}"
     return Cause(
         text=text,
@@ -91,6 +95,7 @@ def _without_resource(request: ExplainSubject, network: Network, names: Sequence
     if resource in offered or name in offered:
         text = f"{start}, which {node_names(names)} {'do' if names[1:] else 'does'} not offer"
         return Cause(text=text, advice=f"dragoman status {names[0]} shows devices that are held back", nodes=names)
+
     close = similar_names(resource, sorted(offered), cutoff=0.4)
     return Cause(
         text=f"{start}, which no node offers" + (f" (did you mean {close[0]}?)" if close else ""),

@@ -1,4 +1,7 @@
-"""Tells ``dragoman explain`` which objects were generated from a definition or from a pod's annotation."""
+"""Maps generated classes, templates and claims to their definition or annotation, for ``dragoman explain``.
+
+The command can then speak of what the user wrote, such as "network default/storage", and not of a generated name.
+"""
 
 from __future__ import annotations
 

@@ -33,6 +33,7 @@ def explain_refusal(request: ExplainSubject) -> Iterator[Cause | Fact]:
         key, explain_networks = admission.REQUEST_ANNOTATION, _of_waiting_pod
     else:
         return
+
     text = object_at(pod, "metadata", "annotations").get(key)
     if not admission.asks_for_networks(text):
         return
@@ -92,6 +93,7 @@ def _of_definition(request: ExplainSubject, name: NetworkName) -> Iterator[Cause
         if request.objects.list(NETWORK_DEFINITIONS, name.namespace) is not None:
             yield _missing(request, name)
         return
+
     status, by_itself = NetworkStatus.of(body), _translation_status(body)
     if status.state is None:  # the controller has not seen a definition in a file
         status = by_itself
@@ -118,32 +120,36 @@ def _translation_status(definition: JsonObject) -> NetworkStatus:
 
 
 def _missing(request: ExplainSubject, name: NetworkName) -> Cause:
+    """Return the cause for a definition that does not exist, with the one that may be meant."""
     bodies = (
         request.objects.list(NETWORK_DEFINITIONS) or request.objects.list(NETWORK_DEFINITIONS, name.namespace) or ()
     )
-    known = sorted(NetworkName(each["metadata"]["namespace"], each["metadata"]["name"]) for each in bodies)
+    known = sorted(NetworkName(body["metadata"]["namespace"], body["metadata"]["name"]) for body in bodies)
     text, create = f"NetworkAttachmentDefinition {name} does not exist", "create the definition"
-    if namesakes := [each for each in known if each.name == name.name]:
+    if namesakes := [other for other in known if other.name == name.name]:
         return Cause(
             text=f"{text}; there is one of that name in namespace {namesakes[0].namespace}",
             advice=f"write {namesakes[0]} in the annotation and recreate the pod, or {create} in {name.namespace}",
         )
-    by_name = {each.name: each for each in sorted(known, key=lambda each: each.namespace == name.namespace)}
+
+    # Of equal names, the one in the requested namespace sorts last, and so wins.
+    by_name = {other.name: other for other in sorted(known, key=lambda other: other.namespace == name.namespace)}
     close = similar_names(name.name, by_name)
     hint = f" (did you mean {by_name[close[0]]}?)" if close else ""
     return Cause(text=f"{text}{hint}", advice=f"{_correct(request)}; or {create}")
 
 
 def _of_event(request: ExplainSubject, names: Sequence[NetworkName]) -> Iterator[Cause]:
-    """Rules and quotas depend on the controller's settings, so only it knows those causes."""
+    """Yield the refusal in the controller's latest event. Only it knows the causes that depend on rules and quotas."""
     metadata = request.subject["metadata"]
     events = [
-        each
-        for each in request.nearby.list(EVENTS, metadata["namespace"]) or ()
-        if each.get("reason") == UNAVAILABLE and object_at(each, "involvedObject").get("uid") == metadata.get("uid")
+        event
+        for event in request.nearby.list(EVENTS, metadata["namespace"]) or ()
+        if event.get("reason") == UNAVAILABLE and object_at(event, "involvedObject").get("uid") == metadata.get("uid")
     ]
     if not events:
         return
+
     refusal = Refusal.of_event(max(events, key=_last_seen))
     if not any(_has_passed(request, refusal, name) for name in names):
         advice = _correct(request) if refusal.cause is RefusalCause.INVALID_ANNOTATION else ""

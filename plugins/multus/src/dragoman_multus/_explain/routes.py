@@ -1,4 +1,4 @@
-"""Adds to ``dragoman explain`` the mistakes in its definitions that keep a pod from starting, or from its peers."""
+"""Adds to ``dragoman explain`` the mistakes in definitions that keep a pod from starting or from reaching its peers."""
 
 from __future__ import annotations
 
@@ -20,9 +20,10 @@ def explain_routes(request: ExplainSubject) -> Iterator[Cause | Fact]:
     """Yield keys and gateways that have no effect, missing addresses, and a default route that takes too much."""
     uid = request.subject["metadata"].get("uid")
     claims = () if request.stuck else request.claims
-    devices = [each for claim in claims for each in reported_devices(claim, request.driver)]
+    devices = [device for claim in claims for device in reported_devices(claim, request.driver)]
+
     # A guest configures its links itself, and the members of a bond have no addresses.
-    is_exempt = is_virtual_machine(request.subject) or any("members" in each.parameters for each in devices)
+    is_exempt = is_virtual_machine(request.subject) or any("members" in device.parameters for device in devices)
     for device in devices:
         if device.pod_uid != uid or (name := network_of(device.device_class)) is None:
             continue
@@ -60,12 +61,14 @@ def _route_warnings(definition: JsonObject, device: ReportedDevice, *, needs_add
             advice="correct the definition before you recreate the pod",
         )
         return
+
     for warning in network.warnings:
         if isinstance(warning, HarmlessKey):
             yield Fact(interface=device.interface, text=f"note: in its definition, {warning}")
         else:
             advice = "correct the definition, and recreate the pod"
             yield Cause(text=f"network {network.name} probably has a mistake in {warning}", advice=advice)
+
     if needs_address and not network.ipam.plugin:
         yield Cause(
             text=f"{device.interface} has no IP address, because network {network.name} has no ipam type",
@@ -82,22 +85,26 @@ def _route_warnings(definition: JsonObject, device: ReportedDevice, *, needs_add
 
 
 def _takes_default(network: Network, device: ReportedDevice) -> bool:
-    """The definition may have gained a route since, which the pod does not have."""
+    """Return whether the device takes the default route. The definition may have gained one that the pod lacks."""
     has_route = any(route.network.prefixlen <= 1 for route in device.routes)
     return has_route and cluster_routes.takes_default(network, device.parameters)
 
 
 def _gateways(network: Network, device: ReportedDevice, config: str) -> Iterator[Cause]:
-    pairs = [(each.subnet, each.gateway) for each in network.ipam.ranges]
-    pairs += [(each.address.network, each.gateway) for each in network.ipam.addresses]
+    """Yield a cause for each gateway that the definition's ``config`` names and no route of the device uses."""
+    pairs = [(span.subnet, span.gateway) for span in network.ipam.ranges]
+    pairs += [(static.address.network, static.gateway) for static in network.ipam.addresses]
     routed = {route.network.version for route in device.routes if route.gateway}
     written = "".join(config.lower().split())
+
     # host-local assumes a gateway that nobody wrote. That of a bridge is how the node reaches the pod.
     for subnet, gateway in () if network.is_gateway or network.source_routing else dict.fromkeys(pairs):
         if gateway is None or gateway.version in routed or f'"gateway":"{gateway}"' not in written:
             continue
         if any(route.destination.version == gateway.version for route in network.ipam.routes):
-            if {each.network for each in device.routes}.isdisjoint(each.destination for each in network.ipam.routes):
+            if {route.network for route in device.routes}.isdisjoint(
+                route.destination for route in network.ipam.routes
+            ):
                 text = f"{device.interface} lacks the routes that network {network.name} has gained since"
                 yield Cause(text=text, advice="recreate the pod: a running pod keeps its settings")
         elif (subnet, gateway) in addressing.gateways_outside(network):

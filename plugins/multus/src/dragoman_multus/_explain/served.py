@@ -1,4 +1,4 @@
-"""The definitions that pods can use, and how they conflict."""
+"""Finds the definitions that Dragoman serves, and their conflicts, for ``dragoman explain`` and ``status``."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from dragoman_multus._definition.translate import translate
 
 
 class ServedNetworks:
-    """Those of the ``definitions`` that have a class of the driver, or all valid ones if the classes are unknown."""
+    """The translated definitions that have a class of the driver, or all valid ones if the classes are unknown."""
 
     def __init__(self, definitions: Sequence[JsonObject], objects: ObjectReader, driver: str) -> None:
         self.networks: list[Network] = []
@@ -40,5 +40,5 @@ class ServedNetworks:
 
 
 def _may_be_of(device_class: JsonObject, driver: str) -> bool:
-    """The classes that ``multus convert`` prints have no label."""
+    """Return whether a class may belong to the driver. The classes that ``multus convert`` prints have no label."""
     return object_at(device_class, "metadata", "labels").get(DRIVER_LABEL) in (None, driver)

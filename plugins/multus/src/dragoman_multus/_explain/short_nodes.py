@@ -1,6 +1,7 @@
-"""Names what still lets one node block a pod with many VFs. Unlike a pod's event, these notes do not expire.
+"""Adds to ``dragoman status`` how a node with too few VFs can still keep a pod with many from being scheduled anywhere.
 
 Either the claim does not ask for the count that ``_pod.vf_count`` explains, or a node passes it and fails later.
+Unlike a pod's event, these notes do not expire.
 """
 
 from __future__ import annotations
@@ -23,35 +24,39 @@ _RISK = "can keep a pod with many VFs from being scheduled anywhere"
 
 @dataclass(slots=True)
 class _Node:
-    """``prefixes`` are by the name of their resource."""
+    """What a node's slices publish."""
 
     vfs: set[str] = field(default_factory=set)
+    """The device names of its VFs."""
     prefixes: dict[str, set[str]] = field(default_factory=dict)
+    """The prefixes of its resources, by the resource's name."""
     can_bond: bool = False
 
 
 def risks(request: ExplainStatus, networks: Sequence[Network], slices: Iterable[JsonObject]) -> Iterator[Cause]:
-    """Yield nothing in a cluster where no template has many VFs."""
-    of_vfs = {class_name(network.name) for network in networks if network.link.resource_name}
-    of_bonds = {class_name(network.name) for network in networks if network.link.members}
-    if not of_vfs:
+    """Yield a cause for each risk, and nothing in a cluster where no claim template has many VFs."""
+    vf_classes = {class_name(network.name) for network in networks if network.link.resource_name}
+    bond_classes = {class_name(network.name) for network in networks if network.link.members}
+    if not vf_classes:
         return
+
     uncounted, counted_classes = [], set[str]()
     for template in request.objects.list(CLAIM_TEMPLATES) or ():
         classes = list(_classes(template))
-        if sum(name in of_vfs for name in classes) < vf_count.MANY:
+        if sum(name in vf_classes for name in classes) < vf_count.MANY:
             continue
         if vf_count.NAME in classes:
             counted_classes.update(classes)
         else:
             uncounted.append(f"{template['metadata']['namespace']}/{template['metadata']['name']}")
+
     if uncounted:
         yield _uncounted(uncounted)
     if counted_classes:
         nodes = _nodes_with_vfs(slices, request.driver)
         yield from _tainted_vfs(request.objects.list(TAINT_RULES) or (), nodes, request.driver)
         yield from _shared_counts(nodes)
-        if counted_classes & of_bonds:
+        if counted_classes & bond_classes:
             yield from _without_bonds(nodes)
 
 
@@ -92,7 +97,10 @@ def _uncounted(templates: Sequence[str]) -> Cause:
 
 
 def _tainted_vfs(rules: Iterable[JsonObject], nodes: dict[str, _Node], driver: str) -> Iterator[Cause]:
-    """A rule that names no device taints the counting device too, so its nodes are rejected at once."""
+    """Yield a cause if taint rules hit single VFs, which still count as free.
+
+    A rule that names no device taints the counting device too, so its nodes are rejected at once.
+    """
     names, tainted = [], set[str]()
     for rule in rules:
         selector = object_at(rule, "spec", "deviceSelector")

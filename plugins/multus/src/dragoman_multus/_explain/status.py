@@ -36,8 +36,9 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:
     served = ServedNetworks(definitions, objects, request.driver)
     if not served.networks or (slices := request.nearby.list(RESOURCE_SLICES)) is None:
         return
+
     published = _Devices(slices, request, served.networks)
-    pools = {each["metadata"]["name"]: object_at(each, "status") for each in objects.list(ADDRESS_POOLS) or ()}
+    pools = {body["metadata"]["name"]: object_at(body, "status") for body in objects.list(ADDRESS_POOLS) or ()}
     on_trunks: dict[str, set[tuple[str, str]]] = defaultdict(set)
     for network in served.networks:
         name, devices = network.name, published.of(network)
@@ -52,6 +53,7 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:
         yield from served.conflicts(name)
         for warning in (*network.mistakes, *gateway_warnings(network)):
             yield Cause(text=f"network {name} probably has a mistake in {warning}")
+
     yield from _trunk_advice(on_trunks)
     yield from _pod_warnings(request.pod_events())
     if not request.node:
@@ -79,7 +81,7 @@ def _pod_warnings(events: Sequence[JsonObject]) -> Iterator[Cause]:
 
 
 def _selected_attributes(network: Network) -> tuple[Mapping[str, str], Mapping[str, str]]:
-    """Return those that a device must have, and those that must match if it has them."""
+    """Return the attributes that a device must have, and those that must match if it has them."""
     link = network.link
     return resource_attributes(link.resource_name) if link.resource_name else (link.attributes, {})
 
@@ -95,23 +97,24 @@ class _Devices:
             self._optional_keys.update(optional)
         self._with_value: dict[tuple[str, str], set[tuple[str, str]]] = defaultdict(set)
         self._with_key: dict[str, set[tuple[str, str]]] = defaultdict(set)
-        for spec in (each["spec"] for each in slices):
+
+        for spec in (body["spec"] for body in slices):
             node = spec["pool"]["name"]
             if spec["driver"] == request.driver and request.node in ("", node):
                 for device in spec.get("devices") or ():
                     self._add((node, device["name"]), object_at(device.get("basic", device), "attributes"))
 
     def of(self, network: Network) -> list[tuple[str, str]]:
-        """Return those that the network's class selects, on the nodes that its pods may use."""
+        """Return the devices that the network's class selects, on the nodes that its pods may use."""
         required, optional = _selected_attributes(network)
-        found = self._having(required)
+        devices = self._having(required)
         for key, value in optional.items():
-            found -= self._with_key[key] - self._with_value[key, value]
+            devices -= self._with_key[key] - self._with_value[key, value]
         if network.node_label:
             tags = self._having({"deviceManager": _node_tags.TYPE, "entry": tag_name(network.node_label)})
             nodes = {node for node, _ in tags}
-            found = {(node, name) for node, name in found if node in nodes}
-        return sorted(found)
+            devices = {(node, name) for node, name in devices if node in nodes}
+        return sorted(devices)
 
     def _add(self, device: tuple[str, str], attributes: JsonObject) -> None:
         for key in self._keys.intersection(attributes):

@@ -16,7 +16,7 @@ _IN_DEFINITION: Final = "the definition's tuning plugin"
 
 def explain_sysctls(request: ExplainSubject) -> Iterator[Cause]:
     """Yield the sysctls that no conversion has taken from the pod, as with a hand-written claim."""
-    early = [each for each in link_sysctls.of_pod(object_at(request.subject, "spec")) if each.is_of_extra_link]
+    early = [entry for entry in link_sysctls.of_pod(object_at(request.subject, "spec")) if entry.is_of_extra_link]
     if not (early and request.stuck and request.claims and _sandbox_failed(request)):
         return
     place = _IN_DEFINITION if template_of(request.subject) else link_sysctls.IN_CLAIM
@@ -30,5 +30,5 @@ def explain_sysctls(request: ExplainSubject) -> Iterator[Cause]:
 def _sandbox_failed(request: ExplainSubject) -> bool:
     metadata = request.subject["metadata"]
     events = request.nearby.list(EVENTS, metadata["namespace"]) or ()
-    own = (each for each in events if object_at(each, "involvedObject").get("uid") == metadata.get("uid"))
-    return any(each.get("reason") == "FailedCreatePodSandBox" for each in own)
+    own = (event for event in events if object_at(event, "involvedObject").get("uid") == metadata.get("uid"))
+    return any(event.get("reason") == "FailedCreatePodSandBox" for event in own)

@@ -1,4 +1,4 @@
-"""Finds the pods that ask for networks, and get them neither from Dragoman nor from Multus.
+"""Adds to ``dragoman status`` the pods that ask for networks, and get them neither from Dragoman nor from Multus.
 
 Such a pod starts without an error. It has no claim, so neither the agents nor the controller ever see it, and only a
 command can report it.
@@ -46,6 +46,7 @@ def explain_unconverted(request: ExplainStatus) -> Iterator[Problem | Cause]:
     if (pods := request.running_pods(f"!{admission.CONVERTED_LABEL}")) is None:
         yield Cause(text="it was not checked whether annotated pods run without their links: you may not list pods")
         return
+
     by_namespace = defaultdict(list)
     for pod in pods:
         if _lacks_links(pod, request.objects):
@@ -94,11 +95,12 @@ def why_left_to_multus(pod: JsonObject, objects: ObjectReader) -> str:
         return "a static pod cannot have claims"
     if not object_at(pod, "status"):
         return ""  # explain_refusal checks the definitions of a new pod
+
     with contextlib.suppress(InvalidConfig):
-        for each in parse_annotation(annotations[NETWORKS_ANNOTATION], pod["metadata"]["namespace"]):
-            definition = find_definition(objects, each.network)
+        for attachment in parse_annotation(annotations[NETWORKS_ANNOTATION], pod["metadata"]["namespace"]):
+            definition = find_definition(objects, attachment.network)
             if definition and (status := NetworkStatus.of(definition)).state is NetworkState.LEFT_TO_MULTUS:
-                return f"network {each.network} needs Multus ({status.message})"
+                return f"network {attachment.network} needs Multus ({status.message})"
     return ""
 
 
@@ -116,4 +118,4 @@ def multus_links(annotations: JsonObject) -> Iterator[Fact]:
 def covers(policy: JsonObject, namespace: str) -> bool:
     """Return whether an admission policy converts the pods of a namespace."""
     terms = object_at(policy, "spec", "matchConstraints", "namespaceSelector").get("matchExpressions") or ()
-    return all(namespace in (each.get("values") or ()) for each in terms)
+    return all(namespace in (term.get("values") or ()) for term in terms)

@@ -16,7 +16,7 @@ LASTING: Final = ("AddressNotPersistent", "NeedsMultus", "ResourceLimitRemoved")
 
 
 class ConflictExplainer:
-    """Translates the definitions once for all pods of a namespace, so an instance serves one command."""
+    """An explainer for conflicts between definitions. It caches translations, so an instance serves one command."""
 
     def __init__(self) -> None:
         self._served: dict[str, ServedNetworks] = {}

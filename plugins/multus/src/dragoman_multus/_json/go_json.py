@@ -1,4 +1,4 @@
-"""Read JSON as a CNI plugin gets it.
+"""Reads a definition's JSON by the rules of Go, as a CNI plugin does, and collects errors and notes about its keys.
 
 The runtime decodes a configuration into a map and encodes it again, and the plugin decodes that into a struct. So the
 last of two equal keys wins, keys match in any case, ``null`` is the same as no key, and ``1500.0`` is an integer.
@@ -28,7 +28,8 @@ MAX_LENGTH = 256 * 1024
 """Characters of one JSON text; Kubernetes has the same limit for all annotations of an object."""
 
 _T = TypeVar("_T")
-_SUGGESTIONS = 20  # They are slow to find.
+_SUGGESTIONS = 20
+"""After this many notes, unknown keys get no "did you mean", which is slow to find."""
 _TYPE_NAMES = {str: "a string", bool: "true or false", int: "a whole number", list: "a list", dict: "an object"}
 _LITERALS: dict[type, str] = {bool: "true|false", int: "0|-?[1-9][0-9]*"}
 
@@ -100,15 +101,22 @@ class Findings:
 
 
 class Fields:
-    """One JSON object. A value of the wrong type is recorded as an error and read as absent."""
+    """A reader of one JSON object, which remembers the keys that were read so that ``finish`` can report the others.
+
+    A value of the wrong type is recorded as an error and read as absent.
+    """
 
     def __init__(self, data: Mapping[str, Any], findings: Findings, path: str = "") -> None:
         self.findings = findings
         self._path = path
         self._spellings: dict[str, dict[str, Any]] = {}
+        """For each case-folded key, the values under each of its spellings."""
         self._asked: dict[str, str] = {}
+        """The keys that were read, by their case-folded form."""
         self._texts: dict[str, str] = {}
+        """The strings that were read, in which ``finish`` looks for unrendered variables."""
         self._children: dict[str, Fields] = {}
+
         # Go encodes a map in the order of its keys, so of "MTU" and "mtu" the second wins.
         for key in sorted(data, key=str):
             if data[key] is not None:
@@ -176,10 +184,10 @@ class Fields:
     def choice(self, key: str, *choices: str) -> str:
         """Return one of ``choices``, in whatever case it is written, or an empty string."""
         value = self.raw(key)
-        found = next((choice for choice in choices if isinstance(value, str) and choice.lower() == value.lower()), "")
-        if value not in (None, "") and not found:
+        chosen = next((choice for choice in choices if isinstance(value, str) and choice.lower() == value.lower()), "")
+        if value not in (None, "") and not chosen:
             self.invalid(key, value, f"must be one of {', '.join(map(shown, choices))}, not {shown(value)}")
-        return found
+        return chosen
 
     def link_name(self, key: str) -> str:
         """Return the name of an interface, or an empty string."""
@@ -207,7 +215,7 @@ class Fields:
         return self.parsed(key, self.text(key), parse_cidr, "an address with a prefix length")
 
     def parsed(self, key: str, text: str, read: Callable[[str], _T], expected: str) -> _T | None:
-        """Return what ``read`` makes of a text that is not empty; its ``ValueError`` is recorded."""
+        """Parse a text with ``read``. Return None if it is empty, or after recording a ``ValueError`` as an error."""
         try:
             return read(text) if text else None
         except ValueError:
@@ -215,10 +223,10 @@ class Fields:
             return None
 
     def each(self, key: str, read: Callable[[str], _T], expected: str) -> tuple[_T, ...]:
-        """Return what ``read`` makes of each string in a list."""
+        """Parse each string in a list with ``read``, and return those that are valid."""
         items = self._typed(key, self.raw(key), list) or ()
-        found = (self.parsed(key, self._typed(key, item, str) or "", read, expected) for item in items)
-        return tuple(item for item in found if item is not None)
+        results = (self.parsed(key, self._typed(key, item, str) or "", read, expected) for item in items)
+        return tuple(item for item in results if item is not None)
 
     def texts(self, key: str) -> tuple[str, ...]:
         """Return a list of strings."""
@@ -253,9 +261,9 @@ class Fields:
         return [self._child(item, f"{path}[{index}]") for index, item in enumerate(value)]
 
     def finish(self, reader: str, *, free_form: bool = False) -> None:
-        """Note variables in texts, and the keys that nobody asked for and ``reader`` ignores, here and below.
+        """Report the unread keys and the unrendered variables of this object and of those below it.
 
-        They are warnings, unless the object is ``free_form``.
+        ``reader`` names the program that ignores such keys too. They are warnings, unless the object is ``free_form``.
         """
         known, record = list(self._asked.values()), self.note if free_form else self.warn
         for key, text in self._texts.items():

@@ -1,4 +1,7 @@
-"""Names the ordinary mistakes in JSON that people write into YAML, where no editor checks it."""
+"""Turns an error of Python's JSON parser into a message that names the mistake, such as a trailing comma.
+
+People write this JSON into YAML strings, where no editor checks it, and often leave a template's variable in it.
+"""
 
 from __future__ import annotations
 
@@ -32,15 +35,16 @@ class SyntaxFault(Fault):
 
 def unrendered(value: object) -> str:
     """Return the message for a string that has a template's variable, or ""."""
-    found = _VARIABLE.search(value) if isinstance(value, str) else None
-    return _render_it(found[0]) if found else ""
+    variable = _VARIABLE.search(value) if isinstance(value, str) else None
+    return _render_it(variable[0]) if variable else ""
 
 
 def of_syntax(error: json.JSONDecodeError, path: str) -> SyntaxFault:
     """Return the cause of an error. It quotes a key and no value, which may be a password."""
     text = error.doc
     offset, cause = next(_causes(error), (error.pos, f"is not valid JSON: {error.msg.removesuffix(' at').lower()}"))
-    keys = [each[1] for each in _TOKEN.finditer(text, 0, offset) if each[2]]
+
+    keys = [token[1] for token in _TOKEN.finditer(text, 0, offset) if token[2]]
     where = [f"after {keys[-1]}"] if keys and len(keys[-1]) <= 40 else []
     if "\n" in text.strip():
         line = text.count("\n", 0, offset) + 1
@@ -56,7 +60,8 @@ def _causes(error: json.JSONDecodeError) -> Iterator[tuple[int, str]]:
     """Yield possible causes with their offsets, the likeliest first."""
     text, at = error.doc, error.pos
     before, rest = text[:at].rstrip(), text[at:]
-    if variable := next((each for each in _VARIABLE.finditer(text) if each.start() <= at < each.end()), None):
+
+    if variable := next((match for match in _VARIABLE.finditer(text) if match.start() <= at < match.end()), None):
         yield variable.start(), _render_it(variable[0])
     if rest.startswith(("//", "/*", "#")):
         yield at, "has a comment, which JSON does not allow; remove it"
@@ -79,6 +84,7 @@ def _causes(error: json.JSONDecodeError) -> Iterator[tuple[int, str]]:
 
 
 def _unbalanced(error: json.JSONDecodeError, before: str, rest: str) -> Iterator[tuple[int, str]]:
+    """Yield the causes that are a bracket too many or too few. ``before`` and ``rest`` surround the error."""
     if error.msg.startswith("Extra"):
         if rest.startswith(":"):
             yield 0, "lacks the opening {"
@@ -87,12 +93,15 @@ def _unbalanced(error: json.JSONDecodeError, before: str, rest: str) -> Iterator
         if rest[0] in ',"':
             yield len(before) - 1, f"goes on after its last {before[-1]}; remove a {before[-1]} that closes too early"
         yield error.pos, "has text after the end of the JSON; remove it"
+
+    # Find the brackets that are still open at the error.
     expected: list[str] = []
     for token in _TOKEN.finditer(before):
         if token[0] in _CLOSING:
             expected.append(_CLOSING[token[0]])
         elif not token[1]:
             expected.pop()
+
     is_other_bracket = rest[:1] in ("]", "}") and expected[-1:] != [rest[0]]
     is_next_item = rest.startswith("{") and before.endswith(",") and expected[-2:] == ["]", "}"]
     is_next_key = rest.startswith(":") and expected[-1:] == ["]"]
@@ -101,6 +110,7 @@ def _unbalanced(error: json.JSONDecodeError, before: str, rest: str) -> Iterator
 
 
 def _missing(error: json.JSONDecodeError, before: str, rest: str) -> Iterator[tuple[int, str]]:
+    """Yield the causes that concern commas, colons, quotes and values. ``before`` and ``rest`` surround the error."""
     at, is_word = error.pos, bool(re.match(r"[\w./:-]", rest))
     if rest.startswith(",") and before.endswith(","):
         yield at, "has two commas in a row; remove one"

@@ -1,4 +1,4 @@
-"""Read the objects of a cluster that concern Multus."""
+"""Reads the objects of a live cluster that concern Multus, for the report of ``dragoman multus convert``."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ _OTHERS: Final = (
     ObjectKind(_ADMISSION, "ValidatingWebhookConfiguration", "validatingwebhookconfigurations"),
     ObjectKind(_ADMISSION, "ValidatingAdmissionPolicy", "validatingadmissionpolicies"),
 )
-_KINDS: Final = {each.kind: each for each in (*_WORKLOADS, *_OTHERS)}
+_KINDS: Final = {kind.kind: kind for kind in (*_WORKLOADS, *_OTHERS)}
 
 
 class Absent(enum.Enum):
@@ -62,7 +62,7 @@ class Absent(enum.Enum):
 
 
 class Survey:
-    """What the migration report reads, by the names of the kinds."""
+    """A reader of the cluster for the migration report. It takes kinds by name, and remembers those it may not list."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
@@ -71,7 +71,7 @@ class Survey:
     @property
     def denied(self) -> set[str]:
         """The kinds that the user may not list, which make the report incomplete."""
-        return {each.kind for each in self._reader.denied}
+        return {kind.kind for kind in self._reader.denied}
 
     def list(self, kind: str, namespace: str | None = None, **fields: str) -> Sequence[JsonObject]:
         """Return the objects of one namespace or all, and none of a kind that is ``denied`` or not installed."""
@@ -87,10 +87,10 @@ class Survey:
 
     def optional(self, kind: str, namespace: str | None, name: str) -> JsonObject | Absent:
         """Return an object that only adds advice, so that a missing right leaves the report complete."""
-        found = CompactReader(self._cluster).list(_KINDS[kind], namespace or "", fields={"metadata.name": name})
-        if found is None:
+        matches = CompactReader(self._cluster).list(_KINDS[kind], namespace or "", fields={"metadata.name": name})
+        if matches is None:
             return Absent.DENIED
-        return found[0] if found else Absent.NOT_FOUND
+        return matches[0] if matches else Absent.NOT_FOUND
 
 
 def read(survey: Survey, namespace: str | None) -> Iterator[Manifest]:
@@ -101,7 +101,8 @@ def read(survey: Survey, namespace: str | None) -> Iterator[Manifest]:
     bodies = [*_definitions(survey), *survey.list(POLICY), *survey.config_maps("sriovdp-config")]
     for workload in _WORKLOADS:
         listed = survey.list(workload.kind, namespace)
-        bodies += (each for each in listed if not _has_listed_owner(each) and _may_be_affected(each))
+        bodies += (body for body in listed if not _has_listed_owner(body) and _may_be_affected(body))
+
     if any(object_at(pod.body, "spec").get("resourceClaims") for body in bodies for pod in pod_templates(body)):
         listed = [*survey.optional_list("ResourceClaimTemplate"), *survey.optional_list("DeviceClass")]
         bodies += OtherDrivers(listed).objects
@@ -109,19 +110,20 @@ def read(survey: Survey, namespace: str | None) -> Iterator[Manifest]:
 
 
 def _may_be_affected(workload: JsonObject) -> bool:
-    """A pod may take a device plugin's VF without any network."""
+    """Return whether a workload names a network or an extended resource. A pod may take a VF without any network."""
     return mentions_multus(workload) or any("/" in name for name in limits(workload))
 
 
 def _definitions(survey: Survey) -> Iterator[JsonObject]:
-    """Yield them with the controller's status, which is only in an event if their owner removes the annotation."""
+    """Yield the definitions with the controller's status, which is only in an event if their owner removes it."""
     definitions = survey.list(DEFINITION)
     events = survey.list("Event", None, **{"involvedObject.kind": DEFINITION}) if definitions else ()
     statuses = {
         event["involvedObject"].get("uid"): event["message"]
-        for event in sorted(events, key=lambda each: each.get("lastTimestamp") or "")
+        for event in sorted(events, key=lambda event: event.get("lastTimestamp") or "")
         if NetworkStatus.decode(event.get("message") or "").state
     }
+
     for body in definitions:
         metadata = body["metadata"]
         annotations = {STATUS_ANNOTATION: statuses.get(metadata.get("uid"), "")} | (metadata.get("annotations") or {})
@@ -129,7 +131,10 @@ def _definitions(survey: Survey) -> Iterator[JsonObject]:
 
 
 def _has_listed_owner(body: JsonObject) -> bool:
-    """Other projects, such as Volcano, have kinds of the same names, in groups that are domains."""
+    """Return whether a built-in workload owns the object.
+
+    Other projects, such as Volcano, have kinds of the same names, in groups that are domains.
+    """
     references = body["metadata"].get("ownerReferences") or ()
     owners = {owner.get("kind") for owner in references if "." not in owner.get("apiVersion", "")}
-    return any(each.kind in owners for each in _WORKLOADS)
+    return any(workload.kind in owners for workload in _WORKLOADS)

@@ -1,4 +1,8 @@
-"""Convert a set of manifests: networks and resources first, then the workloads that use them."""
+"""Converts a set of Multus and SR-IOV manifests into Dragoman's, and returns a ``Result`` for each.
+
+Resources and definitions go first, because the workloads and quotas that use them need their translations. An object
+that cannot be converted stays as it is, with its errors, and does not stop the others.
+"""
 
 from __future__ import annotations
 
@@ -32,19 +36,19 @@ _GENERATORS = ("MacvlanNetwork", "HostDeviceNetwork", "IPoIBNetwork", "OVSNetwor
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Options:
-    """``namespace`` is that of objects that name none. ``resource_prefix`` is the SR-IOV operator's, if known.
-
-    ``in_cluster``: the objects are those of a cluster, where the controller's rules apply to them.
-    """
+    """The options of a conversion. Most are those of ``dragoman multus convert``."""
 
     driver: str
     namespace: str = "default"
+    """The namespace of objects that name none."""
     resource_prefix: str | None = None
+    """The prefix of the SR-IOV operator's resources, if known."""
     keep_cluster_routes: bool = False
     numa_aligned: Sequence[str] = ()
     trunks: sharing.Trunks = field(default_factory=dict)
     count_vfs: bool = False
     in_cluster: bool = False
+    """Whether the objects are those of a cluster, where the controller's rules apply to them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,6 +65,7 @@ class Result:
 
 
 _Step = Callable[[JsonObject, Findings], Sequence[JsonObject]]
+"""Converts one object: records errors and notes, and returns the objects that replace it."""
 
 
 def convert(manifests: Sequence[Manifest], options: Options) -> list[Result]:
@@ -92,17 +97,23 @@ def _run(step: _Step | None, manifest: Manifest) -> Result:
 
 
 class _Converter:
+    """Chooses the step for each object, and remembers the networks and resources that earlier steps have converted."""
+
     def __init__(self, manifests: Sequence[Manifest], options: Options) -> None:
         self._options = options
         self._networks: dict[NetworkName, Network] = {}
         self._blocked: dict[NetworkName, str] = {}
+        """For each definition seen, what to tell its workloads if it is not among ``_networks``."""
         self._unserved: list[Network] = []
+        """The cluster's networks that have no status from the controller."""
         self._fragments: dict[str, JsonObject] = {}
         self._resources: set[str] = set()
         self._footprints: dict[NetworkName, Footprint] = {}
         self._neighbours = Footprints()
         self._limits = {name for manifest in manifests for name in workloads.limits(manifest.body)}
-        self._quotas = [_quota(each.body, options.namespace) for each in manifests if _kind(each.body) == QUOTA]
+        self._quotas = [
+            _quota(manifest.body, options.namespace) for manifest in manifests if _kind(manifest.body) == QUOTA
+        ]
         self._other_drivers = doubled.OtherDrivers([manifest.body for manifest in manifests])
         self._alignment = numa.Alignment(options.numa_aligned)
         self._workloads = workloads.Workloads(
@@ -115,6 +126,7 @@ class _Converter:
         )
 
     def step(self, body: JsonObject) -> _Step | None:
+        """Return the function that converts an object, or None if the object does not concern Multus."""
         kind = _kind(body)
         if kind in sriov_networks.PLUGINS:
             return partial(self._sriov_network, sriov_networks.PLUGINS[kind])
@@ -146,17 +158,17 @@ class _Converter:
         if "/" not in resource:
             return False
         is_defined = not self._resources.isdisjoint((resource, _bare(resource)))
-        return is_defined or any(each.link.resource_name == resource for each in self._networks.values())
+        return is_defined or any(network.link.resource_name == resource for network in self._networks.values())
 
     def _policy_step(self, body: JsonObject) -> _Step | None:
-        named = [each for each in policies.networks(body, self._options.namespace) if each in self._networks]
+        named = [name for name in policies.networks(body, self._options.namespace) if name in self._networks]
         return partial(policies.convert, named) if named or policies.has_other_version(body) else None
 
     def _why_missing(self, name: NetworkName) -> str:
         if name in self._blocked:
             return self._blocked[name]
         reason = "does not exist" if self._options.in_cluster else "is not among the definitions"
-        if namesake := next((each for each in self._networks if each.name == name.name), None):
+        if namesake := next((known for known in self._networks if known.name == name.name), None):
             return f"{reason}; did you mean {namesake}?"
         return reason if self._options.in_cluster else f"{reason}; add its file, or check the namespace"
 
@@ -169,6 +181,7 @@ class _Converter:
             self._check_status(body, network)
         if replace(self._networks.setdefault(name, network), notes=()) != replace(network, notes=()):
             raise InvalidConfig.at("", f"{name} is defined twice, differently; convert the two separately")
+
         findings.notes += network.notes
         own = self._footprints.setdefault(name, footprint(network, body))
         self._neighbours.add(own)
@@ -184,10 +197,11 @@ class _Converter:
 
     def with_conflicts(self, result: Result) -> Result:
         """Add a definition's network, and the form and the notes that need all definitions to be known."""
-        made = result.objects if result.concerns_multus and not result.errors else ()
-        classes = (each["metadata"]["name"] for each in made if each.get("kind") == "DeviceClass")
+        generated_objects = result.objects if result.concerns_multus and not result.errors else ()
+        classes = (body["metadata"]["name"] for body in generated_objects if body.get("kind") == "DeviceClass")
         if (name := next(map(network_of, classes), None)) is None or (own := self._footprints.get(name)) is None:
             return result
+
         notes = (*self._needed_values.get(name, ()), *result.notes, *self._neighbours.conflicts(own))
         shared = sharing.shared_form(self._networks[name], self._options.trunks)
         if shared and not is_contested(own, self._neighbours.beside(own)):
@@ -209,6 +223,9 @@ class _Converter:
     def _sriov_network(self, plugin: str, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
         fields = Fields(body, findings)
         resource = fields.section("spec").text("resourceName")
+
+        # The object does not name its resource's prefix. Take it from the option, or else from the pods' limits, or
+        # else from the definition that the operator has generated.
         used = {name.rpartition("/")[0] for name in self._limits if "/" in name and _bare(name) == resource}
         prefix = self._options.resource_prefix or (used.pop() if len(used) == 1 else None)
         definition = sriov_networks.definition(fields, plugin, prefix or DEFAULT_PREFIX)
@@ -216,6 +233,7 @@ class _Converter:
         if known and known.link.resource_name and _bare(known.link.resource_name) == resource and not prefix:
             prefix = known.link.resource_name.rpartition("/")[0]
             definition = sriov_networks.definition(fields, plugin, prefix)
+
         if not prefix:
             message = f"taken to be {DEFAULT_PREFIX}/{resource}; --resource-prefix sets the operator's own prefix"
             findings.notes.append(Fault("spec.resourceName", message))
@@ -225,12 +243,15 @@ class _Converter:
         self, read: Callable[[Fields], Sequence[extended_resources.Resource]], body: JsonObject, findings: Findings
     ) -> Sequence[JsonObject]:
         resources = read(Fields(body, findings))
-        for each in resources:
-            if not same(self._fragments.setdefault(each.fragment["metadata"]["name"], each.fragment), each.fragment):
-                raise InvalidConfig.at("", f"{each.name} is defined twice, differently; convert the two separately")
-        self._resources.update(each.name for each in resources)
+        for resource in resources:
+            if not same(
+                self._fragments.setdefault(resource.fragment["metadata"]["name"], resource.fragment), resource.fragment
+            ):
+                raise InvalidConfig.at("", f"{resource.name} is defined twice, differently; convert the two separately")
+
+        self._resources.update(resource.name for resource in resources)
         self._alignment.known.extend(resources)
-        return [each.fragment for each in resources]
+        return [resource.fragment for resource in resources]
 
 
 def _bare(resource: str) -> str:
@@ -240,7 +261,7 @@ def _bare(resource: str) -> str:
 def generates_networks(body: JsonObject) -> bool:
     """Return whether a controller creates definitions from the object."""
     of_openshift = _kind(body) == "Network" and Fields(body, Findings()).section("spec").raw("additionalNetworks")
-    nested = (_kind(each) in KINDS for each in workloads.nested(body))
+    nested = (_kind(inner) in KINDS for inner in workloads.nested(body))
     return bool(of_openshift) or _kind(body) in _GENERATORS or any(nested)
 
 
@@ -272,11 +293,11 @@ def _add_replacements(
     lost: Sequence[quota_check.LostLimit], body: JsonObject, findings: Findings
 ) -> Sequence[JsonObject]:
     added = []
-    for each in lost:
-        if quota := each.replacement:
+    for limit in lost:
+        if quota := limit.replacement:
             if not object_at(body, "metadata").get("namespace"):
                 del quota["metadata"]["namespace"]
             message = f"does not count claims, so the quota {quota['metadata']['name']} was added."
-            findings.notes.append(Fault(f"requests.{each.resource}", " ".join([message, *each.caveats])))
+            findings.notes.append(Fault(f"requests.{limit.resource}", " ".join([message, *limit.caveats])))
             added.append(quota)
     return [body, *added]

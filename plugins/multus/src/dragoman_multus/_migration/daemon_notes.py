@@ -1,4 +1,7 @@
-"""What Multus and the SR-IOV device plugin do without a pod asking for it. Nothing here blocks a move."""
+"""Notes for the migration report on what Multus's daemon and the SR-IOV device plugin do without a pod asking for it.
+
+They are found by the programs' own configuration. Nothing here blocks a move.
+"""
 
 from __future__ import annotations
 
@@ -39,20 +42,22 @@ _DEVICE_PLUGIN: Final = (
 
 def of_cluster(survey: Survey) -> Iterator[Row]:
     """Yield the rows of both programs, which affect every namespace."""
-    config_maps = [each for name in _CONFIG_MAPS for each in survey.config_maps(name)]
+    config_maps = [config_map for name in _CONFIG_MAPS for config_map in survey.config_maps(name)]
     for body in (*config_maps, *survey.list("DaemonSet")):
         if notes := list(_of_multus(body)):
             yield Row.of(body, "Multus", notes=notes)
-    if found := [*survey.config_maps("sriovdp-config"), *survey.list(POLICY)]:
-        yield Row.of(found[0], "SR-IOV device plugin", notes=[_DEVICE_PLUGIN])
+    if sources := [*survey.config_maps("sriovdp-config"), *survey.list(POLICY)]:
+        yield Row.of(sources[0], "SR-IOV device plugin", notes=[_DEVICE_PLUGIN])
 
 
 def of_files(given: Sequence[Manifest]) -> Iterator[tuple[Manifest, Fault]]:
     """Yield each note with its manifest."""
     for manifest in given:
         yield from ((manifest, Fault("", note)) for note in _of_multus(manifest.body))
-    if found := [each for each in given if each.body.get("kind") == POLICY or is_device_plugin_config(each.body)]:
-        yield found[0], Fault("", _DEVICE_PLUGIN)
+    if sources := [
+        source for source in given if source.body.get("kind") == POLICY or is_device_plugin_config(source.body)
+    ]:
+        yield sources[0], Fault("", _DEVICE_PLUGIN)
 
 
 def _of_multus(body: JsonObject) -> Iterator[str]:
@@ -67,7 +72,7 @@ def _of_multus(body: JsonObject) -> Iterator[str]:
 
 
 def _settings(text: object) -> go_json.Fields:
-    """Such a ConfigMap may also hold scripts."""
+    """Return the JSON object in an entry of a ConfigMap, or an empty one. Such a ConfigMap may also hold scripts."""
     try:
         data = go_json.parse(str(text), "")
     except InvalidConfig:

@@ -1,4 +1,7 @@
-"""What ``convert -f --report`` prints. The table is meant for one screen, and ``-o`` has everything."""
+"""Prints the report of ``convert -f --report``: what in a repository can move, and the chart values that it needs.
+
+``file_verdicts`` decides. The table is meant for one screen, and ``-o`` has everything.
+"""
 
 from __future__ import annotations
 
@@ -33,25 +36,27 @@ _ANSWERS: Final = {True: "yes", False: "no", None: "unknown"}
 
 def report_on(files: Sequence[Path], options: Options, form: str | None, namespace: str | None) -> Output:
     """Report on files. ``namespace`` is that of objects that name none, if known. Raises ``DragomanError``."""
-    given = repository.read(files, quiet=True)
+    inputs = repository.read(files, quiet=True)
     options = replace(options, namespace=namespace or UNSET, count_vfs=True)
     with manifests.within_limits("the input"):
-        found = Assessment(given, options)
-        programs = list(_program_notes(given, options.namespace))
-        prerequisites = [_KUEUE] if kueue.of_files(found.results, options.namespace) else []
-    verdicts = found.verdicts
-    values = _chart_values(found)
-    caveats = [*prerequisites, *_caveats(found, given, values)]  # unlike the notes, these are never cut
-    if not verdicts and not given.objects and not found.layout.unread:
+        assessment = Assessment(inputs, options)
+        programs = list(_program_notes(inputs, options.namespace))
+        prerequisites = [_KUEUE] if kueue.of_files(assessment.results, options.namespace) else []
+
+    verdicts = assessment.verdicts
+    values = _chart_values(assessment)
+    caveats = [*prerequisites, *_caveats(assessment, inputs, values)]  # unlike the notes, these are never cut
+    if not verdicts and not inputs.objects and not assessment.layout.unread:
         raise manifests.none_of(files, ("NetworkAttachmentDefinition", "annotated workload"), ())
+
     if form:
         report = {"objects": list(map(_to_json, verdicts)), "values": {"multus": values}, "notes": programs + caveats}
         text = json.dumps(report, indent=2) if form == "json" else to_yaml(report)
     else:
-        sections = [_table(found), _notes(verdicts, programs), _values_file(values) if verdicts else [], caveats]
+        sections = [_table(assessment), _notes(verdicts, programs), _values_file(values) if verdicts else [], caveats]
         text = "\n\n".join("\n".join(map(printable, lines)) for lines in sections if lines)
     text = text.replace(f"{UNSET}/", "").replace(UNSET, _PLACEHOLDER)
-    complete = all(verdict.can_move for verdict in verdicts) if verdicts else not found.layout.unread
+    complete = all(verdict.can_move for verdict in verdicts) if verdicts else not assessment.layout.unread
     return Output(text=text, messages=(), complete=complete)
 
 
@@ -82,6 +87,7 @@ def _chart_values(found: Assessment) -> JsonObject:
         assert definition.defines
         return NetworkName(shown(definition.namespace, definition), definition.defines.name)
 
+    # A workload that uses any network which stays with Multus does not decide whether its namespace is served.
     left = {verdict.defines.name for verdict in found.verdicts if verdict.defines and verdict.errors}
     users: dict[NetworkName, set[str]] = defaultdict(set)
     ready: set[str] = set()
@@ -99,6 +105,7 @@ def _chart_values(found: Assessment) -> JsonObject:
             ready |= namespaces
         else:
             blocked |= (namespaces | {verdict.namespace}) - set(placeholders.values())
+
     networks = [replace(verdict.network, name=name_of(verdict)) for verdict in found.verdicts if verdict.network]
     optional = {
         "resources": sorted({network.link.resource_name for network in networks} - {""}),
@@ -121,6 +128,7 @@ def _values_file(values: JsonObject) -> list[str]:
 
 
 def _caveats(found: Assessment, given: repository.Repository, values: JsonObject) -> Iterator[str]:
+    """Yield what the files leave open, and so what the reader must still check."""
     open_points = []
     if any(verdict.namespace == UNSET for verdict in found.verdicts):
         open_points.append(f"Kustomize or Helm sets the namespaces shown as ?. Fill them in for each {_PLACEHOLDER}.")
@@ -133,6 +141,7 @@ def _caveats(found: Assessment, given: repository.Repository, values: JsonObject
     if any(verdict.doubts and (verdict.defines or not verdict.uses) for verdict in found.verdicts):
         open_points.append("The values lack what the objects marked unknown need.")
     yield from open_points
+
     if open_points or any(verdict.doubts for verdict in found.verdicts):
         yield f"For an exact answer, {RENDER_FIRST}."
     if unread := list(dict.fromkeys(found.layout.unread)):
@@ -147,7 +156,7 @@ def _kind(verdict: Verdict) -> str:
 
 
 def _name(verdict: Verdict) -> str:
-    """A document without a name, or with a variable in it, goes by the end of its path."""
+    """Return the name to show. A document without one, or with a variable in it, goes by the end of its path."""
     name = text_at(verdict.manifest.body, "metadata", "name")
     if name and not unrendered(name):
         return name
@@ -172,6 +181,7 @@ def _table(found: Assessment) -> list[str]:
         return ["These files do not show what can move: they only point to others."]
     if not verdicts:
         return ["No Multus network or annotated workload was found."]
+
     counts = Counter(verdict.can_move for verdict in verdicts)
     summary = f"{counts[True]} of {len(verdicts)} objects can move as they are."
     if counts[None]:
@@ -187,6 +197,7 @@ def _groups(verdicts: Sequence[Verdict]) -> list[list[Verdict]]:
     for verdict in verdicts:
         by_reason[_kind(verdict), verdict.can_move, _reason(verdict)].append(verdict)
         by_answer[_kind(verdict), verdict.can_move].append(verdict)
+
     if len(verdicts) <= _MAX_ROWS:
         return [[verdict] for verdict in verdicts]
     return list((by_reason if len(by_reason) <= _MAX_ROWS else by_answer).values())
@@ -205,11 +216,12 @@ def _cells(group: Sequence[Verdict]) -> list[str]:
 
 def _notes(verdicts: Sequence[Verdict], programs: Sequence[str]) -> list[str]:
     """Return the first notes, of which probable mistakes come first. Objects with the same note share a line."""
-    found = [(note, _name(verdict)) for verdict in verdicts for note in verdict.notes]
+    named_notes = [(note, _name(verdict)) for verdict in verdicts for note in verdict.notes]
     names: dict[str, list[str]] = defaultdict(list)
-    for note, name in sorted(found, key=lambda pair: not isinstance(pair[0], ConfigWarning)):
+    for note, name in sorted(named_notes, key=lambda pair: not isinstance(pair[0], ConfigWarning)):
         if name not in names[str(note)]:
             names[str(note)].append(name)
+
     notes = [*(f"{some(own, 1)}: {text}" for text, own in names.items()), *programs]
     if len(notes) > _MAX_NOTES + 1:
         notes[_MAX_NOTES:] = [f"-o yaml has {len(notes) - _MAX_NOTES} more notes."]

@@ -43,48 +43,55 @@ _KUBEVIRT: Final = "a virtual machine gets a hot-plugged interface through a liv
 
 
 class Use(NamedTuple):
-    """A version of a definition, and the namespace of the pods that use it; None if it is that of the definition."""
+    """A workload's use of one version of a definition."""
 
     definition: Verdict
     namespace: str | None
+    """The namespace of the pods, or None if it is that of the definition."""
 
 
 @dataclass(slots=True)
 class Verdict:
-    """``errors`` keep a document from moving. ``doubts`` are what the files leave open.
-
-    A definition has ``defines`` and, if it can move, ``network``. A workload has ``uses``.
-    """
+    """Whether one document can move to Dragoman, and why not."""
 
     manifest: Manifest
     namespace: str
     errors: list[str] = field(default_factory=list)
+    """What keeps the document from moving."""
     doubts: list[str] = field(default_factory=list)
+    """What the files leave open."""
     notes: list[Fault] = field(default_factory=list)
     defines: NetworkName | None = None
+    """For a definition: its name."""
     network: Network | None = None
+    """For a definition that can move: its translation."""
     uses: list[Use] = field(default_factory=list)
+    """For a workload: the definitions that it may mean."""
 
     @property
     def can_move(self) -> bool | None:
-        """None if the files do not show it."""
+        """Whether the document can move, or None if the files do not show it."""
         return None if self.doubts and not self.errors else not self.errors
 
 
 class Assessment:
-    """The ``verdicts`` on a repository, networks first. ``inferred`` definitions have their namespace from a user."""
+    """Judges a whole repository when it is created. ``verdicts`` has the results, definitions first."""
 
     def __init__(self, repository: Repository, options: Options) -> None:
         self._options = options
         self._other_drivers = doubled.OtherDrivers([manifest.body for manifest in repository.objects])
         self.definitions: dict[NetworkName, list[Verdict]] = defaultdict(list)
+        """The verdict on each version of each definition."""
         self.inferred: list[NetworkName] = []
+        """The definitions whose namespace was taken from the workloads that name them."""
         self.layout = Layout(repository)
+
         applied = [*map(self._as_applied, repository.objects), *repository.others]
         documents = [*applied, *repository.unread]
         requests = [list(mentions.find(manifest.body)) for manifest in documents]
         self._sought = self._sought_namespaces(documents, requests)
         parsed = [self._placed(manifest) for manifest in applied]
+
         self.results = convert.convert(parsed, options)
         self.verdicts = [self._definition(result) for result in self.results if _is_definition(result)]
         for result, own in zip(self.results, requests, strict=False):
@@ -95,13 +102,14 @@ class Assessment:
                 self.verdicts.append(Verdict(manifest, self._default_namespace(manifest), doubts=[_NEEDS_RENDERING]))
 
     def _as_applied(self, manifest: Manifest) -> Manifest:
-        """Flux's ``targetNamespace`` overrides an object's own."""
+        """Return a manifest as Flux applies it: ``targetNamespace`` overrides an object's own namespace."""
         namespace = self.layout.namespace(manifest)
         return _in_namespace(manifest, namespace) if namespace else manifest
 
     def _sought_namespaces(
         self, documents: Sequence[Manifest], requests: Sequence[Sequence[Mention]]
     ) -> dict[str, set[str]]:
+        """Return, for each name of a definition, the namespaces in which workloads look for it."""
         sought: dict[str, set[str]] = defaultdict(set)
         for manifest, own in zip(documents, requests, strict=True):
             for mention in own:
@@ -112,11 +120,13 @@ class Assessment:
         return sought
 
     def _placed(self, manifest: Manifest) -> Manifest:
+        """Give a definition without a namespace the one in which all its users look for it, if there is one."""
         body, name = manifest.body, text_at(manifest.body, "metadata", "name")
         if body.get("kind") != DEFINITION or self._namespace(body) != UNSET:
             return manifest
         if len(namespaces := self._sought[name] - {UNSET}) != 1:
             return manifest
+
         (namespace,) = namespaces
         self.inferred.append(NetworkName(namespace, name))
         return _in_namespace(manifest, namespace)
@@ -131,6 +141,7 @@ class Assessment:
         body = result.manifest.body
         if result.errors:  # perhaps only because it has another version
             (result,) = convert.convert([result.manifest], self._options)
+
         namespace = text_at(body, "spec", "networkNamespace") or self._namespace(body)
         name = NetworkName(UNSET if unrendered(namespace) else namespace, text_at(body, "metadata", "name"))
         verdict = Verdict(result.manifest, name.namespace, notes=[*result.notes], defines=name, network=result.network)
@@ -140,6 +151,7 @@ class Assessment:
         return verdict
 
     def _other(self, result: Result, requests: Sequence[Mention]) -> Verdict | None:
+        """Return the verdict on a document that is no definition, or None if it does not concern Multus."""
         body = result.manifest.body
         verdict = Verdict(result.manifest, self._namespace(body), notes=list(result.notes))
         if convert.generates_networks(body) or _holds_definition(body):
@@ -153,6 +165,7 @@ class Assessment:
             verdict.errors.append("does not count claims; without --report, the output has its replacement")
         elif not requests and not verdict.notes:
             return None
+
         for mention in requests:
             if not _is_ignored(mention, body):
                 verdict.namespace = mention.namespace or self._default_namespace(result.manifest)
@@ -175,10 +188,11 @@ class Assessment:
             verdict.notes.append(Fault("", _KUBEVIRT))
 
     def _attachments(self, attachments: Sequence[Attachment], mention: Mention, verdict: Verdict) -> None:
-        """Raises ``InvalidConfig``."""
+        """Add the notes for each combination of the definitions' versions to a verdict. Raises ``InvalidConfig``."""
         names = list(dict.fromkeys(attachment.network for attachment in attachments))
         versions = [self._versions(name, verdict) for name in names]
         body = verdict.manifest.body
+
         for chosen in itertools.islice(itertools.product(*versions), _MAX_COMBINATIONS):
             networks = dict(zip(names, chosen, strict=True))
             verdict.notes += claim_spec(attachments, networks, self._options.driver).notes
@@ -229,7 +243,7 @@ def _is_definition_text(text: str) -> bool:
 
 
 def _is_ignored(mention: Mention, body: JsonObject) -> bool:
-    """Multus ignores the annotation on a workload itself, and on a pod with ``hostNetwork``."""
+    """Return whether Multus ignores an annotation: on a workload itself, or on a pod with ``hostNetwork``."""
     templates = [template for template in pod_templates(body) if not template.partial]
     for template in templates:
         if mention.path.startswith(template.path("metadata.annotations.")):

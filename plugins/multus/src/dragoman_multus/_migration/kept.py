@@ -36,11 +36,14 @@ _NAMING_FIELD: Final = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class _Use:
+    """A place in a document that names a network."""
+
     network: NetworkName
     manifest: Manifest
     path: str
 
     def means(self, definition: Result) -> bool:
+        """Return whether this place may name the definition."""
         if not definition.network or self.network.name not in (_ANY, definition.network.name.name):
             return False
         is_placed = text_at(definition.manifest.body, "metadata", "namespace")
@@ -62,6 +65,9 @@ def keep_named(results: Sequence[Result], others: Sequence[Manifest]) -> list[Re
             uses += (use for body in result.objects for use in _uses(result.manifest, body))
             if result.concerns_multus and not result.errors and result.manifest.body not in result.objects:
                 converted[index] = list(_uses(result.manifest, result.manifest.body))
+
+    # Each round keeps the definitions that are named, and then restores the workloads that use them. Those name
+    # further definitions for the next round.
     while uses:
         kept = []
         for index, definition in list(definitions.items()):
@@ -69,6 +75,7 @@ def keep_named(results: Sequence[Result], others: Sequence[Manifest]) -> list[Re
                 reason = f"stays, because it is still named in {some(places)}; serve it with multus.namespaces"
                 final[index] = _unchanged(definition, reason, definition.notes)
                 kept.append(definitions.pop(index))
+
         uses = []
         for index, own in list(converted.items()):
             if names := sorted({use.network.name for use in own if any(map(use.means, kept))}):
@@ -95,6 +102,7 @@ def _uses(manifest: Manifest, body: JsonObject) -> Iterator[_Use]:
 
 
 def _networks(mention: mentions.Mention) -> list[NetworkName]:
+    """Return the networks that an annotation names, or that it may name if it is invalid or a template."""
     text = str(mention.value)
     try:
         return [attachment.network for attachment in parse_annotation(text, mention.namespace)]

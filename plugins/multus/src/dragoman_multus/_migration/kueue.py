@@ -1,4 +1,8 @@
-"""What Kueue needs before it admits pods that have claims in place of the annotation. See ``docs/kueue.md``."""
+"""Advice in the migration report for clusters with the job queue Kueue. See ``docs/kueue.md``.
+
+Kueue admits a pod with a claim only if its configuration maps the claim's classes to resources that have a quota. This
+module finds Kueue and the queued workloads, in files or in a cluster, and words what must change before they move.
+"""
 
 from __future__ import annotations
 
@@ -63,11 +67,14 @@ _TOKENS: Final = (
 
 @dataclass(frozen=True, slots=True)
 class _Installation:
-    """What is known of Kueue. ``config`` is None if its configuration was not read."""
+    """What is known of Kueue."""
 
     config: JsonObject | None
+    """Its configuration, or None if that was not read."""
     queues: Sequence[JsonObject]
+    """Its ClusterQueues, LocalQueues and ResourceFlavors."""
     namespace: str
+    """The namespace of objects that name none."""
 
     @property
     def demands_quotas(self) -> bool:
@@ -76,7 +83,7 @@ class _Installation:
     @property
     def excludes_tokens(self) -> bool:
         prefixes = object_at(self.config or {}, "resources").get("excludeResourcePrefixes")
-        return isinstance(prefixes, list) and any(NUMA_TOKEN_PREFIX.startswith(str(each)) for each in prefixes)
+        return isinstance(prefixes, list) and any(NUMA_TOKEN_PREFIX.startswith(str(prefix)) for prefix in prefixes)
 
     @property
     def has_topology(self) -> bool:
@@ -85,9 +92,9 @@ class _Installation:
     def is_queued(self, workload: JsonObject) -> bool:
         if self.config and self.config.get("manageJobsWithoutQueueName") is True:
             return True
-        if any(_QUEUE_LABEL in object_at(each, "labels") for _, each in nested_objects(workload)):
+        if any(_QUEUE_LABEL in object_at(part, "labels") for _, part in nested_objects(workload)):
             return True
-        defaults = (each for each in self.queues if each.get("kind") == "LocalQueue" and _name(each) == "default")
+        defaults = (queue for queue in self.queues if queue.get("kind") == "LocalQueue" and _name(queue) == "default")
         return self._namespace_of(workload) in map(self._namespace_of, defaults)
 
     def _namespace_of(self, body: JsonObject) -> str:
@@ -96,21 +103,21 @@ class _Installation:
 
 def of_files(results: Sequence[Result], namespace: str) -> Row | None:
     """Return the advice if the files have objects of Kueue, or a workload in a queue."""
-    bodies = [each.manifest.body for each in results]
-    queues = [each for each in bodies if str(each.get("apiVersion")).startswith(f"{_GROUP}/")]
-    found = [*filter(_configuration, bodies), *queues]
-    return _row(found, _Installation(_first_configuration(bodies), queues, namespace), results)
+    bodies = [result.manifest.body for result in results]
+    queues = [body for body in bodies if str(body.get("apiVersion")).startswith(f"{_GROUP}/")]
+    kueue_objects = [*filter(_configuration, bodies), *queues]
+    return _row(kueue_objects, _Installation(_first_configuration(bodies), queues, namespace), results)
 
 
 def of_cluster(survey: Survey, results: Sequence[Result]) -> Row | None:
     """Return the advice if the cluster has Kueue, or a workload in a queue."""
     deployments = list(running(survey, "kueue"))
-    config_maps = [each for deployment in deployments for each in _mounted(survey, deployment)]
+    config_maps = [config_map for deployment in deployments for config_map in _mounted(survey, deployment)]
     config_maps += survey.config_maps(_CONFIG_MAP)
     queues = [*survey.optional_list("ClusterQueue"), *survey.optional_list("LocalQueue")]
     queues += survey.optional_list("ResourceFlavor")
-    found = [*filter(_configuration, config_maps), *deployments, *queues]
-    return _row(found, _Installation(_first_configuration(config_maps), queues, ""), results)
+    kueue_objects = [*filter(_configuration, config_maps), *deployments, *queues]
+    return _row(kueue_objects, _Installation(_first_configuration(config_maps), queues, ""), results)
 
 
 def section(row: Row | None) -> list[str]:
@@ -129,9 +136,11 @@ def _row(found: Sequence[JsonObject], kueue: _Installation, results: Sequence[Re
     wanted = [*used, *unused] if found else used
     if not wanted:
         return None
+
     mappings = Mappings.of(wanted, _existing_mappings(kueue.config) or ())
     if any(part.get("deviceClassName") == vf_count.NAME for result in queued for part in _claim_parts(result)):
         mappings.add_vf_count()
+
     notes = list(_notes(kueue, wanted, mappings, queued))
     body = found[0] if found else queued[0].manifest.body
     row = Row(str(body.get("kind")), object_at(body, "metadata").get("namespace"), _name(body), "Kueue", notes=notes)
@@ -158,6 +167,7 @@ def _notes(
     if queued:
         yield f"In a queue: {some([title(result.manifest.body) for result in queued], 10)}."
     yield from _quota_notes(mappings, kueue)
+
     resources = sorted({network.link.resource_name for network in networks} - {""})
     if resources:
         yield _VF_COUNT
@@ -165,6 +175,7 @@ def _notes(
         yield _TOPOLOGY.format(some(resources))
     if resources and kueue.demands_quotas and not kueue.excludes_tokens:
         yield _TOKENS
+
     if mappings.added:
         yield _MERGE if _existing_mappings(kueue.config) is None else _REPLACE
     elif mappings.names:
@@ -178,7 +189,8 @@ def _quota_notes(mappings: Mappings, kueue: _Installation) -> Iterator[str]:
     names = list(dict.fromkeys(mappings.names.values()))
     if not (names and kueue.demands_quotas):
         return
-    cluster_queues = [each for each in kueue.queues if each.get("kind") == "ClusterQueue"]
+
+    cluster_queues = [queue for queue in kueue.queues if queue.get("kind") == "ClusterQueue"]
     if not cluster_queues:
         yield f"Each ClusterQueue of such pods needs a quota for {', '.join(names)}."
     for queue in cluster_queues:
@@ -200,7 +212,7 @@ def _refusals(mappings: Mappings, queued: Sequence[Result]) -> Iterator[str]:
             f"{some(mappings.too_many, 10)}. Map only the classes that queued pods use."
         )
     for result in queued:
-        if any("firstAvailable" in each for each in _claim_parts(result)):
+        if any("firstAvailable" in part for part in _claim_parts(result)):
             yield (
                 f"{title(result.manifest.body)} has a bond of VFs, whose claim Kueue refuses whatever is mapped. "
                 "Write its claim with exactly in place of firstAvailable, or leave it with Multus."
@@ -210,9 +222,9 @@ def _refusals(mappings: Mappings, queued: Sequence[Result]) -> Iterator[str]:
 def _claim_parts(result: Result) -> list[JsonObject]:
     """Return the requests of the claims that were generated for a workload, and all objects inside them."""
     generated = result.objects if result.concerns_multus and not result.errors else ()
-    templates = [each for each in generated if each.get("kind") == "ResourceClaimTemplate"]
-    requests = [object_at(each, "spec", "spec", "devices").get("requests") for each in templates]
-    return [each for _, each in nested_objects(requests)]
+    templates = [body for body in generated if body.get("kind") == "ResourceClaimTemplate"]
+    requests = [object_at(template, "spec", "spec", "devices").get("requests") for template in templates]
+    return [part for _, part in nested_objects(requests)]
 
 
 def _asks_for_topology(workload: JsonObject) -> bool:
@@ -229,9 +241,9 @@ def _mounted(survey: Survey, deployment: JsonObject) -> Iterator[JsonObject]:
     # Kueue's cannot be found by name alone, because a Helm release names it after itself.
     for volume in object_at(deployment, "spec", "template", "spec").get("volumes") or ():
         if name := object_at(volume, "configMap").get("name"):
-            found = survey.optional("ConfigMap", deployment["metadata"]["namespace"], name)
-            if not isinstance(found, Absent):
-                yield found
+            config_map = survey.optional("ConfigMap", deployment["metadata"]["namespace"], name)
+            if not isinstance(config_map, Absent):
+                yield config_map
 
 
 def _first_configuration(bodies: Iterable[JsonObject]) -> JsonObject | None:
@@ -243,8 +255,10 @@ def _configuration(body: JsonObject) -> JsonObject | None:
     candidates = [body]
     if isinstance(text := object_at(body, "data").get(_CONFIG_KEY), str):
         with suppress(documents.DocumentError):
-            candidates += [each for each in documents.parse(text.encode(errors="replace")) if isinstance(each, dict)]
-    return next((each for each in candidates if str(each.get("apiVersion")).startswith(f"config.{_GROUP}/")), None)
+            candidates += [part for part in documents.parse(text.encode(errors="replace")) if isinstance(part, dict)]
+    return next(
+        (config for config in candidates if str(config.get("apiVersion")).startswith(f"config.{_GROUP}/")), None
+    )
 
 
 def _existing_mappings(config: JsonObject | None) -> list[JsonObject] | None:

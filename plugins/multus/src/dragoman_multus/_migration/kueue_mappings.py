@@ -1,4 +1,7 @@
-"""Kueue's ``deviceClassMappings`` for the generated classes. Kueue does not start if they exceed its limits."""
+"""Builds Kueue's ``deviceClassMappings``, which map each generated DeviceClass to a resource name for quotas.
+
+Kueue does not start if the mappings exceed its limits, so classes that do not fit are only reported.
+"""
 
 from __future__ import annotations
 
@@ -23,21 +26,23 @@ _RESOURCE: Final = re.compile(r"[a-z0-9][a-z0-9.-]{0,180}/[A-Za-z0-9][A-Za-z0-9_
 
 @dataclass(slots=True)
 class Mappings:
-    """``entries`` is the whole list. ``names`` has the mapped name of each class of ours, of which ``added`` are new.
-
-    The classes in ``too_long`` and ``too_many`` cannot be mapped.
-    """
+    """Kueue's mappings, extended by the generated classes."""
 
     entries: list[JsonObject]
+    """The whole list, with the existing entries."""
     names: dict[str, str] = field(default_factory=dict)
+    """The mapped name of each of our classes."""
     added: list[str] = field(default_factory=list)
+    """The classes that were not mapped before."""
     too_long: list[str] = field(default_factory=list)
+    """The classes that cannot be mapped because of the length of their name."""
     too_many: list[str] = field(default_factory=list)
+    """The classes for which no entry has room."""
 
     @classmethod
     def of(cls, networks: Iterable[Network], existing: Sequence[JsonObject]) -> Mappings:
         """Extend the existing mappings. A network keeps the name of its resource, so that its quotas still count."""
-        mappings = cls([each | {"deviceClassNames": list(each["deviceClassNames"])} for each in existing])
+        mappings = cls([entry | {"deviceClassNames": list(entry["deviceClassNames"])} for entry in existing])
         for network in networks:
             resource = network.link.resource_name
             mappings._add(class_name(network.name), resource if _RESOURCE.fullmatch(resource) else _LINKS)
@@ -50,7 +55,7 @@ class Mappings:
         self._add(vf_count.NAME, VF_COUNT_RESOURCE)
 
     def _add(self, device_class: str, resource: str) -> None:
-        if entry := next((each for each in self.entries if device_class in each["deviceClassNames"]), None):
+        if entry := next((mapping for mapping in self.entries if device_class in mapping["deviceClassNames"]), None):
             self.names[device_class] = entry["name"]
         elif len(device_class) > MAX_LENGTH:
             self.too_long.append(device_class)
@@ -62,7 +67,8 @@ class Mappings:
             self.too_many.append(device_class)
 
     def _with_room(self, resource: str) -> JsonObject | None:
-        by_name = {each["name"]: each for each in self.entries}
+        """Return an entry for the resource that can take another class, adding a numbered one if there is room."""
+        by_name = {entry["name"]: entry for entry in self.entries}
         for number in itertools.count(1):
             name = resource if number == 1 else f"{resource}-{number}"
             if name not in by_name:
@@ -70,6 +76,7 @@ class Mappings:
             # An entry with sources counts something other than devices.
             if len(by_name[name]["deviceClassNames"]) < MAX_CLASSES and not by_name[name].get("sources"):
                 return by_name[name]
+
         if len(self.entries) >= MAX_MAPPINGS:
             return None
         self.entries.append({"name": name, "deviceClassNames": []})

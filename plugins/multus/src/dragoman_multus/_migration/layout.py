@@ -1,7 +1,8 @@
-"""What a repository's Kustomizations and Applications say about its folders. Nothing here renders anything.
+"""Finds the namespace that Flux gives each folder of a GitOps repository, and the folders that the input lacks.
 
-Their paths start at the repository's root, which the input does not name. It is the nearest folder above the file in
-which the path exists.
+Both follow from the paths in Kustomizations and Argo CD's Applications. Nothing here renders anything. Such a path
+starts at the repository's root, which the input does not name. It is the nearest folder above the file in which the
+path exists.
 """
 
 from __future__ import annotations
@@ -19,12 +20,15 @@ from dragoman_multus._pod.mentions import namespace_of
 
 
 class Layout:
-    """``unread`` are the paths that the input points to, and does not contain."""
+    """The folders that a repository's Kustomizations and Applications point to."""
 
     def __init__(self, repository: Repository) -> None:
         self._files = {source: _absolute(file) for source, file in repository.files.items() if file != STDIN}
         self._targets: dict[Path, set[str]] = defaultdict(set)
+        """The namespaces into which Flux applies each folder."""
         self.unread: list[str] = []
+        """The paths that the input points to, and does not contain."""
+
         read = {path for file in self._files.values() for path in (file, *file.parents)}
         for manifest in (*repository.objects, *repository.others):
             file = self._files.get(manifest.source)
@@ -54,6 +58,7 @@ def _is_of_flux(body: JsonObject) -> bool:
 
 
 def _paths(body: JsonObject, file: Path | None) -> Iterator[str]:
+    """Yield the paths that a document of Flux, Argo CD or Kustomize points to."""
     if _is_of_flux(body):
         yield text_at(body, "spec", "path") or "./"
     elif text_at(body, "apiVersion").startswith("argoproj.io/"):

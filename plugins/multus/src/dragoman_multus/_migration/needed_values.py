@@ -1,4 +1,4 @@
-"""The chart values that a cluster's networks need before the controller accepts them and their pods."""
+"""Works out the chart values, mainly ``multus.rules``, that networks need before the controller accepts them."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ def needed_values(networks: Sequence[Network], users: Mapping[NetworkName, Set[s
 
     A namespace has one rule, so all its networks name the same one, which allows them all.
     """
-    found: dict[NetworkName, list[Fault]] = defaultdict(list)
+    notes: dict[NetworkName, list[Fault]] = defaultdict(list)
     options = {owner: rule_option(_DEFAULTS, owner, added) for owner, added in _additions(networks, users).items()}
     for network in networks:
         name = network.name
         if resource := network.link.resource_name:
-            found[name].append(Fault("", f"needs {resource} in the chart value multus.resources"))
+            notes[name].append(Fault("", f"needs {resource} in the chart value multus.resources"))
         if any(_missing(network, users.get(name, set()))):
-            found[name].append(Fault("", f"needs a rule, if you have set none: --set-json {options[name.namespace]}"))
-    return found
+            notes[name].append(Fault("", f"needs a rule, if you have set none: --set-json {options[name.namespace]}"))
+    return notes
 
 
 def needed_rules(networks: Sequence[Network], users: Mapping[NetworkName, Set[str]]) -> JsonObject:
@@ -38,6 +38,7 @@ def needed_rules(networks: Sequence[Network], users: Mapping[NetworkName, Set[st
 def _additions(
     networks: Sequence[Network], users: Mapping[NetworkName, Set[str]]
 ) -> dict[str, dict[str, list[int | str]]]:
+    """Return, by namespace and by field of its rule, the entries that the default rule lacks."""
     additions: dict[str, dict[str, list[int | str]]] = defaultdict(dict)
     for network in networks:
         for key, entries in _missing(network, users.get(network.name, set())):

@@ -1,5 +1,7 @@
-"""Read the flags of multi-networkpolicy-iptables or -nftables from the workload that runs it. Pure.
+"""Reads the flags of multi-networkpolicy-iptables or -nftables from the workload that runs it.
 
+These daemons enforce MultiNetworkPolicy under Multus, and ``policy_notes`` tells the user what replaces each flag.
+The flags may stand in the container's arguments, in variables, or in a shell script. Nothing here reads a cluster.
 The workload may come from a file, so any part of it may be malformed.
 """
 
@@ -58,32 +60,37 @@ class ConfigMapKey(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class RuleFile:
-    """A file of custom rules, and the flags that name it. One of ``sources`` holds it, if a ConfigMap does."""
+    """A file of custom rules."""
 
     path: str
     flags: Sequence[Flag]
+    """The flags that name the file."""
     sources: Sequence[ConfigMapKey]
+    """One of these holds the file, if a ConfigMap does."""
 
 
 @dataclass(frozen=True, slots=True)
 class Daemon:
-    """``flags`` are those in effect. ``unread`` has the variables and start scripts that may hold more of them."""
+    """The configuration of one container that runs the daemon."""
 
     flags: Mapping[Flag, str]
+    """The flags in effect."""
     rule_files: Sequence[RuleFile]
     unread: Sequence[str]
+    """The variables and start scripts that may hold more flags."""
 
 
 def daemons(body: JsonObject) -> list[Daemon]:
     """Return a daemon for each container of a DaemonSet or Deployment that runs one."""
     if body.get("kind") not in ("DaemonSet", "Deployment"):
         return []
+
     pod = object_at(body, "spec", "template", "spec")
     containers = objects_at(pod, "containers")
-    found = list(filter(_runs_daemon, containers))
-    if not found and NAME.search(text_at(body, "metadata", "name")):
-        found = [each for each in containers if _flags(_words(each))] or containers[:1]
-    return [_daemon(each, pod) for each in found]
+    running = list(filter(_runs_daemon, containers))
+    if not running and NAME.search(text_at(body, "metadata", "name")):
+        running = [container for container in containers if _flags(_words(container))] or containers[:1]
+    return [_daemon(container, pod) for container in running]
 
 
 def _runs_daemon(container: JsonObject) -> bool:
@@ -96,10 +103,12 @@ def _runs_daemon(container: JsonObject) -> bool:
 def _daemon(container: JsonObject, pod: JsonObject) -> Daemon:
     words = _words(container)
     flags = _flags(words)
+
     files: dict[str, list[Flag]] = {}
     for flag in filter(flags.__contains__, _FILE_FLAGS):
         files.setdefault(flags[flag], []).append(flag)
     rule_files = [RuleFile(path, named, list(_sources(path, container, pod))) for path, named in files.items()]
+
     unread = list(_unresolved_variables(words))
     if container.get("command"):
         unread += _start_scripts(words)
@@ -124,16 +133,16 @@ def _start_scripts(words: Sequence[str]) -> Sequence[str]:
 
 
 def _needs_value(word: str) -> bool:
-    return bool((found := _FLAG.fullmatch(word)) and found[2] is None and found[1] not in SWITCHES)
+    return bool((match := _FLAG.fullmatch(word)) and match[2] is None and match[1] not in SWITCHES)
 
 
 def _flags(words: Sequence[str]) -> dict[Flag, str]:
     """Return the last value of each flag, and leave out those that are off or empty."""
     values = {}
     for word, following in pairwise([*words, ""]):
-        if (found := _FLAG.fullmatch(word)) and found[1] in tuple(Flag):
-            flag = Flag(found[1])
-            values[flag] = _flag_value(flag, found[2], following)
+        if (match := _FLAG.fullmatch(word)) and match[1] in tuple(Flag):
+            flag = Flag(match[1])
+            values[flag] = _flag_value(flag, match[2], following)
     return {flag: value for flag, value in values.items() if value}
 
 
@@ -149,10 +158,10 @@ def _flag_value(flag: Flag, after_equals: str | None, next_word: str) -> str:
 def _words(container: JsonObject) -> list[str]:
     """Return the command line, with the container's literal variables filled in and its scripts split."""
     variables = {
-        text_at(each, "name"): text_at(each, "value") for each in objects_at(container, "env") if "value" in each
+        text_at(entry, "name"): text_at(entry, "value") for entry in objects_at(container, "env") if "value" in entry
     }
-    words = (each for key in ("command", "args") for each in list_at(container, key) if isinstance(each, str))
-    filled = [_VARIABLE.sub(lambda found: variables.get(found[0].strip("$(){}"), found[0]), each) for each in words]
+    words = (word for key in ("command", "args") for word in list_at(container, key) if isinstance(word, str))
+    filled = [_VARIABLE.sub(lambda match: variables.get(match[0].strip("$(){}"), match[0]), word) for word in words]
     return list(_with_scripts(filled, 0))
 
 
@@ -183,14 +192,15 @@ def _shell_words(script: str) -> list[str]:
 def _sources(path: str, container: JsonObject, pod: JsonObject) -> Iterator[ConfigMapKey]:
     """Yield the entries of ConfigMaps that may be mounted at a path."""
     path = posixpath.normpath(posixpath.join(text_at(container, "workingDir"), path))
-    mounts = {posixpath.normpath(text_at(each, "mountPath")): each for each in objects_at(container, "volumeMounts")}
-    if not (folder := max((each for each in mounts if f"{path}/".startswith(f"{each}/")), key=len, default="")):
+    mounts = {posixpath.normpath(text_at(entry, "mountPath")): entry for entry in objects_at(container, "volumeMounts")}
+    if not (folder := max((point for point in mounts if f"{path}/".startswith(f"{point}/")), key=len, default="")):
         return
+
     mount = mounts[folder]
     inside = posixpath.normpath(posixpath.join(text_at(mount, "subPath"), path[len(folder) + 1 :]))
-    for volume in (each for each in objects_at(pod, "volumes") if text_at(each, "name") == text_at(mount, "name")):
+    for volume in (entry for entry in objects_at(pod, "volumes") if text_at(entry, "name") == text_at(mount, "name")):
         for source in (volume, *objects_at(volume, "projected", "sources")):
             config_map = object_at(source, "configMap")
-            keys = {text_at(each, "path"): text_at(each, "key") for each in objects_at(config_map, "items")}
+            keys = {text_at(item, "path"): text_at(item, "key") for item in objects_at(config_map, "items")}
             if (name := text_at(config_map, "name")) and (key := keys.get(inside) if keys else inside):
                 yield ConfigMapKey(name, key)

@@ -1,4 +1,4 @@
-"""What ``dragoman multus convert`` prints."""
+"""Runs ``dragoman multus convert`` and formats its output: converted files, a cluster's report, or its new quotas."""
 
 from __future__ import annotations
 
@@ -23,34 +23,39 @@ _MIN_WIDTH, _MAX_WIDTH = 40, 100
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Output:
-    """The text for standard output and the lines for standard error. ``complete``: everything was translated."""
+    """What the command prints."""
 
     text: str
+    """For standard output."""
     messages: Sequence[str]
+    """The lines for standard error."""
     complete: bool
+    """Whether everything was translated. If not, the command exits with 1."""
 
 
 def of_files(files: Sequence[Path], options: Options, form: str | None) -> Output:
     """Convert manifests. Raises ``DragomanError`` if they cannot be read, or have nothing to convert."""
-    found = repository.read(files, quiet=False)
-    given = found.objects
+    inputs = repository.read(files, quiet=False)
+    originals = inputs.objects
     with manifests.within_limits("the input"):
-        converted = convert(given, options)
-        results = kept.keep_named(converted, [*found.others, *found.unread])
+        converted = convert(originals, options)
+        results = kept.keep_named(converted, [*inputs.others, *inputs.unread])
         objects = list({json.dumps(body): body for result in results for body in result.objects}.values())
         text = _manifests(objects, form)
-        other_notes = [*policy_notes.of_files(given, options.namespace), *daemon_notes.of_files(given)]
+        other_notes = [*policy_notes.of_files(originals, options.namespace), *daemon_notes.of_files(originals)]
         kueue_row = kueue.of_files(converted, options.namespace)
+
     relevant = [result for result in results if result.concerns_multus]
     if not relevant and not other_notes:
-        seen = {kind for each in given if isinstance(kind := each.body.get("kind"), str)}
+        seen = {kind for original in originals if isinstance(kind := original.body.get("kind"), str)}
         raise manifests.none_of(files, (*KINDS, "device plugin ConfigMap", "annotated workload"), seen)
+
     messages = [line for result in relevant for line in _messages(result)]
     messages += (_message("Note", manifest, note) for manifest, note in other_notes)
     if kueue_row:
         messages += [*(printable(f"Note: Kueue: {note}") for note in kueue_row.notes), *kueue.section(kueue_row)]
     if failed := sum(bool(result.errors) for result in relevant):
-        if any(_is_rendered_later(manifest.body) for manifest in given):
+        if any(_is_rendered_later(manifest.body) for manifest in originals):
             messages.append(f"Note: names and namespaces may depend on Kustomize or Helm; {RENDER_FIRST}")
             messages.append("Note: annotations in chart values need no conversion; --report shows what can move")
         messages.append(f"{failed} of {len(relevant)} objects could not be converted, and are printed unchanged.")
@@ -76,10 +81,12 @@ def of_cluster(cluster: Cluster, options: Options, form: str | None, namespace: 
     results = convert(list(cluster_objects.read(survey, namespace)), options)
     objects = [_row(result) for result in results if result.concerns_multus]
     objects = [row for row in objects if namespace in (None, row.namespace)]
+
     affected = list(programs.find(survey, namespace))
     if kueue_row := kueue.of_cluster(survey, results):
         affected.append(kueue_row)
     rows = [*objects, *affected]
+
     if form:
         listed = [row.to_json() for row in rows]
         text = json.dumps(listed, indent=2) if form == "json" else to_yaml(listed)
@@ -127,10 +134,11 @@ def _paragraphs(rows: Sequence[Row]) -> Iterator[str]:
         heading = f"{row.program} (blocks the move)" if row.errors else row.program
         name = "/".join(filter(None, (row.namespace, row.name)))
         groups.setdefault((heading, *row.errors, *row.notes), []).append(f"{row.kind} {name}")
+
     width = max(min(shutil.get_terminal_size().columns, _MAX_WIDTH), _MIN_WIDTH)
     wrapper = textwrap.TextWrapper(width, "  - ", "    ", break_long_words=False, break_on_hyphens=False)
-    for (heading, *advice), found in groups.items():
-        texts = (f"Found: {', '.join(found)}", *advice)
+    for (heading, *advice), titles in groups.items():
+        texts = (f"Found: {', '.join(titles)}", *advice)
         yield "\n".join([heading, *(wrapper.fill(printable(text)) for text in texts)])
 
 

@@ -1,6 +1,7 @@
-"""What in a pod's spec depends on when its links arrive, or on who allocates them. docs/multus.md has the same list.
+"""Notes on the parts of a pod's spec that behave differently under Dragoman than under Multus.
 
-The pod may come from a file, so any part of it may be malformed.
+They depend on when the links arrive, or on who allocates them. Each function in ``_CHECKS`` looks at one such part, and
+docs/multus.md has the same list. The pod may come from a file, so any part of it may be malformed.
 """
 
 from __future__ import annotations
@@ -40,7 +41,7 @@ class _Pod:
 
     @property
     def resources(self) -> list[str]:
-        return sorted({each.link.resource_name for each in self.networks} - {""})
+        return sorted({network.link.resource_name for network in self.networks} - {""})
 
     def parts(self, pattern: str) -> Iterator[tuple[str, JsonObject]]:
         """Yield the objects in the spec whose path ends in the pattern, each with that path and a dot."""
@@ -50,7 +51,7 @@ class _Pod:
 
     def accepting(self, key: str) -> str:
         """Name the networks to whose plugins Multus would pass this capability."""
-        return ", ".join(sorted({str(each.name) for each in self.networks if key in each.accepts}))
+        return ", ".join(sorted({str(network.name) for network in self.networks if key in network.accepts}))
 
 
 def find(
@@ -60,7 +61,7 @@ def find(
     is_replaced: Callable[[str], bool],
     other_drivers: doubled.OtherDrivers,
 ) -> Iterator[Fault]:
-    """Yield the notes about each pod of an object. ``is_replaced``: whether Dragoman takes over a resource."""
+    """Yield the notes about each pod of an object. ``is_replaced`` returns whether Dragoman takes over a resource."""
     namespace = str(object_at(body, "metadata").get("namespace") or namespace)
     for template in pod_templates(body):
         spec = _inherited(body) | object_at(template.body, "spec")
@@ -69,7 +70,8 @@ def find(
             if pod.networks:
                 notes += (note for check in _CHECKS for note in check(pod))
                 notes += other_drivers.warnings(spec, namespace, pod.networks)
-            yield from (replace(each, location=template.path(each.path)) for each in notes)
+            yield from (replace(note, location=template.path(note.path)) for note in notes)
+
             for index, attachment in enumerate(pod.attachments):
                 if message := doubled.shared_mac(template, attachment, networks.get(attachment.network)):
                     yield located(ConfigWarning(f"networks[{index}]", message), template.prefix)
@@ -127,6 +129,7 @@ def _remaining_sysctls(pod: _Pod) -> Iterator[Fault]:
 
 
 def _changed_effect(sysctl: Sysctl, networks: Sequence[Network]) -> str:
+    """Return how the effect of a sysctl that stays in the pod changes, or ""."""
     name = ".".join(sysctl.parts)
     if sysctl.is_of_extra_link:
         return f"the pod starts only if the primary CNI creates {sysctl.link}; else set it with a tuning plugin"
@@ -155,10 +158,11 @@ def _capabilities(pod: _Pod) -> Iterator[Fault]:
 def _device_variables(pod: _Pod) -> Iterator[Fault]:
     """The kubelet knows a device plugin's variables, but those of a claim are set later, by the runtime."""
     for resource in pod.resources:
-        holders = [each for _, each in pod.parts(r"containers\[\d+\]\.resources\.limits") if resource in each]
+        holders = [limits for _, limits in pod.parts(r"containers\[\d+\]\.resources\.limits") if resource in limits]
         if len(holders) > 1:
             message = f"the PCIDEVICE variables of each container list all of the pod's {resource}, not only its own"
             yield Fault("spec.containers", f"{message}; choose by interface in the network-status annotation")
+
     for path, container in pod.parts(r"(containers|initContainers)\[\d+\]") if pod.resources else ():
         for key in ("command", "args"):
             for name in dict.fromkeys(_DEVICE_VARIABLE.findall(str(container.get(key)))):

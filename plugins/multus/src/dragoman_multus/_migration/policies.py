@@ -1,4 +1,4 @@
-"""What ``convert`` does with a MultiNetworkPolicy."""
+"""Converts a MultiNetworkPolicy. It stays as it is, apart from an unserved ``apiVersion``, and gets a note."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ _SWITCHED_OFF: Final = "k8s.cni.cncf.io/v1beta2"
 
 
 def networks(body: JsonObject, namespace: str) -> list[NetworkName]:
-    """Return the definitions that a policy is for. ``namespace`` is that of one that names none."""
+    """Return the definitions that a policy is for. ``namespace`` applies if the policy names none."""
     own = str(object_at(body, "metadata").get("namespace") or namespace)
     entries = str(object_at(body, "metadata", "annotations").get(_POLICY_FOR) or "").split(",")
-    names = (each.rpartition("/") for each in entries)
+    names = (entry.rpartition("/") for entry in entries)
     return [NetworkName(scope.strip() or own, name.strip()) for scope, _, name in names]
 
 
@@ -38,6 +38,7 @@ def convert(converted: Sequence[NetworkName], body: JsonObject, findings: Findin
         findings.notes.append(Fault("apiVersion", f"became {_SERVED}, because {version} is not served"))
     elif version != _SERVED:
         raise InvalidConfig.at("apiVersion", f"must be {_SERVED}, not {shown(version)}")
+
     if converted:
         message = (
             f"applies to DeviceClass {', '.join(map(class_name, converted))}, also without the definition; "

@@ -1,4 +1,7 @@
-"""What changes for MultiNetworkPolicy in a migration, found in a cluster or in files. Nothing here blocks a move."""
+"""Notes on what changes for MultiNetworkPolicy when Dragoman enforces it in place of the multi-networkpolicy daemon.
+
+They cover the daemon's flags and custom rules, and the CRD, in a cluster or in files. Nothing here blocks a move.
+"""
 
 from __future__ import annotations
 
@@ -36,12 +39,13 @@ def of_cluster(survey: Survey, namespace: str | None) -> Iterator[Row]:
     """Yield the policies of one namespace or all, and the old enforcer and the CRD, which affect every namespace."""
     policies = survey.list(NETWORK_POLICY, namespace)
     general = (*program_advice.NETWORK_POLICY, program_advice.FORWARDED)
-    rows = [Row.of(each, _PROGRAM, notes=general) for each in policies]
+    rows = [Row.of(policy, _PROGRAM, notes=general) for policy in policies]
     for body in (*survey.list("Deployment"), *survey.list("DaemonSet")):
         config_maps = partial(survey.optional, "ConfigMap", body["metadata"].get("namespace"))
         if notes := _workload_notes(body, config_maps):
             rows.append(Row.of(body, _PROGRAM, notes=notes if policies else (*general, *notes)))
     yield from rows
+
     crd = survey.optional(CRD, None, _CRD_NAME)
     if crd is Absent.DENIED and rows:
         yield Row(CRD, None, _CRD_NAME, _PROGRAM, notes=(program_advice.CRD_UNREAD, program_advice.CRD_REMEDY))
@@ -56,20 +60,24 @@ def of_files(given: Sequence[Manifest], namespace: str) -> Iterator[tuple[Manife
         return str(object_at(body, "metadata").get("namespace") or namespace)
 
     def config_map(beside: JsonObject, name: str) -> JsonObject | Absent:
-        named = (each.body for each in config_maps if _name(each.body) == name)
+        named = (candidate.body for candidate in config_maps if _name(candidate.body) == name)
         return next((body for body in named if namespace_of(body) == namespace_of(beside)), Absent.NOT_FOUND)
 
-    config_maps = [each for each in given if each.body.get("kind") == "ConfigMap"]
-    notes = [(each, note) for each in given for note in _workload_notes(each.body, partial(config_map, each.body))]
-    with_daemon = {namespace_of(each.body) for each, _ in notes}
+    config_maps = [source for source in given if source.body.get("kind") == "ConfigMap"]
+    notes = [
+        (source, note) for source in given for note in _workload_notes(source.body, partial(config_map, source.body))
+    ]
+
+    with_daemon = {namespace_of(source.body) for source, _ in notes}
     # Without the daemon, only its name shows that a ConfigMap holds rules.
-    for each in config_maps:
-        if namespace_of(each.body) not in with_daemon:
-            notes += ((each, note) for note in _config_map_notes(each.body))
-    notes += [(each, program_advice.FORWARDED) for each in given if each.body.get("kind") == NETWORK_POLICY][:1]
-    for each in given:
-        if each.body.get("kind") == CRD and _name(each.body) == _CRD_NAME and _prunes(each.body):
-            notes += [(each, program_advice.CRD_PRUNES), (each, program_advice.CRD_REMEDY)]
+    for source in config_maps:
+        if namespace_of(source.body) not in with_daemon:
+            notes += ((source, note) for note in _config_map_notes(source.body))
+
+    notes += [(source, program_advice.FORWARDED) for source in given if source.body.get("kind") == NETWORK_POLICY][:1]
+    for source in given:
+        if source.body.get("kind") == CRD and _name(source.body) == _CRD_NAME and _prunes(source.body):
+            notes += [(source, program_advice.CRD_PRUNES), (source, program_advice.CRD_REMEDY)]
     return ((manifest, Fault("", note)) for manifest, note in notes)
 
 
@@ -88,6 +96,7 @@ def _daemon_notes(daemon: Daemon, config_maps: _ConfigMaps) -> Iterator[str]:
             yield f"--{flag}: {advice}" if flag in old_enforcer.SWITCHES else f"--{flag}={value}: {advice}"
     if Flag.PLUGINS not in daemon.flags:
         yield program_advice.DEFAULT_NETWORK_PLUGINS
+
     for file in daemon.rule_files:
         yield f"{', '.join(f'--{flag}' for flag in file.flags)}: {file.path} {_content(file, config_maps)}."
     if daemon.rule_files:

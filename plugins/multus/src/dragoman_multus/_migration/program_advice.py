@@ -1,6 +1,7 @@
-"""What happens to other programs in a migration, and what to do.
+"""The texts of the migration report about other programs: what happens to each, and what to do.
 
-docs/other-programs.md and docs/policy-differences.md have the same facts.
+``programs`` and ``policy_notes`` choose among them. docs/other-programs.md and docs/policy-differences.md have the same
+facts.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Find the other programs that a migration affects, and say what to do about each."""
+"""Finds the other programs in a cluster that a move from Multus affects, such as KubeVirt, autoscalers and webhooks.
+
+Each becomes a ``Row`` of the migration report, with its text from ``program_advice``.
+"""
 
 from __future__ import annotations
 
@@ -30,11 +33,12 @@ _NO_OVERLAP_CHECK: Final = re.compile(r'"enable_overlapping_ranges"\s*:\s*false'
 
 
 def find(survey: Survey, namespace: str | None) -> Iterator[Row]:
-    """Yield what affects one namespace, or any."""
+    """Yield a row for each program that affects one namespace, or any."""
     yield from _longhorn_rows(survey, namespace)
     yield from policy_notes.of_cluster(survey, namespace)
     yield from quotas(survey, namespace)
-    generated = [each for each in survey.list(DEFINITION) if _OPERATOR_ANNOTATION in _annotations(each)]
+
+    generated = [body for body in survey.list(DEFINITION) if _OPERATOR_ANNOTATION in _annotations(body)]
     operator = (*survey.list("SriovOperatorConfig"), *survey.list(POLICY), *generated)
     # A managed cluster shows only the status of its autoscaler.
     autoscaler = survey.config_maps("cluster-autoscaler-status")
@@ -44,8 +48,9 @@ def find(survey: Survey, namespace: str | None) -> Iterator[Row]:
         ("Cluster Autoscaler", "cluster-autoscaler", autoscaler, program_advice.CLUSTER_AUTOSCALER),
         ("Karpenter", "karpenter", survey.list("NodePool"), program_advice.KARPENTER),
     ):
-        if found := next(chain(running(survey, workload), objects), None):
-            yield Row.of(found, program, notes=advice)
+        if evidence := next(chain(running(survey, workload), objects), None):
+            yield Row.of(evidence, program, notes=advice)
+
     yield from daemon_notes.of_cluster(survey)
     yield from _admission(survey)
     yield from _whereabouts(survey)
@@ -55,7 +60,7 @@ def running(survey: Survey, pattern: str) -> Iterator[JsonObject]:
     """Yield the Deployments and DaemonSets that have one of these words in their name or in an image's."""
     for body in (*survey.list("Deployment"), *survey.list("DaemonSet")):
         containers = object_at(body, "spec", "template", "spec").get("containers") or ()
-        names = (body["metadata"]["name"], *(each.get("image") or "" for each in containers))
+        names = (body["metadata"]["name"], *(container.get("image") or "" for container in containers))
         if any(re.search(rf"\b({pattern})\b", name) for name in names):
             yield body
 
@@ -74,21 +79,23 @@ def _networks(survey: Survey) -> Iterator[tuple[JsonObject, Network]]:
 def _longhorn_rows(survey: Survey, namespace: str | None) -> Iterator[Row]:
     settings = survey.list("Setting")
     if in_use := list(filter(longhorn.uses_multus, settings)):
-        rows = (Row.of(each, "Longhorn", errors=program_advice.LONGHORN) for each in in_use)
+        rows = (Row.of(setting, "Longhorn", errors=program_advice.LONGHORN) for setting in in_use)
         yield from (row for row in rows if namespace in (None, row.namespace))
-    elif found := next(chain(running(survey, "longhorn-manager"), settings), None):
-        yield Row.of(found, "Longhorn", notes=program_advice.LONGHORN_WITHOUT_NETWORK)
+    elif evidence := next(chain(running(survey, "longhorn-manager"), settings), None):
+        yield Row.of(evidence, "Longhorn", notes=program_advice.LONGHORN_WITHOUT_NETWORK)
 
 
 def quotas(survey: Survey, namespace: str | None) -> Iterator[Row]:
     """Yield the quotas that limit the resource of a network, with the replacements that they lack."""
     if not (networks := quota_check.by_resource(network for _, network in _networks(survey))):
         return
-    found = [(body, Quota.of(body)) for body in survey.list(QUOTA, namespace)]
+
+    stored = [(body, Quota.of(body)) for body in survey.list(QUOTA, namespace)]
     by_namespace: dict[str, list[Quota]] = {}
-    for _, quota in found:
+    for _, quota in stored:
         by_namespace.setdefault(quota.namespace, []).append(quota)
-    for body, quota in found:
+
+    for body, quota in stored:
         errors, notes, replacements = [], [], []
         for lost in quota_check.lost_limits(quota, by_namespace[quota.namespace], networks):
             classes = set(map(class_name, networks[lost.resource]))
@@ -103,6 +110,7 @@ def quotas(survey: Survey, namespace: str | None) -> Iterator[Row]:
                 notes += lost.caveats
             else:
                 notes += (program_advice.QUOTA_REPLACED.format(resource=lost.resource), lost.caveats[0])
+
         if errors or notes:
             row = Row.of(body, "Quota", errors=errors, notes=list(dict.fromkeys(notes)))
             yield replace(row, replacements=replacements)
@@ -111,22 +119,24 @@ def quotas(survey: Survey, namespace: str | None) -> Iterator[Row]:
 def _charged_classes(survey: Survey, resource: str) -> set[str]:
     """Return the classes whose claims Kubernetes charges to a quota for the resource."""
     classes = survey.list("DeviceClass")
-    return {each["metadata"]["name"] for each in classes if each["spec"].get("extendedResourceName") == resource}
+    return {body["metadata"]["name"] for body in classes if body["spec"].get("extendedResourceName") == resource}
 
 
 def _admission(survey: Survey) -> Iterator[Row]:
+    """Yield the webhooks and admission policies that may depend on Multus's annotation."""
     for body in survey.list("MutatingWebhookConfiguration"):
         if webhooks := _for_new_pods(body):
-            names = (body["metadata"]["name"], *(each["name"] for each in webhooks))
+            names = (body["metadata"]["name"], *(webhook["name"] for webhook in webhooks))
             if any(_INJECTOR in name for name in names):
                 yield Row.of(body, _INJECTOR, notes=program_advice.INJECTOR)
             else:
                 yield Row.of(body, "Mutating webhooks", notes=program_advice.MUTATING_WEBHOOK)
+
     checks = chain(
         filter(_for_new_pods, survey.list("ValidatingWebhookConfiguration")),
         filter(_knows_only_multus, survey.list("ValidatingAdmissionPolicy")),
     )
-    yield from (Row.of(each, "Validating webhooks and policies", notes=program_advice.VALIDATION) for each in checks)
+    yield from (Row.of(check, "Validating webhooks and policies", notes=program_advice.VALIDATION) for check in checks)
 
 
 def _knows_only_multus(policy: JsonObject) -> bool:
@@ -135,6 +145,7 @@ def _knows_only_multus(policy: JsonObject) -> bool:
 
 
 def _for_new_pods(configuration: JsonObject) -> Sequence[JsonObject]:
+    """Return the webhooks of a configuration that see the creation of pods."""
     wanted = {"operations": {"CREATE", "*"}, "apiGroups": {"", "*"}, "resources": {"pods", "*", "*/*"}}
     return [
         webhook
@@ -148,22 +159,24 @@ def _for_new_pods(configuration: JsonObject) -> Sequence[JsonObject]:
 
 def _whereabouts(survey: Survey) -> Iterator[Row]:
     """Yield the networks whose addresses are in several IPPools, or else the first that uses whereabouts."""
-    found = [(body, network.ipam) for body, network in _networks(survey) if network.ipam.plugin == "whereabouts"]
-    subnets = {(ipam.space, each.subnet) for _, ipam in found for each in ipam.ranges}
+    definitions = [(body, network.ipam) for body, network in _networks(survey) if network.ipam.plugin == "whereabouts"]
+    subnets = {(ipam.space, span.subnet) for _, ipam in definitions for span in ipam.ranges}
+
     # Two subnets overlap only if one contains the other.
     overlapping = {
-        each
+        member
         for space, subnet in subnets
         for length in range(subnet.prefixlen)
         if (outer := (space, subnet.supernet(new_prefix=length))) in subnets
-        for each in ((space, subnet), outer)
+        for member in ((space, subnet), outer)
     }
+
     rows = []
-    for body, ipam in found:
+    for body, ipam in definitions:
         config = body["spec"]["config"]
-        if _NODE_SLICES.search(config) or any((ipam.space, each.subnet) in overlapping for each in ipam.ranges):
+        if _NODE_SLICES.search(config) or any((ipam.space, span.subnet) in overlapping for span in ipam.ranges):
             if _NO_OVERLAP_CHECK.search(config):
                 rows.append(Row.of(body, "whereabouts", errors=program_advice.WHEREABOUTS_UNCHECKED))
             else:
                 rows.append(Row.of(body, "whereabouts", notes=program_advice.WHEREABOUTS_SPLIT))
-    yield from rows or (Row.of(body, "whereabouts", notes=program_advice.WHEREABOUTS) for body, _ in found[:1])
+    yield from rows or (Row.of(body, "whereabouts", notes=program_advice.WHEREABOUTS) for body, _ in definitions[:1])

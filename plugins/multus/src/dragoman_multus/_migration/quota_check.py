@@ -1,4 +1,4 @@
-"""Find the quotas that stop counting once pods have claims in place of limits, and build their replacements."""
+"""Finds the quotas that stop counting once pods have claims in place of limits, and builds their replacements."""
 
 from __future__ import annotations
 
@@ -13,38 +13,41 @@ from dragoman_multus._pod.quotas import Quota, replacement, unreplaced
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LostLimit:
-    """A quota's limit for the resource of some networks. ``replacement`` is None if other quotas count them all."""
+    """A quota's limit for an extended resource that claims replace."""
 
     resource: str
     replacement: JsonObject | None
+    """The quota to add, or None if other quotas already count all networks of the resource."""
     caveats: Sequence[str]
+    """How the replacement differs from the original limit."""
 
 
 def by_resource(networks: Iterable[Network]) -> dict[str, set[NetworkName]]:
     """Return the networks that take the place of each extended resource."""
-    found: defaultdict[str, set[NetworkName]] = defaultdict(set)
+    names: defaultdict[str, set[NetworkName]] = defaultdict(set)
     for network in networks:
         for resource in network.replaced_limits:
-            found[resource].add(network.name)
-    return dict(found)
+            names[resource].add(network.name)
+    return dict(names)
 
 
 def lost_limits(
     quota: Quota, quotas: Iterable[Quota], networks: Mapping[str, Collection[NetworkName]]
 ) -> list[LostLimit]:
     """Return what a quota no longer limits. ``quotas`` are all that are known, and ``networks`` are by resource."""
-    siblings = {each.name: each for each in quotas if each.namespace == quota.namespace}
-    found = []
+    siblings = {other.name: other for other in quotas if other.namespace == quota.namespace}
+    lost = []
     for resource, names in sorted(networks.items()):
         if quota.limit(resource) is None:
             continue
+
         body = replacement(quota, resource, names)
         # The administrator may have divided the amount among the networks of an earlier replacement.
         if earlier := siblings.get(body["metadata"]["name"]):
             body["spec"]["hard"] |= earlier.hard
         needed = body if unreplaced(siblings.values(), names) else None
-        found.append(LostLimit(resource=resource, replacement=needed, caveats=_caveats(quota, resource, len(names))))
-    return found
+        lost.append(LostLimit(resource=resource, replacement=needed, caveats=_caveats(quota, resource, len(names))))
+    return lost
 
 
 def _caveats(quota: Quota, resource: str, networks: int) -> list[str]:

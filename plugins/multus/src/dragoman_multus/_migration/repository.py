@@ -1,4 +1,4 @@
-"""Reads files with all that may name a network: also values files, patches and templates, which are not objects."""
+"""Reads the files of ``convert -f``: objects, and also values files, patches and templates that may name a network."""
 
 from __future__ import annotations
 
@@ -17,37 +17,40 @@ _TEMPLATE_SUFFIXES = (".tpl", ".tmpl", ".gotmpl", ".j2", ".jsonnet", ".libsonnet
 
 @dataclass(frozen=True, slots=True)
 class Repository:
-    """``others`` are the documents that are not objects. Each of ``unread`` has a file's text as its only value.
-
-    ``files`` has the file of each, by its ``source``.
-    """
+    """The contents of the input files."""
 
     objects: list[Manifest] = field(default_factory=list)
+    """The Kubernetes objects."""
     others: list[Manifest] = field(default_factory=list)
+    """The documents that are not objects, such as chart values."""
     unread: list[Manifest] = field(default_factory=list)
+    """The files that were not parsed. Each has its text as its only value, which ``text_of`` returns."""
     files: dict[str, Path] = field(default_factory=dict)
+    """The file of each manifest, by the manifest's ``source``."""
 
 
 def read(paths: Sequence[Path], *, quiet: bool) -> Repository:
-    """Unless ``quiet``, report what is skipped on standard error. Raises ``Unreadable``."""
-    found, skipped = Repository(), []
+    """Read files and folders. Unless ``quiet``, report what is skipped on standard error. Raises ``Unreadable``."""
+    repository, skipped = Repository(), []
     for file in manifests.files(paths):
         # The report counts a damaged file, but output that lacks its objects must not be applied.
         contents = file.contents(() if quiet else (*KINDS, "ConfigMap", *workloads.KINDS))
-        found.objects.extend(contents.objects)
-        found.others.extend(contents.others)
-        found.files[file.name] = file.path
-        found.files.update((manifest.source, file.path) for manifest in (*contents.objects, *contents.others))
+        repository.objects.extend(contents.objects)
+        repository.others.extend(contents.others)
+        repository.files[file.name] = file.path
+        repository.files.update((manifest.source, file.path) for manifest in (*contents.objects, *contents.others))
         if contents.error:
-            found.unread.append(Manifest(file.name, {_TEXT: file.text}))
+            repository.unread.append(Manifest(file.name, {_TEXT: file.text}))
         skipped.append(contents)
+
     for file in manifests.files(filter(Path.is_dir, paths), _TEMPLATE_SUFFIXES):
         if any(mentions.find(file.text)):
-            found.files[file.name] = file.path
-            found.unread.append(Manifest(file.name, {_TEXT: file.text}))
+            repository.files[file.name] = file.path
+            repository.unread.append(Manifest(file.name, {_TEXT: file.text}))
+
     if not quiet:
         manifests.note_skipped(skipped)
-    return found
+    return repository
 
 
 def text_of(unread: Manifest) -> str:

@@ -1,4 +1,4 @@
-"""One finding of the report on a cluster."""
+"""``Row``, one finding in the report that ``dragoman multus convert`` prints for a cluster."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ from dragoman_hookspecs import JsonObject
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """An object, with the ``errors`` that keep it from moving.
-
-    With ``program``, the row is about that program, and the object is the one by which it was found.
-    ``mappings`` are the ``deviceClassMappings`` that Kueue needs.
-    """
+    """The verdict on one object, or on a program that a move from Multus affects."""
 
     kind: str
     namespace: str | None
     name: str
     program: str = ""
+    """If set, the row is about this program, and the object is the one by which it was found."""
     errors: Sequence[str] = ()
+    """What keeps the object from moving."""
     notes: Sequence[str] = ()
     replacements: Sequence[JsonObject] = ()
+    """The ResourceQuotas to add."""
     mappings: Sequence[JsonObject] = ()
+    """The ``deviceClassMappings`` that Kueue needs."""
 
     @classmethod
     def of(cls, body: JsonObject, program: str = "", *, errors: Sequence[str] = (), notes: Sequence[str] = ()) -> Row:

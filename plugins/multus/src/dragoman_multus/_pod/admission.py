@@ -1,5 +1,6 @@
-"""What the chart's admission policy does to a pod, for the controller and the sandbox.
+"""A Python copy of the chart's admission policy, which converts an annotated pod into one with a claim.
 
+The sandbox calls ``admit`` in place of the policy, and the controller uses the names here to read converted pods.
 The policy is in ``deploy/chart/templates/multus-admission.yaml``. tests/cluster/test_multus_admission.py compares them.
 Only the policy adds NUMA tokens, because the sandbox has no device plugins.
 """
@@ -22,15 +23,17 @@ CONVERTED_LABEL: Final = "multus.dragoman.dev/converted"
 REQUEST_ANNOTATION: Final = "multus.dragoman.dev/networks"
 """The text of Multus's annotation when the pod was created."""
 LIMITS_ANNOTATION: Final = "multus.dragoman.dev/replaced-limits"
+"""The extended resources whose limits were removed, separated by commas."""
 CHANGE_ANNOTATION: Final = "multus.dragoman.dev/requested-networks"
 """While Multus runs: the text to which somebody has changed Multus's annotation since."""
 POD_CLAIM: Final = "multus"
+"""The name of the added entry in the pod's ``resourceClaims``."""
 POD_CLAIM_NAME: Final = "resource.kubernetes.io/pod-claim-name"
 """On a claim from a template: its name in the pod."""
 POLICY: Final = "multus-convert"
 """The end of the MutatingAdmissionPolicy's name."""
 MAX_LENGTH: Final = 8192
-"""Of the networks and sysctls, in characters. The policy's hash must fit into 63 bits and into CEL's cost limit."""
+"""The most characters of networks and sysctls. The policy's hash must fit into 63 bits and into CEL's cost limit."""
 PARTLY_CONVERTED: Final = "PartlyConverted"
 """The reason of the event about a pod to which a webhook has added a network for Multus."""
 WEBHOOK_ADVICE: Final = (
@@ -53,7 +56,7 @@ _LONGHORN_LINK: Final = re.compile(r'("interface"\s*:\s*"|@\s*)lhnet[12]\s*("|,|
 def template_name(networks: str, sysctls: str = "") -> str:
     """Return the name of the ResourceClaimTemplate for a pod's annotations. Running pods depend on this function."""
     text = networks + sysctls
-    spread = ((at * 128 + 2 + _ALPHABET.find(each)) * 1583458089 % 2147483647 for at, each in enumerate(text))
+    spread = ((at * 128 + 2 + _ALPHABET.find(char)) * 1583458089 % 2147483647 for at, char in enumerate(text))
     return f"multus-{sum((x * x % 2147483629) ** 2 % 999999999999989 for x in spread)}"
 
 
@@ -73,6 +76,7 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
         return pod
     if all(map(_NO_NETWORKS.fullmatch, texts)):
         return _without_claim(pod)
+
     pod, text = copy.deepcopy(pod), texts[0] or texts[1]
     metadata = pod["metadata"]
     metadata["labels"] = (metadata.get("labels") or {}) | {CONVERTED_LABEL: "true"}
@@ -80,9 +84,12 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
     metadata["annotations"][REQUEST_ANNOTATION] = text
     if removed := _replace_limits(pod["spec"], resources):
         metadata["annotations"][LIMITS_ANNOTATION] = ",".join(removed)
+
     template = template_name(text, _move_sysctls(pod, text))
     others = [claim for claim in pod["spec"].get("resourceClaims") or () if not named_template(claim)]
     pod["spec"]["resourceClaims"] = [*others, {"name": POD_CLAIM, "resourceClaimTemplateName": template}]
+
+    # Only the scheduler allocates claims, so the pod must not bypass it with nodeName.
     if node := pod["spec"].pop("nodeName", ""):
         require_node(pod["spec"], node)
         pod["spec"]["tolerations"] = [*(pod["spec"].get("tolerations") or ()), dict(_ANY_TAINT)]
@@ -90,7 +97,7 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
 
 
 def asks_for_networks(text: object) -> bool:
-    """Return whether a value of the annotation names any."""
+    """Return whether a value of the networks annotation names any network."""
     return isinstance(text, str) and not _NO_NETWORKS.fullmatch(text)
 
 
@@ -129,6 +136,7 @@ def _without_claim(pod: JsonObject) -> JsonObject:
     """Undo the conversion in a copy that has no annotations, such as that of ``kubectl debug``."""
     if not any(map(named_template, pod["spec"].get("resourceClaims") or ())):
         return pod
+
     pod = copy.deepcopy(pod)
     spec = pod["spec"]
     (pod["metadata"].get("labels") or {}).pop(CONVERTED_LABEL, None)
@@ -140,7 +148,7 @@ def _without_claim(pod: JsonObject) -> JsonObject:
 
 
 def _move_sysctls(pod: JsonObject, networks: str) -> str:
-    """Move those of the extra links to our annotation, and return it. A copy of a converted pod has it already."""
+    """Move the extra links' sysctls to our annotation, and return its text. A copy of a converted pod has it."""
     annotations = pod["metadata"]["annotations"]
     if text := str(annotations.get(link_sysctls.ANNOTATION) or "") + link_sysctls.encode(
         link_sysctls.take(pod["spec"], networks)
@@ -158,8 +166,9 @@ def _replace_limits(spec: JsonObject, resources: Collection[str]) -> list[str]:
     for container in containers:
         container["resources"] = container.get("resources") or {}
     sections = [container["resources"] for container in containers]
-    limits = {name for each in sections for name in each.get("limits") or ()}
+    limits = {name for section in sections for name in section.get("limits") or ()}
     removed = sorted(name for name in limits if name in resources or name.startswith(BRIDGE_RESOURCE))
+
     for section in sections:
         for part in ("limits", "requests"):
             if kept := {name: value for name, value in (section.pop(part, None) or {}).items() if name not in removed}:

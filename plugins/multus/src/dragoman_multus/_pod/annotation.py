@@ -1,4 +1,4 @@
-"""Parse the pod annotation ``k8s.v1.cni.cncf.io/networks``."""
+"""Parses the pod annotation ``k8s.v1.cni.cncf.io/networks``, in its JSON or short form, into ``Attachment`` records."""
 
 from __future__ import annotations
 
@@ -21,25 +21,26 @@ _TUNING_ARGUMENTS = ("sysctl", "promisc", "mtu", "allmulti", "txQLen")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attachment:
-    """One entry of the annotation.
-
-    ``interface`` is the requested name, or ``net`` and the position. ``ips`` may lack the prefix length.
-    ``default_route`` is None if the entry lacks the key. ``replaces_addresses``: the ``ips`` came from ``cni-args``.
-    ``tuning`` names the keys of ``cni-args`` that the tuning plugin would apply, and ``nv_ipam`` those of nv-ipam.
-    """
+    """One entry of the annotation: a network, and what the pod asks for on its link."""
 
     network: NetworkName
     interface: str
+    """The requested name, or ``net`` and the entry's position."""
     ips: tuple[Cidr | Ip, ...] = ()
+    """The requested addresses, which may lack the prefix length."""
     mac: str | None = None
     default_route: tuple[Ip, ...] | None = None
+    """The gateways in ``default-route``, or None if the entry lacks the key."""
     rate_limit: JsonObject = field(default_factory=dict)
     guid: str | None = None
     ipam_claim: str = ""
     maps_ports: bool = False
     replaces_addresses: bool = False
+    """Whether ``ips`` came from ``cni-args``."""
     tuning: tuple[str, ...] = ()
+    """The keys of ``cni-args`` that the tuning plugin would apply."""
     nv_ipam: tuple[str, ...] = ()
+    """The keys of ``cni-args`` that nv-ipam would apply."""
     notes: tuple[Fault, ...] = ()
 
 
@@ -56,19 +57,20 @@ def parse_annotation(text: str, namespace: str) -> tuple[Attachment, ...]:
     if len(entries) > MAX_ATTACHMENTS:
         message = f"has more than {MAX_ATTACHMENTS} entries, which is the limit of a claim"
         raise InvalidConfig([Unsupported(_PATH, message)])
+
     errors: list[Fault] = []
-    found = [
+    attachments = [
         _attachment(Fields(entry, Findings(errors), f"{_PATH}[{index}]"), namespace, index + 1)
         for index, entry in enumerate(entries)
     ]
-    names = ["eth0", *(each.interface for each in found)]
+    names = ["eth0", *(attachment.interface for attachment in attachments)]
     errors += [
         Fault(f"{_PATH}[{index}].interface", f"the pod already has an interface {shown(name)}")
         for index, name in enumerate(names[1:])
         if name in names[: index + 1]
     ]
     Findings(errors).check()
-    return tuple(found)
+    return tuple(attachments)
 
 
 def located(fault: Fault, pod: str) -> Fault:
@@ -85,10 +87,10 @@ def differ(one: str, other: str, namespace: str) -> bool:
     if one == other:
         return False
     try:
-        old, new = (parse_annotation(each, namespace) for each in (one, other))
+        old, new = (parse_annotation(annotation, namespace) for annotation in (one, other))
     except InvalidConfig:
         return True
-    return [replace(each, notes=()) for each in old] != [replace(each, notes=()) for each in new]
+    return [replace(entry, notes=()) for entry in old] != [replace(entry, notes=()) for entry in new]
 
 
 def _short_entry(item: str) -> JsonObject:
@@ -105,9 +107,10 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     if entry.text("namespace") and (message := rules.dns_label(network.namespace)):
         entry.invalid("namespace", network.namespace, message)
     entry.refuse("a pod cannot choose its device; select it in the definition", "deviceID")
+
     ipam_claim = entry.text("ipam-claim-reference")
     arguments = entry.section("cni-args")
-    ips, from_arguments = (each.each("ips", _address, "a list of IP addresses") for each in (entry, arguments))
+    ips, from_arguments = (source.each("ips", _address, "a list of IP addresses") for source in (entry, arguments))
     interface, old_spelling = entry.link_name("interface"), entry.link_name("interfaceRequest")
     mac, mac_argument = entry.mac("mac"), arguments.mac("mac")
     gateways = entry.each("default-route", parse_ip, "a list of IP addresses")
@@ -116,6 +119,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     tuning = tuple(key for key in _TUNING_ARGUMENTS if arguments.raw(key) is not None)
     for_nv_ipam = tuple(key for key in nv_ipam.ARGUMENTS if nv_ipam.is_given(arguments, key))
     maps_ports = bool(entry.raw("portMappings"))
+
     rdma.warn_of_arguments(arguments)
     entry.finish("Multus")
     return Attachment(

@@ -1,4 +1,7 @@
-"""Gives a bond the pod's earlier attachments as its members."""
+"""Connects each bond in a pod's claim to its members, which are earlier entries of the pod's annotation.
+
+It also checks that the members can be bonded, and asks the scheduler for VFs of different PFs.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +21,7 @@ _KEEP_MACS: Final = 'the mode "active-backup" with "failOverMac": 1'
 
 @dataclass(frozen=True, slots=True)
 class _NotRedundant(Fault):
-    """``reason`` is that of its event."""
+    """A note that a bond's members share a parent. ``reason`` is that of its event."""
 
     reason: ClassVar[str] = "BondNotRedundant"
 
@@ -34,7 +37,7 @@ def connect(
 ) -> None:
     """Give each bond its members in ``devices``, whose requests and configs begin with those of the attachments."""
     free: dict[str, _Member] = {}
-    requests = {each["name"]: each for each in devices["requests"]}
+    requests = {body["name"]: body for body in devices["requests"]}
     for index, (attachment, request) in enumerate(zip(attachments, requests, strict=False)):
         network, entry = networks[attachment.network], Fields({}, findings, f"networks[{index}]")
         if not network.link.members:
@@ -44,12 +47,14 @@ def connect(
             entry.error("", f"{message} and in no other bond; entries without interface are net1, net2 and so on")
         else:
             members = [free.pop(name) for name in network.link.members]
-            devices["config"][index]["opaque"]["parameters"]["members"] = [each.request for each in members]
-            for reason in filter(None, (_why_unfit(network, each) for each in members)):
+            devices["config"][index]["opaque"]["parameters"]["members"] = [member.request for member in members]
+
+            for reason in filter(None, (_why_unfit(network, member) for member in members)):
                 entry.error("", reason)
-            findings.notes += (_NotRedundant(entry.path(""), each) for each in _shared_parents(members))
-            findings.notes += (ConfigWarning(entry.path(""), each) for each in _lowered_mtus(network, members))
-            vfs = [requests[each.request] for each in members if _is_any_vf(each.network)]
+            findings.notes += (_NotRedundant(entry.path(""), note) for note in _shared_parents(members))
+            findings.notes += (ConfigWarning(entry.path(""), note) for note in _lowered_mtus(network, members))
+
+            vfs = [requests[member.request] for member in members if _is_any_vf(member.network)]
             if len(vfs) > 1:
                 driver = devices["config"][index]["opaque"]["driver"]
                 devices.setdefault("constraints", []).append(_prefer_other_pfs(vfs, driver))
@@ -63,16 +68,19 @@ def _prefer_other_pfs(requests: Sequence[JsonObject], driver: str) -> JsonObject
     for request in requests:
         exactly = request.pop("exactly")
         request["firstAvailable"] = [{"name": name, **exactly} for name in (_APART, _ANYWHERE)]
-    return {"requests": [f"{each['name']}/{_APART}" for each in requests], "distinctAttribute": f"{driver}/pfPciBusID"}
+    return {"requests": [f"{vf['name']}/{_APART}" for vf in requests], "distinctAttribute": f"{driver}/pfPciBusID"}
 
 
 def _is_any_vf(network: Network) -> bool:
-    """Every other network names its parent or device, so the scheduler has no choice."""
+    """Return whether the scheduler chooses the network's VF. Every other network names its parent or device."""
     return network.link.plugin in ("sriov", "ib-sriov") and bool(network.link.resource_name)
 
 
 def _why_unfit(bond: Network, member: _Member) -> str:
-    """The node checks this too, but a pod should learn of it before it is scheduled, and in the words of CNI."""
+    """Return why a member cannot be in the bond, or "".
+
+    The node checks this too, but a pod should learn of it before it is scheduled, and in the words of CNI.
+    """
     plugin, parameters = member.network.link.plugin, member.network.parameters
     subject = f"{member.interface} ({member.network.name}) cannot be in the bond {bond.name}"
     if plugin == "ipvlan":

@@ -1,4 +1,8 @@
-"""Turn a pod's attachments into the spec of one claim."""
+"""Turns a pod's attachments into the spec of one ResourceClaim.
+
+Each attachment becomes a request for its network's class. The class has what the definition sets, so the claim's
+parameters are only what the annotation adds or changes, such as the interface's name, addresses and default route.
+"""
 
 from __future__ import annotations
 
@@ -21,12 +25,13 @@ from dragoman_multus._pod.annotation import MAX_ATTACHMENTS, Attachment
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Claim:
-    """``spec`` is that of a ResourceClaim.
+    """A pod's translated annotation."""
+
+    spec: JsonObject
+    """The spec of a ResourceClaim.
 
     Its requests are ``net1``, ``net2`` and so on, whatever the links' names. Those for node tags follow them.
     """
-
-    spec: JsonObject
     notes: tuple[Fault, ...] = ()
 
 
@@ -37,14 +42,15 @@ def claim_spec(
     sysctls: Sequence[Sysctl] = (),
 ) -> Claim:
     """Return the claim of a pod. Raises ``InvalidConfig``, also if ``networks`` lacks one that is attached."""
-    link_sysctls.check_links(sysctls, [each.interface for each in attachments])
+    link_sysctls.check_links(sysctls, [attachment.interface for attachment in attachments])
     findings, requests, configs = Findings(), [], []
-    gateways = [gateway for each in attachments for gateway in each.default_route or ()]
+    gateways = [gateway for attachment in attachments for gateway in attachment.default_route or ()]
     if len({gateway.version for gateway in gateways}) < len(gateways):
         message = "default-route takes one gateway of each IP family in the whole pod"
         findings.errors.append(Unsupported("networks", message))
     findings.errors += ipam_claims.repeated_references(attachments, networks)
-    moves_default = any(each.default_route is not None for each in attachments)
+
+    moves_default = any(attachment.default_route is not None for attachment in attachments)
     moved, is_kept = list[Fault](), False
     links: list[routes.PodLink] = []
     for index, attachment in enumerate(attachments):
@@ -53,25 +59,30 @@ def claim_spec(
         if (network := networks.get(attachment.network)) is None:
             entry.error("", f"there is no translated NetworkAttachmentDefinition {attachment.network}")
             continue
+
         parameters = _parameters(entry, attachment, network, moves_default=moves_default)
-        of_link = [each for each in sysctls if each.link == attachment.interface]
+        of_link = [sysctl for sysctl in sysctls if sysctl.link == attachment.interface]
         parameters |= link_sysctls.parameters(of_link, network, findings)
         links.append(routes.PodLink(entry.path(""), attachment, network, parameters))
         merged = links[-1].merged
         if not findings.errors:
             _check_parameters(entry, merged)
+
         is_kept |= cluster_routes.PARAMETER in merged
         if cluster_routes.takes_default(network, merged):
             path = entry.path("default-route" if attachment.default_route else "")
             moved.append(cluster_routes.note(path, attachment.interface, str(network.name)))
+
         requests.append({"name": request, "exactly": {"deviceClassName": class_name(network.name)}})
         configs.append({"requests": [request], "opaque": {"driver": driver, "parameters": parameters}})
+
     # The routes that one link keeps on eth0 are more specific than the default routes of all.
     findings.notes += () if is_kept else moved
     findings.notes += routes.changed_flows(links)
     if not findings.errors:
         _combine_routes(links, findings)
-    requests += _tag_requests([networks[each.network] for each in attachments if each.network in networks], findings)
+
+    requests += _tag_requests([networks[link.network] for link in attachments if link.network in networks], findings)
     devices = {"requests": requests, "config": configs}
     if len(configs) == len(attachments):
         bond_members.connect(devices, attachments, networks, findings)
@@ -103,15 +114,18 @@ def _tag_requests(attached: Sequence[Network], findings: Findings) -> list[JsonO
     if len(attached) + len(by_key) > MAX_ATTACHMENTS:
         message = f"its entries and their node selectors are more than {MAX_ATTACHMENTS}, which is the limit of a claim"
         findings.errors.append(Unsupported("networks", message))
-    classes = (tag_class_name(each.name) for each in by_key.values())
+
+    classes = (tag_class_name(network.name) for network in by_key.values())
     return [{"name": f"node{n}", "exactly": {"deviceClassName": name}} for n, name in enumerate(classes, 1)]
 
 
 def _parameters(entry: Fields, attachment: Attachment, network: Network, *, moves_default: bool) -> JsonObject:
-    found = _link_parameters(entry, attachment, network)
+    """Return the claim's parameters for one attachment, without those that its class already has."""
+    parameters = _link_parameters(entry, attachment, network)
     if attachment.ips and network.ipam.takes_requests:
-        found["requestedAddresses"] = _requested(entry, attachment, network)
+        parameters["requestedAddresses"] = _requested(entry, attachment, network)
     _check_nv_ipam(entry, attachment, network, moves_default=moves_default)
+
     of_class = class_parameters(network)
     own: JsonObject = {"routes": []} | addressing.parameters(_with_ips(entry, attachment, network))
     if moves_default:
@@ -121,11 +135,12 @@ def _parameters(entry: Fields, attachment: Attachment, network: Network, *, move
     if network.keeps_cluster_routes and cluster_routes.takes_default(network, own):
         own[cluster_routes.PARAMETER] = True
     _check_gateways(entry, attachment, network, own)
+
     changed = {key: value for key, value in own.items() if value != of_class.get(key, [])}
     if not set(changed.pop("gatewayAddresses", ())) <= set(of_class.get("gatewayAddresses", ())):
         message = f"would add a gateway address to the node's bridge; list the subnet in {network.name}"
         entry.error("ips", message, Unsupported)
-    return found | changed
+    return parameters | changed
 
 
 def _check_nv_ipam(entry: Fields, attachment: Attachment, network: Network, *, moves_default: bool) -> None:
@@ -140,53 +155,58 @@ def _check_nv_ipam(entry: Fields, attachment: Attachment, network: Network, *, m
 
 
 def _check_gateways(entry: Fields, attachment: Attachment, network: Network, parameters: JsonObject) -> None:
-    """The check of the parameters knows static addresses, but not the subnets of a pool."""
-    subnets = [each.subnet for each in network.ipam.ranges]
-    direct = [each["destination"] for each in parameters["routes"] if "gateway" not in each]
-    others = [ip_network(each, strict=False) for each in (*parameters.get("addresses", ()), *direct)]
+    """Check that the gateways of ``default-route`` are reachable. The parameters' check knows no pool's subnets."""
+    subnets = [span.subnet for span in network.ipam.ranges]
+    direct = [route["destination"] for route in parameters["routes"] if "gateway" not in route]
+    others = [ip_network(cidr, strict=False) for cidr in (*parameters.get("addresses", ()), *direct)]
     for gateway in attachment.default_route or () if subnets else ():
         if not (
-            gateway.is_link_local or gateway.is_unspecified or any(gateway in each for each in (*subnets, *others))
+            gateway.is_link_local or gateway.is_unspecified or any(gateway in subnet for subnet in (*subnets, *others))
         ):
             listed = ", ".join(dict.fromkeys(map(str, subnets)))
             entry.error("default-route", f"the gateway {gateway} is in no subnet of {network.name}, which has {listed}")
 
 
 def _link_parameters(entry: Fields, attachment: Attachment, network: Network) -> JsonObject:
-    found: JsonObject = {"podIfName": attachment.interface}
-    given = {"mac": attachment.mac, "bandwidth": attachment.rate_limit, "infiniband-guid": attachment.guid}
-    for key, value in given.items():
+    """Return the parameters that do not concern routes or ``ips``, and report the keys that have no translation."""
+    parameters: JsonObject = {"podIfName": attachment.interface}
+    requested = {"mac": attachment.mac, "bandwidth": attachment.rate_limit, "infiniband-guid": attachment.guid}
+    for key, value in requested.items():
         if value and key in network.accepts:
-            found[PARAMETER_OF_KEY[key]] = value
+            parameters[PARAMETER_OF_KEY[key]] = value
         elif value:
             entry.note(key, f"ignored, as under Multus, because no plugin of {network.name} takes it")
+
     if attachment.ipam_claim and "ipam-claim-reference" in network.accepts:
-        found["ipamClaim"] = {"name": attachment.ipam_claim}
+        parameters["ipamClaim"] = {"name": attachment.ipam_claim}
     elif attachment.ipam_claim:
         entry.note("ipam-claim-reference", f"ignored, because {network.name} has no range with allowPersistentIPs")
+
     if attachment.maps_ports and "portMappings" in network.accepts:
         advice = f"use a hostPort, which leads to eth0, or list {network.name.name} in multus.leftToMultus"
         entry.error("portMappings", f"Dragoman does not forward the node's ports to a link; {advice}", Unsupported)
     elif attachment.maps_ports:
         entry.note("portMappings", f"ignored, as under Multus, because no plugin of {network.name} takes it")
+
     for key in attachment.tuning:
         if "tuning" in network.chained:
             message = "a pod cannot set this; put it into the definition's tuning plugin"
             entry.error(f"cni-args.{key}", message, Unsupported)
         else:
             entry.note(f"cni-args.{key}", f"ignored, as under Multus, because {network.name} has no tuning plugin")
-    return found
+    return parameters
 
 
 def _requested(entry: Fields, attachment: Attachment, network: Network) -> list[str]:
-    addresses = [each.ip if isinstance(each, IPv4Interface | IPv6Interface) else each for each in attachment.ips]
+    """Return the attachment's ``ips`` for the parameter ``requestedAddresses``, and check that they are assignable."""
+    addresses = [ip.ip if isinstance(ip, IPv4Interface | IPv6Interface) else ip for ip in attachment.ips]
     for address in () if network.ipam.is_external else addresses:
         if not any(address in span.subnet for span in network.ipam.ranges):
             subnets = ", ".join(dict.fromkeys(str(span.subnet) for span in network.ipam.ranges))
             entry.error("ips", f"{address} is in no range of {network.name}, which has {subnets}")
         elif reason := why_not_assigned(address, network.ipam.ranges):
             entry.error("ips", f"{address} {reason} of {network.name}; ask for another address")
-    if len({each.version for each in addresses}) < len(addresses):
+    if len({address.version for address in addresses}) < len(addresses):
         entry.error("ips", "takes one address of each IP family")
     return list(map(str, addresses))
 
@@ -198,16 +218,18 @@ def _with_ips(entry: Fields, attachment: Attachment, network: Network) -> Networ
         if attachment.ips and not ipam.takes_requests:
             entry.note("ips", f"ignored, as under Multus, because {network.name} has no IPAM plugin that takes them")
         return network
-    given = [Address(address=each) for each in attachment.ips if isinstance(each, IPv4Interface | IPv6Interface)]
-    if len(given) < len(attachment.ips):
+
+    requested = [Address(address=cidr) for cidr in attachment.ips if isinstance(cidr, IPv4Interface | IPv6Interface)]
+    if len(requested) < len(attachment.ips):
         entry.error("ips", "each address needs its prefix length, such as 192.0.2.5/24")
-    elif not (given or ipam.addresses or ipam.ranges):
+    elif not (requested or ipam.addresses or ipam.ranges):
         entry.error("ips", f"is required, because {network.name} has static addresses and lists none")
-    elif given and ipam.plugin == "whereabouts":
-        for ip in (each.address.ip for each in given):
+    elif requested and ipam.plugin == "whereabouts":
+        for ip in (static.address.ip for static in requested):
             subnets = [span.subnet for span in ipam.ranges if span.subnet.version == ip.version]
             if subnets and ip not in subnets[0]:
                 entry.warn("ips", f"{ip} is outside {subnets[0]}, the subnet of {network.name}")
         entry.note("ips", "as under whereabouts, the link gets these beside an address of the range")
-    replaces = given and ipam.plugin == "static" and (attachment.replaces_addresses or "ips" in network.accepts)
-    return replace(network, ipam=replace(ipam, addresses=(*(() if replaces else ipam.addresses), *given)))
+
+    replaces = requested and ipam.plugin == "static" and (attachment.replaces_addresses or "ips" in network.accepts)
+    return replace(network, ipam=replace(ipam, addresses=(*(() if replaces else ipam.addresses), *requested)))

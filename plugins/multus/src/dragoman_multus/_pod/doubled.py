@@ -1,4 +1,8 @@
-"""Warnings for a link that would exist twice: one MAC in two pods, or one network from two drivers."""
+"""Warnings about a workload whose link would exist twice.
+
+Either two of its pods have one fixed MAC, as replicas or during a rolling update, or a pod gets a device from both
+Dragoman and another DRA network driver.
+"""
 
 from __future__ import annotations
 
@@ -75,6 +79,7 @@ class OtherDrivers:
         """Those claims and templates, and the classes of such drivers."""
         self._drivers: dict[tuple[str, str], dict[str, str]] = {}
         """By kind and name, then by namespace."""
+
         for body in bodies:
             if body.get("kind") in _CLAIM_FIELDS.values():
                 of_classes = (classes.get(name) for name in _CLASS.findall(json.dumps(body.get("spec"))))
@@ -108,5 +113,6 @@ def _name(body: JsonObject) -> str:
 
 
 def _driver(body: JsonObject) -> str:
-    found = re.search(_DRIVER, _ATTRIBUTE_DOMAIN.sub("", json.dumps(body.get("spec"))))
-    return found[0] if found else ""
+    """Return the other network driver that an object's spec names, or ""."""
+    match = re.search(_DRIVER, _ATTRIBUTE_DOMAIN.sub("", json.dumps(body.get("spec"))))
+    return match[0] if match else ""

@@ -1,4 +1,4 @@
-"""What a virtual machine would lose in a live migration, which KubeVirt starts by itself at every drain."""
+"""Warns of what a virtual machine would lose in a live migration, which KubeVirt starts by itself at every drain."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from dragoman_multus._pod.annotation import Attachment
 
 
 def migration_warnings(attachments: Sequence[Attachment], networks: Mapping[NetworkName, Network]) -> Iterator[Fault]:
-    """Yield what the definitions show. For ranges and other IPAM plugins, the node's address provider warns."""
+    """Yield the warnings that follow from the definitions. For ranges and other IPAM plugins, the provider warns."""
     for index, attachment in enumerate(attachments):
         network = networks[attachment.network]
         checks_mac = network.link.plugin == "bridge" and network.parameters.get("spoofCheck")

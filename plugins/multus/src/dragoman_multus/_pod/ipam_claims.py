@@ -1,4 +1,4 @@
-"""Checks the IPAMClaims that the pod of a virtual machine names in its annotation."""
+"""Checks the IPAMClaims that a virtual machine's pod names in its annotation, to keep its addresses over restarts."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from dragoman_multus._pod.annotation import Attachment
 
 
 def unreferenced(attachments: Sequence[Attachment], networks: Mapping[NetworkName, Network]) -> list[NetworkName]:
-    """Return the networks that allow a reference, and are attached without one."""
-    plain = (each.network for each in attachments if not each.ipam_claim)
+    """Return the networks that allow an ``ipam-claim-reference``, and are attached without one."""
+    plain = (attachment.network for attachment in attachments if not attachment.ipam_claim)
     return [name for name in plain if REFERENCE in networks[name].accepts]
 
 
@@ -25,6 +25,7 @@ def repeated_references(attachments: Sequence[Attachment], networks: Mapping[Net
             continue
         if (first := users.setdefault(attachment.ipam_claim, attachment)) is attachment:
             continue
+
         advice = "give each its own IPAMClaim"
         if first.network == attachment.network:
             advice = (

@@ -1,4 +1,4 @@
-"""A pod's ``securityContext.sysctls`` for its extra links, which become parameters of its claim.
+"""Moves a pod's ``securityContext.sysctls`` for its extra links into the parameters of its claim.
 
 The runtime writes a pod's sysctls before the links arrive, and fails the sandbox if one does not exist.
 """
@@ -31,8 +31,8 @@ class SysctlRefused(Unsupported):
 def of_pod(spec: JsonObject) -> list[Sysctl]:
     """Return the sysctls in a pod's spec, or none if the list is malformed."""
     match spec:
-        case {"securityContext": {"sysctls": list(entries)}} if all(isinstance(each, dict) for each in entries):
-            return [Sysctl(str(each.get("name")), str(each.get("value", ""))) for each in entries]
+        case {"securityContext": {"sysctls": list(entries)}} if all(isinstance(entry, dict) for entry in entries):
+            return [Sysctl(str(entry.get("name")), str(entry.get("value", ""))) for entry in entries]
     return []
 
 
@@ -42,22 +42,22 @@ def of_attachments(spec: JsonObject, annotation: str) -> list[Sysctl]:
     The admission policy decides alike, and cannot parse JSON. So any word of the annotation counts as a link's name.
     """
     words = re.findall(r"[A-Za-z0-9_.-]+", annotation)
-    extra = (each for each in of_pod(spec) if each.link not in NO_EXTRA_LINKS)
-    return [each for each in extra if each.link in words or re.fullmatch("net[0-9]+", each.link)]
+    extra = (sysctl for sysctl in of_pod(spec) if sysctl.link not in NO_EXTRA_LINKS)
+    return [sysctl for sysctl in extra if sysctl.link in words or re.fullmatch("net[0-9]+", sysctl.link)]
 
 
 def take(spec: JsonObject, annotation: str) -> list[Sysctl]:
     """Remove the sysctls ``of_attachments`` from a pod's spec, and return them."""
     if taken := of_attachments(spec, annotation):
-        names, context = {each.name for each in taken}, spec["securityContext"]
-        if kept := [each for each in context.pop("sysctls") if str(each.get("name")) not in names]:
+        names, context = {sysctl.name for sysctl in taken}, spec["securityContext"]
+        if kept := [entry for entry in context.pop("sysctls") if str(entry.get("name")) not in names]:
             context["sysctls"] = kept
     return taken
 
 
 def encode(sysctls: Iterable[Sysctl]) -> str:
     """Return the value of ``ANNOTATION``."""
-    return "".join(f"{each.name}={each.value}\n" for each in sysctls)
+    return "".join(f"{sysctl.name}={sysctl.value}\n" for sysctl in sysctls)
 
 
 def decode(text: str) -> list[Sysctl]:
@@ -69,34 +69,35 @@ def decode(text: str) -> list[Sysctl]:
 def check_links(sysctls: Iterable[Sysctl], links: Sequence[str]) -> None:
     """Raise ``InvalidConfig`` unless each sysctl is for one of the pod's extra links."""
     message = f"is for none of the pod's extra links, which are {', '.join(links)}; correct or remove it"
-    if faults := [_refusal(each, message) for each in sysctls if each.link not in links]:
+    if faults := [_refusal(sysctl, message) for sysctl in sysctls if sysctl.link not in links]:
         raise InvalidConfig(faults)
 
 
 def parameters(sysctls: Iterable[Sysctl], network: Network, findings: Findings) -> JsonObject:
     """Return the parameters of a claim for the sysctls of one link, and record those that the pod may not set."""
-    found: JsonObject = {}
+    by_parameter: JsonObject = {}
     for sysctl in sysctls:
         _, family, folder, _, leaf = sysctl.parts
         in_tuning, value = f"net.{family}.{folder}.IFNAME.{leaf}", sysctl.value.strip()
         if of_definition(network).get(in_tuning) == value:
             continue
+
         if mistake := check_pod_sysctl(in_tuning, value) or _range_conflict(network, leaf, value):
             findings.errors.append(_refusal(sysctl, mistake))
         elif folder == "conf" and leaf in FOR_PODS.get(family, ()) and not is_fixed(network, family, leaf):
-            found.setdefault(PARAMETERS[family], {})[leaf] = value
+            by_parameter.setdefault(PARAMETERS[family], {})[leaf] = value
         else:
             message = (
                 f"can be set only by the definition; remove it from the pod, or set it for all pods of {network.name} "
                 f'with the chained plugin {{"type": "tuning", "sysctl": {{"{in_tuning}": {shown(value)}}}}}'
             )
             findings.errors.append(_refusal(sysctl, message))
-    return found
+    return by_parameter
 
 
 def _range_conflict(network: Network, leaf: str, value: str) -> str:
-    """The check of the merged parameters sees only static addresses."""
-    if leaf == "disable_ipv6" and value != "0" and any(each.subnet.version == 6 for each in network.ipam.ranges):
+    """Return why a sysctl conflicts with the network's ranges, or "". The parameters' check sees only static ones."""
+    if leaf == "disable_ipv6" and value != "0" and any(span.subnet.version == 6 for span in network.ipam.ranges):
         return f"turns IPv6 off, but {network.name} assigns an IPv6 address; remove it, or use a network without one"
     return ""
 

@@ -40,22 +40,22 @@ _PATTERNS: Final = ("openAPIV3Schema", "validate", "match", "exclude")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mention:
-    """One request for networks. ``value`` has the syntax of the annotation, if it is valid.
-
-    ``parents`` are the objects around it, from the document inwards. ``program`` writes the annotation from this field.
-    ``is_template``: the value was cut out of text that is not YAML until it is rendered.
-    """
+    """One request for networks in a document."""
 
     path: str
     value: Any
+    """Has the syntax of the annotation, if it is valid."""
     parents: tuple[JsonObject, ...] = ()
+    """The objects around it, from the document inwards."""
     program: str = ""
+    """The program, such as KubeVirt, that writes the annotation from this field."""
     replaces_eth0: bool = False
     is_template: bool = False
+    """Whether the value was cut out of text that is not YAML until it is rendered."""
 
     @property
     def namespace(self) -> str:
-        """That of its pods, or "" if the document leaves it to Kustomize or Helm."""
+        """The namespace of its pods, or "" if the document leaves it to Kustomize or Helm."""
         return namespace_of(self.parents)
 
     def located(self, fault: Fault) -> Fault:
@@ -97,14 +97,17 @@ def find(value: Any, path: str = "", parents: tuple[JsonObject, ...] = ()) -> It
 
 
 def _of_object(value: JsonObject) -> Iterator[Mention]:
+    """Yield the requests in the keys of this one object, with paths that are relative to it."""
     for key in (NETWORKS_ANNOTATION, DEFAULT_NETWORK):
         if key in value:
             yield Mention(path=key, value=value[key], replaces_eth0=key == DEFAULT_NETWORK)
+
     if "value" in value and value.get("op") not in ("test", "remove"):
         # An operation of a JSON patch, or one of Argo CD's Helm parameters.
         target = (text_at(value, "path") or text_at(value, "name")).replace("~1", "/").replace("\\", "")
         if target.rstrip('"').endswith(NETWORKS_ANNOTATION):
             yield Mention(path="value", value=value["value"])
+
     if name := text_at(value, "multus", "networkName"):
         is_default = value["multus"].get("default") is True
         yield Mention(path="multus.networkName", value=name, program="KubeVirt", replaces_eth0=is_default)

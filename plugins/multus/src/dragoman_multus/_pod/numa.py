@@ -1,4 +1,8 @@
-"""The kubelet aligns a pod's CPUs with the VFs of a device plugin, but not with those of a claim."""
+"""Keeps a pod's CPUs on the NUMA node of its VFs when the pod is converted, or notes that this alignment is lost.
+
+The kubelet aligns a pod's CPUs with the VFs of a device plugin, but not with those of a claim. A *token* is an extended
+resource of the numa plugin, which a container asks for in place of the VF's resource so that it stays aligned.
+"""
 
 from __future__ import annotations
 
@@ -26,15 +30,17 @@ class NumaNotAligned(Fault):
 
 @dataclass(frozen=True, slots=True)
 class Alignment:
-    """``with_tokens`` are the resources that stay aligned. ``known`` grows as node policies are converted."""
+    """What is known about the NUMA alignment of extended resources."""
 
     with_tokens: Collection[str]
+    """The resources that stay aligned."""
     known: list[Resource] = field(default_factory=list)
+    """The resources whose definition was seen. The list grows as node policies are converted."""
 
     def is_lost(self, resource: str) -> bool:
         """Return whether the device plugin may have aligned a resource that gets no tokens."""
-        sources = [each for each in self.known if each.name in (resource, resource.rpartition("/")[2])]
-        was_excluded = bool(sources) and all(each.excludes_topology for each in sources)
+        sources = [source for source in self.known if source.name in (resource, resource.rpartition("/")[2])]
+        was_excluded = bool(sources) and all(source.excludes_topology for source in sources)
         return not was_excluded and resource not in self.with_tokens
 
 
@@ -77,13 +83,13 @@ def _add_tokens(containers: Sequence[JsonObject], resource: str) -> None:
 
 def _pinned(containers: Sequence[JsonObject], replaced: Collection[str]) -> str:
     """Name what the kubelet may align. A LimitRange can make any pod Guaranteed, so its class is not checked."""
-    found = set()
+    aligned = set()
     for container in containers:
         for name, amount in object_at(container, "resources", "limits").items():
             if name == "cpu" and _WHOLE_CPUS.fullmatch(str(amount)):
-                found.add("exclusive CPUs")
+                aligned.add("exclusive CPUs")
             elif name.startswith("hugepages-"):
-                found.add("huge pages")
+                aligned.add("huge pages")
             elif "/" in name and name not in replaced and not name.startswith((BRIDGE_RESOURCE, NUMA_TOKEN_PREFIX)):
-                found.add(f"{name} devices")
-    return " and ".join(sorted(found))
+                aligned.add(f"{name} devices")
+    return " and ".join(sorted(aligned))

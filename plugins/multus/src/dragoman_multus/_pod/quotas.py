@@ -1,4 +1,8 @@
-"""ResourceQuotas for the resources whose limits converted pods lose, and the quotas that replace them."""
+"""Reads the ResourceQuotas on extended resources, and builds their replacements.
+
+A converted pod loses its limit for such a resource, so the old quota may no longer count it. A replacement counts the
+devices of each network's class instead.
+"""
 
 from __future__ import annotations
 
@@ -15,12 +19,13 @@ _REQUESTS: Final = "requests."
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Quota:
-    """A ResourceQuota. One that ``has_scopes`` counts only pods, never claims."""
+    """What matters of a ResourceQuota."""
 
     namespace: str
     name: str
     hard: Mapping[str, str]
     has_scopes: bool = False
+    """A quota with scopes counts only pods, never claims."""
 
     @classmethod
     def of(cls, body: JsonObject) -> Quota:

@@ -17,7 +17,7 @@ _MISSING_UP_TO_0_1_2: Final = "NetworkAttachmentDefinition {} does not exist"
 
 
 class RefusalCause(StrEnum):
-    """The values are stored in events."""
+    """The kind of a refusal. The values are stored in events."""
 
     INVALID_ANNOTATION = "invalid-annotation"
     MISSING_DEFINITION = "missing-definition"
@@ -27,11 +27,12 @@ class RefusalCause(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
-    """``network`` is the definition that is missing or unusable."""
+    """Why a converted pod gets no claim."""
 
     message: str
     cause: RefusalCause = RefusalCause.OTHER
     network: NetworkName | None = None
+    """The definition that is missing or unusable."""
 
     @classmethod
     def of_event(cls, event: JsonObject) -> Refusal:
@@ -46,7 +47,7 @@ class Refusal:
 
     @property
     def annotations(self) -> dict[str, str]:
-        """Those of its event."""
+        """The annotations of its event, which ``of_event`` reads back."""
         return {_CAUSE: self.cause.value} | ({_NETWORK: str(self.network)} if self.network else {})
 
     def is_for_missing(self, network: NetworkName) -> bool:

@@ -1,4 +1,7 @@
-"""The routes that depend on a pod's whole annotation: ``default-route``, and equal routes of several links."""
+"""Sets the routes that depend on a pod's whole annotation: ``default-route``, and equal routes of several links.
+
+The aim is that packets leave by the same link as under Multus. ``claims`` calls these functions.
+"""
 
 from __future__ import annotations
 
@@ -34,34 +37,42 @@ class PodLink:
 
     @property
     def subnets(self) -> set[Subnet]:
-        """Those of its static and pooled addresses."""
+        """The subnets of its static and pooled addresses."""
         static = {ip_network(address, strict=False) for address in self.merged.get("addresses", ())}
         return static | {span.subnet for span in self.network.ipam.ranges}
 
 
 def for_default_route(parameters: JsonObject, attachment: Attachment, network: Network) -> JsonObject:
-    """Once an entry has ``default-route``, only it has default routes: through its gateways, or else its own."""
+    """Return a link's changed parameters in a pod whose annotation has ``default-route``.
+
+    Only an entry with that key has default routes: through its gateways, or else its own.
+    """
     gateways, routes = attachment.default_route, parameters["routes"]
     removes = gateways is not None and not network.is_vfio and network.routing is Routing.MULTUS
-    found: JsonObject = {"removeDefaultRoute": True} if removes else {}
+    changed: JsonObject = {"removeDefaultRoute": True} if removes else {}
     # Source routing alone would keep the default route out of the main table.
     if (network.has_own_table and (gateways or removes)) or (network.keeps_cluster_routes and removes):
-        found[cluster_routes.PARAMETER] = True
+        changed[cluster_routes.PARAMETER] = True
+
     if gateways == () and network.confines_routes:
-        return found | {"routes": [_through_best_router(route, routes) for route in routes]}
+        return changed | {"routes": [_through_best_router(route, routes) for route in routes]}
     if gateways == () or (network.has_own_table and not gateways):
-        return found
+        return changed
+
     kept = [route for route in routes if not _is_default(route)]
     chosen = (Route(destination=addressing.DEFAULT[gateway.version], gateway=gateway) for gateway in gateways or ())
     kept += map(addressing.encode, chosen)
     if network.confines_routes:
         # Multus leaves the table of sbr alone. With a metric, a default route goes only there.
         kept += [{"metric": addressing.METRICS[6] + 1} | route for route in routes if _is_default(route)]
-    return found | {"routes": kept}
+    return changed | {"routes": kept}
 
 
 def _through_best_router(route: JsonObject, routes: Sequence[JsonObject]) -> JsonObject:
-    """Only the default route without a metric enters the main table, but in IPv6 one with a metric can outrank it."""
+    """Return the route, or for the plain IPv6 default route the best of its rivals, without a metric.
+
+    Only the default route without a metric enters the main table, but in IPv6 one with a metric can outrank it.
+    """
     if route["destination"] != str(addressing.DEFAULT[6]) or route.keys() & {"metric", "table"}:
         return route
     rivals = (other for other in routes if other["destination"] == route["destination"] and "table" not in other)
@@ -70,7 +81,7 @@ def _through_best_router(route: JsonObject, routes: Sequence[JsonObject]) -> Jso
 
 
 def for_lease(network: Network) -> JsonObject:
-    """Without ``default-route``, a DHCP server's router takes all traffic but the cluster's."""
+    """Return the parameters by which, without ``default-route``, a DHCP router takes all traffic but the cluster's."""
     if network.has_leased_default and network.routing is Routing.MULTUS:
         return {"dhcpDefaultRoute": "preferred", cluster_routes.PARAMETER: True}
     return {}
@@ -92,6 +103,7 @@ def rank_equal_routes(links: Sequence[PodLink]) -> None:
     """
     if any(link.network.routing is Routing.LEGACY for link in links):
         return
+
     with_sbr = [link for link in links if link.network.has_own_table]
     plain = [link for link in links if link.network.uses_main_table]
     for version, preferred in ((4, _last_first(plain)), (6, plain)):
@@ -103,7 +115,11 @@ def rank_equal_routes(links: Sequence[PodLink]) -> None:
 
 
 def _last_first(links: Sequence[PodLink]) -> list[PodLink]:
-    """Checked links of one subnet keep their order: the first has no table of its own, so its routes must win."""
+    """Return the links in reverse order.
+
+    Links of one subnet with the source check keep their order: the first has no table of its own, so its routes
+    must win.
+    """
 
     def position(link: PodLink) -> int:
         peers = [other for other in links if other.subnets & link.subnets]

@@ -29,6 +29,8 @@ _LOOSE = "2"
 
 
 class _Hop(NamedTuple):
+    """A route of the main table, parsed for comparison."""
+
     destination: Subnet
     gateway: str | None
     metric: int
@@ -61,12 +63,14 @@ def share_routers(links: Sequence[PodLink]) -> None:
     """Change the links' parameters. Call this before the ranking of equal routes."""
     if any(link.network.routing is Routing.LEGACY for link in links):
         return
+
     in_main = [link for link in links if link.network.uses_main_table]
     by_subnet: dict[Subnet, list[PodLink]] = {}
     for link in in_main:
         for subnet in link.subnets:
             by_subnet.setdefault(subnet, []).append(link)
     shared = {subnet: peers for subnet, peers in by_subnet.items() if len(peers) > 1}
+
     if shared:
         _prefer_last_default(in_main)
     for subnet in sorted(shared, key=str):
@@ -84,6 +88,7 @@ def _main_routes(link: PodLink) -> list[JsonObject]:
 
 
 def _prefer_last_default(links: Sequence[PodLink]) -> None:
+    """Give the last IPv4 default route metric 0, if a link in the same subnet has another default gateway."""
     rivals = [link for link in links if cluster_routes.may_have_ipv4_default(link.network, link.merged)]
     if not rivals or not (default := _first_default(last := rivals[-1])):
         return
@@ -119,6 +124,7 @@ def _best_hops(links: Sequence[PodLink], version: int) -> list[_Hop]:
 
 
 def _adopt_routes(link: PodLink, subnet: Subnet, best: Sequence[_Hop]) -> None:
+    """Give a link the winning routes that it can reach, in place of its own routes to those destinations."""
     own = _hops(link, subnet.version)
     for hop in best:
         is_reachable = hop.gateway is None or ip_address(hop.gateway) in subnet or ip_address(hop.gateway).is_link_local
@@ -129,9 +135,11 @@ def _adopt_routes(link: PodLink, subnet: Subnet, best: Sequence[_Hop]) -> None:
 
 
 def _follow_main_table(link: PodLink, subnet: Subnet, best: Sequence[_Hop], *, is_first: bool) -> None:
+    """Add rules that send a link's packets to the main table wherever another link's route wins there."""
     own, merged = _hops(link, subnet.version), link.merged
     foreign = [hop for hop in best if not any(_is_as_good(rival, hop) for rival in own)]
     has_guessed_default = cluster_routes.PARAMETER in merged
+
     rules = []
     for hop in foreign:
         if has_guessed_default or any(_diverts(rival, hop) for rival in own):
@@ -139,6 +147,7 @@ def _follow_main_table(link: PodLink, subnet: Subnet, best: Sequence[_Hop], *, i
             rules += [{"source": source, **to, "table": addressing.MAIN_TABLE} for source in _sources(link, subnet)]
     if rules:
         link.parameters["rules"] = [*merged.get("rules", ()), *rules]
+
     # Under CNI, a strict filter lets only the first link answer ARP, so only that link's routes work for all.
     needs_loose_filter = rules or (foreign and not is_first)
     if needs_loose_filter and subnet.version == 4 and not sysctls.is_fixed(link.network, "ipv4", "rp_filter"):
@@ -151,6 +160,7 @@ def _is_as_good(own: _Hop, best: _Hop) -> bool:
 
 
 def _diverts(own: _Hop, best: _Hop) -> bool:
+    """Return whether a link's own route would take packets that the winning route sends to another gateway."""
     is_wider = own.destination.prefixlen <= best.destination.prefixlen
     return own.gateway != best.gateway and is_wider and best.destination.network_address in own.destination
 

@@ -27,7 +27,7 @@ from dragoman_multus._pod.annotation import MAX_ATTACHMENTS
 from dragoman_multus._pod.claims import Claim
 
 NAME: Final = "multus.vf-count"
-"""Of the DeviceClass and the ConfigFragment. With one dot, it is no network's."""
+"""The name of the DeviceClass and the ConfigFragment. With one dot, it is no network's."""
 MANY: Final = 3
 """With fewer VFs in a claim, even the search through a large card is quick."""
 
@@ -58,10 +58,12 @@ def with_count(claim: Claim, attached: Sequence[Network], obstacle: str) -> Clai
         obstacle = f"its {MAX_ATTACHMENTS} devices leave no room in the claim for a count of VFs"
     if obstacle or not vfs:
         return _with_risk(claim, "too few free VFs", obstacle) if vfs.total() >= MANY else claim
+
     amounts = {name: str(number) for name, number in vfs.items()}
     count = {"name": VfCount.DEVICE, "exactly": {"deviceClassName": NAME, "capacity": {"requests": amounts}}}
     links, tags = devices["requests"][: len(attached)], devices["requests"][len(attached) :]
     claim = replace(claim, spec={"devices": devices | {"requests": [count, *tags, *links]}})
+
     if late := _first_late_link(attached):
         return _with_risk(claim, f"no device of {late.name}", "the annotation lists that network after the VFs")
     return claim

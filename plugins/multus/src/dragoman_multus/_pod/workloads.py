@@ -1,4 +1,4 @@
-"""Replace the annotation by a claim, in every pod or pod template of an object."""
+"""Replaces the networks annotation by a claim, in every pod or pod template of a manifest, for ``multus convert``."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ def is_misspelt(key: str) -> bool:
 
 
 class Workloads:
-    """Converts objects that use ``networks``. ``why_missing`` returns why another definition is not among them."""
+    """Converts workloads that use the given ``networks``. ``why_missing`` returns why another one is not among them."""
 
     def __init__(
         self,
@@ -96,16 +96,19 @@ class Workloads:
         """Return the generated objects, and then a changed copy of this one. Raises ``InvalidConfig``."""
         body = json.loads(json.dumps(original))  # Unlike deepcopy, this separates what YAML anchors share.
         pods = {
-            each.prefix: each
-            for each in pod_templates(body)
-            if each.prefix is not None and "containers" in object_at(each.body, "spec")
+            candidate.prefix: candidate
+            for candidate in pod_templates(body)
+            if candidate.prefix is not None and "containers" in object_at(candidate.body, "spec")
         }
+
         templates = []
         for path, pod in pods.items():
             if template := self._located(body, pod.body, path, findings):
                 templates.append(template)
                 if pod.partial:
                     findings.notes.append(Fault(pod.spec_path, _UNKNOWN_KIND))
+
+        # Report the requests for networks that are not on a pod.
         of_pods = {f"{path}metadata.annotations." for path in pods}
         hint = f"ignored, as by Multus; did you mean {NETWORKS_ANNOTATION}?"
         findings.notes += (Fault(path, hint) for path in misspellings(body))
@@ -118,19 +121,22 @@ class Workloads:
                 reason = "its controller annotates the pods itself; keep the definition, and use multus.namespaces"
                 findings.errors.append(Fault(path.rstrip("."), reason))
         findings.check()
+
         is_counted = any(vf_count.is_counted(template["spec"]["spec"]) for template in templates)
         return [*(vf_count.objects(self._driver) if is_counted else ()), *templates, body]
 
     def _located(self, body: JsonObject, pod: JsonObject, path: str, findings: Findings) -> JsonObject | None:
+        """Convert the pod at ``path``, and give its errors and notes their location in the object."""
         own = Findings()
         try:
             return self._pod(body, pod, own)
         except InvalidConfig as error:
-            raise InvalidConfig(located(each, path) for each in error.faults) from None
+            raise InvalidConfig(located(fault, path) for fault in error.faults) from None
         finally:
-            findings.notes += (located(each, path) for each in own.notes)
+            findings.notes += (located(note, path) for note in own.notes)
 
     def _pod(self, body: JsonObject, pod: JsonObject, findings: Findings) -> JsonObject | None:
+        """Change a pod in place, and return its ResourceClaimTemplate, or None if it needs none."""
         annotations = object_at(pod, "metadata", "annotations")
         spec, metadata = pod["spec"], object_at(body, "metadata")
         if annotations.get(DEFAULT_NETWORK):
@@ -143,10 +149,12 @@ class Workloads:
         if spec.get("hostNetwork") is True:
             findings.notes.append(Fault(NETWORKS_ANNOTATION, "ignored, as by Multus, because of hostNetwork"))
             return None
+
         for attachment in attachments:
             self.users.setdefault(attachment.network, set()).add(namespace)
-        if missing := [each.network for each in attachments if each.network not in self._networks]:
+        if missing := [entry.network for entry in attachments if entry.network not in self._networks]:
             raise InvalidConfig(Fault("", f"{name} {self._why_missing(name)}") for name in dict.fromkeys(missing))
+
         sysctls = [
             *link_sysctls.decode(str(annotations.pop(link_sysctls.ANNOTATION, ""))),
             *link_sysctls.take(spec, text),
@@ -158,8 +166,9 @@ class Workloads:
         claim = vf_count.with_count(claim, attached, self._count_obstacle)
         findings.notes += claim.notes
         findings.notes += (
-            Fault(link_sysctls.PATH, f"{each.name} is set through the claim instead") for each in sysctls
+            Fault(link_sysctls.PATH, f"{sysctl.name} is set through the claim instead") for sysctl in sysctls
         )
+
         # A template's spec is immutable, so another spec needs another name.
         owner = str(metadata.get("name") or metadata.get("generateName") or "pod")
         name = label(owner, json.dumps(claim.spec), shown=1)
@@ -169,6 +178,7 @@ class Workloads:
             annotations.pop(key, None)
         if not annotations:
             del pod["metadata"]["annotations"]
+
         names = {"name": name} | ({"namespace": metadata["namespace"]} if metadata.get("namespace") else {})
         kind = {"apiVersion": DRA_VERSION, "kind": "ResourceClaimTemplate"}
         return kind | {"metadata": names, "spec": {"spec": claim.spec}}
@@ -184,11 +194,12 @@ def _attach(spec: JsonObject, template: str, resources: Mapping[str, str], findi
     for index, container in enumerate(containers):
         _remove_bridge_limits(container)
         requests = [request for request in resources if index in holders.get(request, [index])]
-        entries = [{"name": name, "request": each} for each in requests]
+        entries = [{"name": name, "request": request} for request in requests]
         if requests:
             _list(_object(container, "resources"), "claims").extend(
                 [{"name": name}] if len(requests) == len(resources) else entries
             )
+
     if node := spec.pop("nodeName", None):
         require_node(spec, node)
         message = "became a node affinity, because only the scheduler allocates claims"
@@ -228,6 +239,7 @@ def _remove_bridge_limits(container: JsonObject) -> None:
 
 
 def _take_limit(container: JsonObject, resource: str) -> int:
+    """Remove a resource from a container's requests and limits, and return the amount that it had."""
     count = 0
     for key in ("requests", "limits"):
         if resource in (amounts := object_at(container, "resources", key)):
@@ -252,14 +264,16 @@ def require_node(spec: JsonObject, node: object) -> None:
 
 
 def _list(parent: JsonObject, key: str) -> list[JsonObject]:
-    found = parent[key] = parent.get(key) or []
-    if not isinstance(found, list) or not all(isinstance(each, dict) for each in found):
+    """Return the list of objects under a key, and create it if it is missing. Raises ``InvalidConfig``."""
+    items = parent[key] = parent.get(key) or []
+    if not isinstance(items, list) or not all(isinstance(item, dict) for item in items):
         raise InvalidConfig.at(key, "must be a list of objects")
-    return found
+    return items
 
 
 def _object(parent: JsonObject, key: str) -> JsonObject:
-    found = parent[key] = parent.get(key) or {}
-    if not isinstance(found, dict):
-        raise InvalidConfig.at(key, f"must be an object, not {shown(found)}")
-    return found
+    """Return the object under a key, and create it if it is missing. Raises ``InvalidConfig``."""
+    child = parent[key] = parent.get(key) or {}
+    if not isinstance(child, dict):
+        raise InvalidConfig.at(key, f"must be an object, not {shown(child)}")
+    return child

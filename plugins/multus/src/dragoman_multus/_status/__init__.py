@@ -1,4 +1,7 @@
-"""Writes a pod's annotation ``k8s.v1.cni.cncf.io/network-status`` on its node."""
+"""The agent's writer of the pod annotation ``k8s.v1.cni.cncf.io/network-status``, in which Multus lists a pod's links.
+
+``entries`` reads the links from the pod's namespace, and ``annotation`` sends them to the API server.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Puts a pod's entries into its annotation, in one request that replaces the whole value."""
+"""Writes a pod's ``network-status`` annotation, in one request that replaces the whole value."""
 
 from __future__ import annotations
 
@@ -18,14 +18,15 @@ DIVERTED: Final = "multus.dragoman.dev/default-network-status"
 
 def write(request: ReportPod, *, required: bool, logger: logging.Logger) -> None:
     """Write the annotation, unless the pod is gone. Raises ``DragomanError``."""
-    found = entries.of_pod(request)
-    if not found.entries:
+    pod_entries = entries.of_pod(request)
+    if not pod_entries.entries:
         return
+
     path = api_path("/api/v1/namespaces", request.namespace, "pods", request.name, "status")
     try:
-        listed = found.entries
-        if found.others or found.of_guest:
-            listed = _completed(found, request.cluster.get(path))
+        listed = pod_entries.entries
+        if pod_entries.others or pod_entries.of_guest:
+            listed = _completed(pod_entries, request.cluster.get(path))
         annotations = {KEY: json.dumps(listed, indent=4)}
         # The UID keeps a late write from a new pod of the same name.
         metadata = {
@@ -64,5 +65,5 @@ def _entries_for(interfaces: Collection[str], annotation: str | None) -> list[Js
         theirs = json.loads(annotation or "[]")
     except (ValueError, RecursionError):
         return []
-    listed = (each for each in theirs if isinstance(each, dict)) if isinstance(theirs, list) else ()
-    return [each for each in listed if str(each.get("interface")) in interfaces]
+    listed = (entry for entry in theirs if isinstance(entry, dict)) if isinstance(theirs, list) else ()
+    return [entry for entry in listed if str(entry.get("interface")) in interfaces]

@@ -1,4 +1,7 @@
-"""The entries of the annotation, as the Network Plumbing Working Group's specification defines them."""
+"""Builds the entries of a pod's ``network-status`` annotation from its devices and the links in its namespace.
+
+The Network Plumbing Working Group's specification defines the entries.
+"""
 
 from __future__ import annotations
 
@@ -23,22 +26,26 @@ _PCI_ATTRIBUTES: Final = {"pci-address": pci.PCI_BUS_ID, "pf-pci-address": "pfPc
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Link:
-    """``addresses`` have a prefix length. ``gateways`` are those of its default routes, in any table."""
+    """What an entry shows of a link."""
 
     mac: str | None = None
     mtu: int | None = None
     addresses: Iterable[str] = ()
+    """With their prefix length."""
     gateways: Iterable[str] = ()
+    """The gateways of its default routes, in any table."""
     taken_by_guest: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PodEntries:
-    """``others`` names the pod's links that have no entry, and ``of_guest`` those that a virtual machine has taken."""
+    """The entries of a pod, and the links about which only its stored annotations know more."""
 
     entries: Sequence[JsonObject] = ()
     others: set[str] = field(default_factory=set)
+    """The names of the pod's links that have no entry."""
     of_guest: set[str] = field(default_factory=set)
+    """The names of the links that a virtual machine has taken."""
 
 
 def of_pod(request: ReportPod) -> PodEntries:
@@ -46,20 +53,21 @@ def of_pod(request: ReportPod) -> PodEntries:
 
     There are none if no device names a network. Raises ``DeviceError`` if the namespace cannot be read.
     """
-    named = [(each, name) for each in request.devices if (name := each.record.allocation.parameters.report_as)]
+    named = [(device, name) for device in request.devices if (name := device.record.allocation.parameters.report_as)]
     if not named:
         return PodEntries()
+
     links = _read_links(request)
     of_guest = {name for name, link in links.items() if link.taken_by_guest}
-    found = list(_default_entry(links))
+    entries = list(_default_entry(links))
     for device, report_as in named:
         data = device.metadata.network_data or {}
         interface = data.get("interfaceName")
         link = links.pop(interface, None) if interface and device.record.attached else None
         # Under vfio there is no link, and the application applies the addresses.
         link = link or _Link(mac=data.get("hardwareAddress"), addresses=data.get("ips", ()), gateways=_gateways(device))
-        found.append(_entry(report_as, interface, link) | _device_info(device))
-    return PodEntries(entries=found, others=links.keys() - {DEFAULT_INTERFACE}, of_guest=of_guest)
+        entries.append(_entry(report_as, interface, link) | _device_info(device))
+    return PodEntries(entries=entries, others=links.keys() - {DEFAULT_INTERFACE}, of_guest=of_guest)
 
 
 def _default_entry(links: Mapping[str, _Link]) -> Iterator[JsonObject]:
@@ -71,7 +79,7 @@ def _entry(network: ReportAs, interface: str | None, link: _Link) -> JsonObject:
     values = {
         "name": network.name,
         "interface": interface,
-        "ips": [str(ip_interface(each).ip) for each in link.addresses],
+        "ips": [str(ip_interface(address).ip) for address in link.addresses],
         "mac": link.mac,
         "mtu": link.mtu,
         "gateway": list(dict.fromkeys(link.gateways)),
@@ -103,40 +111,44 @@ def _read_links(request: ReportPod) -> dict[str, _Link]:
         Netlink.inside(handle) as netlink,
     ):
         links = {}
-        for name, found in _find_links(request, netlink.links()):
-            if found.placeholder:
-                links[name] = replace(_read_link(netlink, found.placeholder), taken_by_guest=True)
-            elif found.link:
-                links[name] = _read_link(netlink, found.link)
+        for name, located in _find_links(request, netlink.links()):
+            if located.placeholder:
+                links[name] = replace(_read_link(netlink, located.placeholder), taken_by_guest=True)
+            elif located.link:
+                links[name] = _read_link(netlink, located.link)
         return links
 
 
 def _find_links(request: ReportPod, links: Sequence[LinkInfo]) -> Iterator[tuple[str, FoundLink]]:
     """Yield the devices' links under the names that they were attached as, and the other links that are in use."""
-    own = {each.record.attached.interface: each.record for each in request.devices if each.record.attached}
+    own = {device.record.attached.interface: device.record for device in request.devices if device.record.attached}
     for name, record in own.items():
         with contextlib.suppress(ForeignLink):
             yield name, find_attached(links, name, record)
+
     for link in links:
         if link.name in own:
             continue
         if _is_used(link):
             yield link.name, FoundLink(link=link)
-        elif (found := find_attached(links, link.name)).placeholder:
-            yield link.name, found
+        elif (located := find_attached(links, link.name)).placeholder:
+            yield link.name, located
 
 
 def _is_used(link: LinkInfo) -> bool:
-    """The kernel gives each namespace idle tunnel links, and rate limits and VRFs add links that are no networks."""
+    """Return whether a link is a network of the pod.
+
+    The kernel gives each namespace idle tunnel links, and rate limits and VRFs add links that are no networks.
+    """
     return link.up and link.name != "lo" and link.kind not in ("ifb", "vrf")
 
 
 def _read_link(netlink: Netlink, link: LinkInfo) -> _Link:
-    addresses = [each.get("local") or each["address"] for each in netlink.addresses(link.index)]
-    routes = (each for each in netlink.routes(link.index) if not each.get("dst_len"))
+    addresses = [entry.get("local") or entry["address"] for entry in netlink.addresses(link.index)]
+    routes = (route for route in netlink.routes(link.index) if not route.get("dst_len"))
     return _Link(
         mac=link.mac,
         mtu=link.mtu,
-        addresses=[each for each in addresses if not each.startswith("fe80:")],
-        gateways=[each["gateway"] for each in routes if each.get("gateway")],
+        addresses=[address for address in addresses if not address.startswith("fe80:")],
+        gateways=[route["gateway"] for route in routes if route.get("gateway")],
     )
