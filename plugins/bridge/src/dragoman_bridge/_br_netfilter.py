@@ -1,4 +1,4 @@
-"""Whether the node passes bridged packets to its netfilter."""
+"""Reads whether the kernel module br_netfilter passes bridged packets to the node's firewall and NAT rules."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ _SYSCTLS = {4: "bridge-nf-call-iptables", 6: "bridge-nf-call-ip6tables"}
 
 def filtered_versions(proc: Path) -> set[int]:
     """Return the IP versions whose bridged packets pass the node's netfilter."""
-    found = set()
+    versions = set()
     for version, name in _SYSCTLS.items():
         with contextlib.suppress(FileNotFoundError):  # br_netfilter is not loaded
             if (proc / "sys/net/bridge" / name).read_text().strip() != "0":
-                found.add(version)
-    return found
+                versions.add(version)
+    return versions

@@ -1,6 +1,8 @@
 """Connects ports to bridges, and creates and deletes what they share: a bridge, its gateways and their addresses.
 
-No use is counted or stored. The ports stay on the host, so the kernel always shows what is in use.
+A *port* is the host's end of a pod's veth pair. A *gateway* is the link that has the node's address in the pods'
+network: the bridge itself, or for a VLAN a further veth pair. No use is counted or stored. The ports stay on the host,
+so the kernel always shows what is in use.
 """
 
 from __future__ import annotations
@@ -23,13 +25,15 @@ from dragoman_kit.netlink import LinkInfo, Netlink, step
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Connection:
-    """What one allocation needs on the host. ``create``: the settings allow creating the bridge."""
+    """What one allocation needs on the host."""
 
     bridge: str
     create: bool
+    """Whether the settings allow creating the bridge."""
     port: PortSpec
     promiscuous: bool = False
     gateways: tuple[str, ...] = ()
+    """The addresses that the node gets in the pod's network."""
 
     @property
     def gateway_vlan(self) -> int:
@@ -38,7 +42,7 @@ class Connection:
 
 
 class Reading:
-    """One reading of the host, for any number of connections. Each part is read when it is first needed."""
+    """A cache of the host's state, for comparing many connections at once. Each part is read when first needed."""
 
     def __init__(self, netlink: Netlink, exemptions: NatExemptions) -> None:
         self.netlink = netlink
@@ -91,6 +95,7 @@ class Bridges:
         if bridge is None or bridge.kind != "bridge":
             yield f"bridge {wanted.bridge} does not exist"
             return
+
         filtering = host.filtering(bridge.index) if wanted.port.has_vlans else Filtering(False, 0)
         if self.is_ours(bridge) and not bridge.up:
             yield f"bridge {bridge.name} is down"
@@ -101,6 +106,7 @@ class Bridges:
             yield f"bridge {bridge.name} does not filter VLANs"
         if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
             yield f"bridge {bridge.name} is not promiscuous"
+
         specs = [wanted.port]
         if wanted.gateway_vlan and gateway and self.is_ours(gateway):
             specs.append(self._gateway_port(wanted.bridge, wanted.gateway_vlan))
@@ -116,9 +122,10 @@ class Bridges:
         with self._lock, step(f"connect port {wanted.port.name} to bridge {wanted.bridge}"), Netlink() as netlink:
             if (port := netlink.link(wanted.port.name)) is None:
                 return
-            found = self.find(netlink, wanted)
+
+            existing = self.find(netlink, wanted)
             _gateways.refuse_takeover(netlink, netlink.link(_gateway_name(wanted)), wanted.gateways)
-            bridge = found or self._create(netlink, wanted.bridge, max(port.mtu, rules.MTU_MIN_IPV6))
+            bridge = existing or self._create(netlink, wanted.bridge, max(port.mtu, rules.MTU_MIN_IPV6))
             if self.is_ours(bridge):
                 if wanted.port.has_vlans:
                     _kernel.enable_filtering(netlink, bridge.index)
@@ -127,10 +134,12 @@ class Bridges:
                 self._remove_unused_exemptions(netlink)
             if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
                 netlink.set_link(bridge.index, flags=PROMISCUOUS, change=PROMISCUOUS)
+
             gateway = self._vlan_gateway(netlink, wanted, bridge) if wanted.gateway_vlan else bridge
             for exemption in self._needed_exemptions(bridge, gateway):
                 self._exemptions.ensure(exemption)
             _gateways.add(netlink, self._proc, gateway, wanted.gateways)
+
             _ports.connect(netlink, self._proc, wanted.port, port, bridge)
 
     def release(self, wanted: Connection) -> None:
@@ -180,7 +189,7 @@ class Bridges:
         return link
 
     def _needed_exemptions(self, bridge: LinkInfo, gateway: LinkInfo | None) -> Iterator[Exemption]:
-        """``gateway`` is the bridge itself, or the node's link in one of its VLANs."""
+        """Yield a bridge's exemptions from the node's NAT. ``gateway`` is the bridge, or the node's link in a VLAN."""
         if self.is_ours(bridge):
             yield between_ports(bridge.name)
             if gateway and gateway.kind == "veth" and gateway.mac and self.is_ours(gateway):
@@ -200,6 +209,7 @@ class Bridges:
         for vlan in gateways:
             ports.pop(self._gateway_port(name, vlan).name, None)
         pod_ports = [port for port_name, port in ports.items() if _ports.serves_a_veth(port_name)]
+
         for vlan in gateways.keys() - _access_vlans(pod_ports):
             netlink.delete_link(gateways[vlan].index)
         if bridge and bridge.kind == "bridge" and not pod_ports:

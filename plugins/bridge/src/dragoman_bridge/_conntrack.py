@@ -1,4 +1,4 @@
-"""Reads which connections the node masquerades (nfnetlink_conntrack.h)."""
+"""Reads from the kernel's connection tracking which connections the node masquerades (nfnetlink_conntrack.h)."""
 
 from __future__ import annotations
 

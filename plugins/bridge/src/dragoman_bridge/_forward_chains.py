@@ -1,4 +1,4 @@
-"""Finds the node's forward chains that probably drop what a bridge passes between its ports.
+"""Finds the node's nftables forward chains that probably drop what a bridge passes between its ports.
 
 No packet is simulated. A chain whose policy is drop counts as open if it leads to a rule that is meant for the bridge:
 one that names it, or one that accepts all bridged packets. Other ``physdev`` rules, such as those that kube-router adds
@@ -80,5 +80,5 @@ def _matches_all_bridged_packets(steps: _Steps) -> bool:
 def _is_any_port(step: Expression) -> bool:
     if step.name != "xt_physdev":
         return False
-    negated, given = _PHYSDEV.unpack_from(step.data)
-    return not negated and not given & ~_ANY_PORT
+    negated, options = _PHYSDEV.unpack_from(step.data)
+    return not negated and not options & ~_ANY_PORT

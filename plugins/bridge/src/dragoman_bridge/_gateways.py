@@ -1,4 +1,8 @@
-"""The node's addresses in a pod network. Ours are marked with a protocol number, and no other is ever deleted."""
+"""Adds and removes gateway addresses: the node's own addresses in a pod network, on a bridge or its VLAN link.
+
+Ours are marked with a protocol number, and no other is ever deleted. An address that would take over a network or a
+router of the node is refused.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +47,7 @@ def refuse_takeover(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[st
 def _overlaps(
     netlink: Netlink, index: int | None, address: IPv4Interface | IPv6Interface, entries: Sequence[Entry]
 ) -> Iterator[str]:
+    """Yield how the address overlaps those of the node, each as the end of a sentence about it."""
     primary = set(map(ip_address, node_endpoints().addresses))
     for entry in entries:
         other = _interface(entry)
@@ -60,10 +65,12 @@ def add(netlink: Netlink, proc: Path, link: LinkInfo, wanted: Sequence[str]) -> 
         if link.kind == "bridge":
             # Setting the MAC fixes it. Otherwise it follows the ports, and the pods' ARP entries go stale.
             netlink.set_link(link.index, address=stable_mac(str(uuid4())) if link.mac == _NO_MAC else link.mac)
+
         is_ipv6 = entry["family"] == socket.AF_INET6
         # Writing IPv6's sysctl forwarding would delete the default routes that the node has from router advertisements.
         family, leaf = ("ipv6", "force_forwarding") if is_ipv6 else ("ipv4", "forwarding")
         sysctl.write_existing(proc, family, link.name, {leaf: "1"})
+
         with contextlib.suppress(FileExistsError):
             netlink.add_address(entry | {"index": link.index, "proto": _PROTOCOL, "flags": _IFA_F_NODAD * is_ipv6})
 

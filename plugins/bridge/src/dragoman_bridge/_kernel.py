@@ -36,10 +36,11 @@ class Vlan(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Port:
-    """A port of the bridge with the index ``bridge``."""
+    """A bridge's port, as the kernel shows it."""
 
     index: int
     bridge: int
+    """The index of the bridge."""
     up: bool
     hairpin: bool
     isolated: bool
@@ -55,12 +56,12 @@ class Filtering(NamedTuple):
 
 def ports(netlink: Netlink) -> dict[str, Port]:
     """Return the ports of all bridges by name. This runs every few seconds, and pyroute2 needs 1 ms for a port."""
-    found = {}
+    by_name = {}
     for message in netlink.dump(wire.LINK, _RTM_GETLINK, {"family": socket.AF_BRIDGE, "ext_mask": _VLANS_AS_RANGES}):
         (index, flags), attributes = _HEADER.unpack_from(message), dict(nlattr.split(message, _HEADER.size))
         if _PROTINFO in attributes and _MASTER in attributes:  # Bridges and NICs with a switch are listed too.
             options = dict(nlattr.split(attributes[_PROTINFO]))
-            found[os.fsdecode(attributes[_IFNAME].rstrip(b"\0"))] = Port(
+            by_name[os.fsdecode(attributes[_IFNAME].rstrip(b"\0"))] = Port(
                 index=index,
                 bridge=struct.unpack("=I", attributes[_MASTER])[0],
                 up=bool(flags & _IFF_UP),
@@ -68,18 +69,18 @@ def ports(netlink: Netlink) -> dict[str, Port]:
                 isolated=any(options.get(_BRPORT_ISOLATED, b"")),
                 vlans=_decode_vlans(attributes.get(_AF_SPEC, b"")),
             )
-    return found
+    return by_name
 
 
 @functools.lru_cache(maxsize=256)
 def _decode_vlans(data: bytes) -> frozenset[Vlan]:
-    found: list[Vlan] = []
+    vlans: list[Vlan] = []
     spec = wire.decode_attribute(wire.LINK, _AF_SPEC, data, family=socket.AF_BRIDGE) if data else None
     for info in spec.get_attrs("IFLA_BRIDGE_VLAN_INFO") if spec else ():
         id_, flags = info["vid"], info["flags"]
-        first = found[-1].id + 1 if flags & _RANGE_END else id_
-        found += (Vlan(each, flags & (PVID | UNTAGGED)) for each in range(first, id_ + 1))
-    return frozenset(found)
+        first = vlans[-1].id + 1 if flags & _RANGE_END else id_
+        vlans += (Vlan(number, flags & (PVID | UNTAGGED)) for number in range(first, id_ + 1))
+    return frozenset(vlans)
 
 
 def set_port_options(netlink: Netlink, index: int, *, hairpin: bool, isolated: bool) -> None:
@@ -100,6 +101,7 @@ def set_vlans(netlink: Netlink, port: Port, wanted: frozenset[Vlan]) -> None:
 
 
 def _ranges(vlans: Collection[Vlan]) -> Iterator[Vlan]:
+    """Yield the VLANs in the kernel's compact form: a run of consecutive IDs with equal flags is only its two ends."""
     for _, run in itertools.groupby(enumerate(sorted(vlans)), lambda item: (item[1].id - item[0], item[1].flags)):
         first, *rest = (vlan for _, vlan in run)
         if rest:

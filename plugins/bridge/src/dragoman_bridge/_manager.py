@@ -1,4 +1,8 @@
-"""The bridge manager: its devices, and the hooks that keep each link's port connected."""
+"""The bridge manager, which gives a pod one end of a veth pair and connects the other end, the *port*, to a bridge.
+
+Each entry of the settings is one shared device. This module has the devices and the hooks; ``_bridges`` does the work
+on the bridges and ports.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +57,7 @@ _DEFAULT_MTU = 1500
 
 
 class Bridge(NetdevManager[BridgeSettings]):
-    """The base class creates, moves and deletes the pod's end of a veth pair. This one adds the port."""
+    """The manager's hooks. The base class creates, moves and deletes the pod's end, and this class adds the port."""
 
     type = "bridge"
 
@@ -75,7 +79,8 @@ class Bridge(NetdevManager[BridgeSettings]):
         with step("look for bridges"), Netlink() as netlink:
             links = host_links(netlink) if self.settings.bridges else []
             named, in_use = created_links.by_name(links), set(self._in_use.values())
-            for entry in (each for each in self.settings.bridges if each.count):
+
+            for entry in (candidate for candidate in self.settings.bridges if candidate.count):
                 link = named.get(entry.bridge)
                 device = _device(entry, has_uplink=bool(link and _uplinks.of(link, links)))
                 if link and link.kind != "bridge":
@@ -97,15 +102,18 @@ class Bridge(NetdevManager[BridgeSettings]):
         return Inventory(devices=tuple(devices)).with_causes(causes)
 
     def _on_the_nodes_bridge(self, entry: BridgeEntry, bridge: LinkInfo, links: Sequence[LinkInfo]) -> Device:
+        """Return the device for a bridge that Dragoman did not create, with the health of its uplinks."""
         name, uplinks = entry.bridge, [link.name for link in _uplinks.of(bridge, links)]
         known = self._of_the_node.remember(name, uplinks)
         problem = _uplinks.outage(bridge, links) if bridge.up else link_outage(f"bridge {name} is down", down=[name])
+
         if uplinks:
             # The agent then also counts the outages between two scans. One of several uplinks may fail.
             needed = (name, *uplinks) if len(uplinks) == 1 else (name,)
             device = _device(entry, has_uplink=True)
             attributes = {**device.attributes, "defaultMtu": bridge.mtu}
             return replace(device, attributes=attributes, depends_on=needed).with_cause(problem)
+
         if known.uplinks and created_links.by_name(links).keys().isdisjoint(known.uplinks):
             advice = f"restore it, or delete {self._of_the_node.path(name)} if the bridge needs none"
             lost = f"bridge {name} has lost its uplink {', '.join(known.uplinks)}; {advice}"
@@ -114,13 +122,14 @@ class Bridge(NetdevManager[BridgeSettings]):
         return _device(entry, has_uplink=False).with_cause(problem)
 
     def _kernel_problem(self, entry: BridgeEntry) -> str:
-        """Only a success is remembered, because a module may get loaded."""
+        """Return why the kernel cannot create the bridge, or "". Only a success is cached: a module may get loaded."""
         try:
             if not self._kernel_has_bridges:
                 created_links.probe_kind("bridge")
                 self._kernel_has_bridges = True
         except OSError as error:
             return f"the kernel cannot create bridges ({error.strerror}); load its module bridge"
+
         if entry.vlans and not self._kernel_can_filter:
             self._kernel_can_filter = _kernel.can_filter()
             if not self._kernel_can_filter:
@@ -150,6 +159,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         parameters, device = request.allocation.parameters, request.device
         if error := super().check_config(request):
             return error
+
         faults, offered = list(check_parameters(parameters)), device.private.get("vlans", ())
         for key, wanted in (("vlan", [parameters.vlan or 0]), ("vlanTrunk", own(parameters).vlan_trunk)):
             if refused := set(vlan_ids(wanted)).difference(vlan_ids(offered)):
@@ -175,6 +185,7 @@ class Bridge(NetdevManager[BridgeSettings]):
             self._bridges.connect(wanted)
         if not own(request.record.allocation.parameters).leave_down:
             return super().attach_device(request)
+
         with step(f"leave the link of port {wanted.port.name} down"), _without_carrier(wanted.port.name):
             attached = super().attach_device(request)
             with netns.opened(request.netns) as handle, Netlink.inside(handle) as inside:
@@ -193,7 +204,8 @@ class Bridge(NetdevManager[BridgeSettings]):
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
         """Recreate missing links, and repair the ports of all, also of those in pods."""
         outcomes = list(super().recover_devices(request))
-        self._in_use |= {each.port.tag: each.bridge for each in map(self._connection, request.records)}
+        self._in_use |= {wanted.port.tag: wanted.bridge for wanted in map(self._connection, request.records)}
+
         for index, (record, drift) in enumerate(zip(request.records, self._drift(request.records), strict=True)):
             if drift and outcomes[index].outcome is not Recovery.LOST:
                 try:
@@ -203,6 +215,7 @@ class Bridge(NetdevManager[BridgeSettings]):
                     self.context.logger.warning("device %s is not repaired: %s", record.allocation.device.name, error)
                     if record.snapshot is None and record.attached is None:
                         outcomes[index] = Recovered(outcome=Recovery.LOST, message=str(error))
+
         if request.complete:
             self._bridges.remove_unused(entry.bridge for entry in self.settings.bridges)
         return outcomes
@@ -222,6 +235,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         return PodLink(self._connection(record).bridge, tuple(map(ip_interface, ips)))
 
     def _drift(self, records: Sequence[Record]) -> list[tuple[str, ...]]:
+        """Return, for each record, how its port, bridge and gateway differ from its parameters."""
         with step("read the ports of bridges"), Netlink() as netlink:
             host = Reading(netlink, self._exemptions)
             return [tuple(self._bridges.differences(host, self._connection(record))) for record in records]

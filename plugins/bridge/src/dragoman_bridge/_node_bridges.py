@@ -1,4 +1,4 @@
-"""Remembers which bridges are the node's, so that none is replaced by an empty one while it is gone.
+"""Remembers which bridges the node itself has created, so that Dragoman replaces none by an empty one while it is gone.
 
 Each has a file, which an administrator deletes after removing the bridge or its uplinks for good.
 """
@@ -16,20 +16,23 @@ from dragoman_kit import files
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeBridge:
-    """``uplinks`` are the last that the bridge had. Without any, ``boot_id`` is the boot that it was seen in."""
+    """The stored record of a bridge that Dragoman did not create."""
 
     uplinks: tuple[str, ...] = ()
+    """The last uplinks that the bridge had."""
     boot_id: str = ""
+    """For a bridge without uplinks: the boot in which it was seen."""
 
 
 class NodeBridges:
-    """One thread may call ``remember``, and any number the other methods."""
+    """The files of the node's bridges. One thread may call ``remember``, and any number the other methods."""
 
     def __init__(self, context: Context) -> None:
         self._folder = context.state_dir / "node-bridges"
         self._boot_id = context.host.proc / "sys/kernel/random/boot_id"
         self._logger = context.logger
         self._unsaved: dict[str, NodeBridge] = {}
+        """The records whose file could not be written."""
 
     def path(self, name: str) -> Path:
         """Return the file of a bridge."""
@@ -52,6 +55,7 @@ class NodeBridges:
         else:
             # A network manager releases the ports before it deletes a bridge, so the uplinks are not forgotten.
             known = self.get(name) or NodeBridge(boot_id=self._this_boot())
+
         try:
             if known != self._read(name):
                 files.write_atomic(self.path(name), json.dumps(asdict(known)).encode())

@@ -1,4 +1,7 @@
-"""Reports what the node's netfilter does to the packets between the ports of a bridge. It changes nothing."""
+"""Warns if the node's firewall drops or masquerades the packets between the ports of a bridge. It changes nothing.
+
+That can happen while the kernel module br_netfilter passes bridged packets to the node's rules.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from dragoman_kit.host.nat_exemptions import NatExemptions, between_ports
 from dragoman_kit.netlink import Netlink, Rtnl, nfnetlink
 
 _CPU_SHARE = 0.005
-"""A busy node has many connections and rules, so it is read less often."""
+"""The share of a CPU that reading may take. A busy node has many connections and rules, so it is read less often."""
 _FORGET_SECONDS = 60
 _FAMILIES = {4: ("inet", "ip"), 6: ("inet", "ip6")}
 
@@ -30,13 +33,14 @@ class PodLink(NamedTuple):
 
 
 class NodeFirewall:
-    """Remembers its last findings. A kernel without nftables or connection tracking has none."""
+    """The check of the firewall, with its last findings. A kernel without nftables or connection tracking has none."""
 
     def __init__(self, proc: Path, exemptions: NatExemptions) -> None:
         self._proc = proc
         self._exemptions = exemptions
         self._found: Mapping[PodLink, tuple[Problem, ...]] = {}
         self._asked: Mapping[PodLink, float] = {}
+        """When each link was last asked about."""
         self._next_reading = 0.0
 
     def problems(self, links: Sequence[PodLink]) -> list[tuple[Problem, ...]]:
@@ -45,6 +49,7 @@ class NodeFirewall:
         # A call may be about one link, and its reading must also serve the next call about all.
         recent = {link: asked for link, asked in self._asked.items() if now - asked < _FORGET_SECONDS}
         self._asked = recent | dict.fromkeys(links, now)
+
         if now >= self._next_reading:
             started = time.thread_time()
             self._found = self._read(self._asked)
@@ -52,28 +57,35 @@ class NodeFirewall:
         return [self._found.get(link, ()) for link in links]
 
     def _read(self, links: Collection[PodLink]) -> dict[PodLink, tuple[Problem, ...]]:
-        found: dict[PodLink, tuple[Problem, ...]] = dict.fromkeys(links, ())
+        problems: dict[PodLink, tuple[Problem, ...]] = dict.fromkeys(links, ())
         if versions := filtered_versions(self._proc):
             for check in (self._masqueraded, _filtered):
                 with contextlib.suppress(OSError), nfnetlink.connect() as netfilter:
                     for link, problem in check(netfilter, links, versions):
-                        found[link] += (problem,)
-        return found
+                        problems[link] += (problem,)
+        return problems
 
     def _masqueraded(
         self, netfilter: Rtnl, links: Collection[PodLink], versions: Collection[int]
     ) -> Iterator[tuple[PodLink, Problem]]:
-        """Every node has masquerade rules, so only its connections show whether one applies to a bridge."""
+        """Yield the links whose connections to neighbours are masqueraded.
+
+        Every node has masquerade rules, so only its connections show whether one applies to a bridge.
+        """
         with Netlink() as netlink:
             bridges = filter(None, map(netlink.link, {link.bridge for link in links}))
             exposed = {
-                each.name: each for each in bridges if not self._exemptions.is_in_force(between_ports(each.name))
+                bridge.name: bridge
+                for bridge in bridges
+                if not self._exemptions.is_in_force(between_ports(bridge.name))
             }
-            of_node = {each.ip for bridge in exposed.values() for each in _gateways.of_the_node(netlink, bridge)}
+            of_node = {address.ip for bridge in exposed.values() for address in _gateways.of_the_node(netlink, bridge)}
+
         links = [link for link in links if link.bridge in exposed]
-        watched = [each.ip for link in links for each in link.addresses if each.version in versions]
+        watched = [address.ip for link in links for address in link.addresses if address.version in versions]
         if not watched:
             return
+
         flows = {flow for flow in _conntrack.masqueraded(netfilter, watched) if flow.source not in of_node}
         for link in links:
             for address in link.addresses:
@@ -88,14 +100,15 @@ def _is_with_neighbour(flow: _conntrack.Flow, address: IPv4Interface | IPv6Inter
 def _filtered(
     netfilter: Rtnl, links: Collection[PodLink], versions: Collection[int]
 ) -> Iterator[tuple[PodLink, Problem]]:
-    """A dropped packet leaves no trace, so this goes by the rules."""
+    """Yield the links whose bridge is probably filtered. A dropped packet leaves no trace, so this reads the rules."""
 
     @functools.cache
     def closed_chains(family: str, bridge: str) -> list[_forward_chains.Chain]:
         return list(_forward_chains.closed_to(netfilter, family, bridge))
 
     for link in links:
-        used = {each.version for each in link.addresses} or {4}  # A virtual machine sets its addresses itself.
+        # A virtual machine sets its addresses itself.
+        used = {address.version for address in link.addresses} or {4}
         families = {family for version in used.intersection(versions) for family in _FAMILIES[version]}
         for family in sorted(families):
             for chain in closed_chains(family, link.bridge):

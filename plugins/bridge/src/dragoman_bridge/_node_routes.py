@@ -1,4 +1,4 @@
-"""The traffic of the node that a new gateway address would take over. All functions raise ``OSError``.
+"""Finds the node's routes and routers that a new gateway address would take over. All functions raise ``OSError``.
 
 The node delivers packets for the address to itself, and sends those for the rest of the subnet to the bridge.
 """
@@ -27,6 +27,7 @@ def conflicts(netlink: Netlink, index: int | None, address: Interface, routes: I
             yield f"is the node's router for {_described(netlink, route, hop)}"
     if address.version == 6 and address.is_link_local:  # Its subnet is on every link.
         return
+
     # What the node sends over this same link still gets there.
     for router, route, hop in routers:
         if router in address.network and hop.get("oif") != index:
@@ -40,7 +41,10 @@ def conflicts(netlink: Netlink, index: int | None, address: Interface, routes: I
 
 
 def _takes_from(address: Interface, destination: IPv4Network | IPv6Network) -> bool:
-    """Every subnet is part of a default route, and every private one may be part of a route to all of them."""
+    """Return whether the address takes traffic from a route.
+
+    Every subnet is part of a default route, and every private one may be part of a route to all of them.
+    """
     is_summary = destination.prefixlen <= 8 or destination in _PRIVATE_RANGES
     return address.ip in destination and not (is_summary and destination.prefixlen < address.network.prefixlen)
 

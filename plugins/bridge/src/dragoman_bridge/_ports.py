@@ -1,4 +1,4 @@
-"""veth pairs of which one end, the port, is in a bridge. The other end serves a pod, or the node as a gateway.
+"""Creates and configures veth pairs with one end, the port, in a bridge. The other serves a pod, or is a gateway.
 
 A port is found by its name, which is a hash of the other end's tag. The kernel deletes the two together.
 """
@@ -20,15 +20,17 @@ from dragoman_kit.netlink import LinkInfo, Netlink, sysctl
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PortSpec:
-    """How the port of the link with ``tag`` must be. ``only_mac`` is the one source that it accepts; "" is any."""
+    """The wanted configuration of a port."""
 
     tag: str
+    """The tag of the link at the other end."""
     vlan: int = 0
     trunk: tuple[int | str, ...] = ()
     keep_default_vlan: bool = False
     hairpin: bool = False
     isolated: bool = False
     only_mac: str = ""
+    """The one source MAC that the port accepts, or "" for any."""
 
     @property
     def name(self) -> str:
@@ -81,6 +83,7 @@ def differences(
     if port is None or port.bridge != bridge.index:
         yield f"port {spec.name} is not in bridge {bridge.name}"
         return
+
     if not port.up:
         yield f"port {spec.name} is down"
     for key, present, wanted in (("hairpin", port.hairpin, spec.hairpin), ("isolation", port.isolated, spec.isolated)):
@@ -99,6 +102,7 @@ def connect(netlink: Netlink, proc: Path, spec: PortSpec, link: LinkInfo, bridge
         netlink.set_link(link.index, up=False, mtu=max(link.mtu, bridge.mtu))
         sysctl.write_existing(proc, "ipv6", link.name, {"disable_ipv6": "1"})
         netlink.set_link(link.index, master=bridge.index)
+
     _kernel.set_port_options(netlink, link.index, hairpin=spec.hairpin, isolated=spec.isolated)
     if spec.has_vlans:
         wanted = spec.vlans(_kernel.filtering(netlink, bridge.index).default_vlan)
@@ -106,4 +110,5 @@ def connect(netlink: Netlink, proc: Path, spec: PortSpec, link: LinkInfo, bridge
             _kernel.set_vlans(netlink, port, wanted)
     if spec.only_mac:
         _spoof_check.install(netlink, link.index, spec.only_mac)
+
     netlink.set_link(link.index, up=True)

@@ -28,6 +28,7 @@ def install(netlink: Netlink, index: int, mac: str) -> None:
     with contextlib.suppress(FileExistsError):  # A monitoring tool may have added clsact, which serves as well.
         qdisc = {"index": index, "parent": _INGRESS, "handle": _INGRESS_HANDLE, "kind": "ingress"}
         netlink.request(wire.TRAFFIC_CONTROL, _RTM_NEWQDISC, qdisc, NLM_F_CREATE | NLM_F_EXCL)
+
     program = _program(mac)
     options = (
         nlattr.pack(_OPS_LEN, struct.pack("=H", len(program) // _INSTRUCTION.size))
@@ -46,6 +47,7 @@ def is_installed(netlink: Netlink, index: int, mac: str) -> bool:
 
 
 def _program(mac: str) -> bytes:
+    """Return the program: compare the frame's source MAC in two parts, and drop the frame if either differs."""
     high, low = struct.unpack("!IH", bytes.fromhex(mac.replace(":", "")))
     instructions = (
         (_LOAD_WORD, 0, 0, _SOURCE_MAC),
@@ -55,4 +57,4 @@ def _program(mac: str) -> bytes:
         (_RETURN, 0, 0, _CONTINUE),
         (_RETURN, 0, 0, _DROP),
     )
-    return b"".join(_INSTRUCTION.pack(*each) for each in instructions)
+    return b"".join(_INSTRUCTION.pack(*instruction) for instruction in instructions)

@@ -1,6 +1,6 @@
-"""Which ports lead from a bridge to the network, and whether they work.
+"""Finds a bridge's uplinks, the ports that lead to the network, and whether they work.
 
-The bridge's own carrier does not tell: the kernel keeps it on while any port forwards, also that of a pod.
+The bridge's own carrier does not show that: the kernel keeps it on while any port forwards, also that of a pod.
 """
 
 from __future__ import annotations
@@ -42,15 +42,18 @@ def _dead_below_all(ways: Sequence[LinkInfo], links: Sequence[LinkInfo]) -> list
     """Return the links that interrupt these alternative ways, or nothing if one way works."""
     dead = []
     for way in ways:
-        if not (found := _dead_below(way, links)):
+        if not (below := _dead_below(way, links)):
             return []
-        dead += found
+        dead += below
     return dead
 
 
 def _dead_below(link: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:
-    """A tunnel, or a bond without link monitoring, keeps its carrier when the links below it lose theirs."""
+    """Return the links that interrupt the way through this one, or nothing if it works.
+
+    A tunnel, or a bond without link monitoring, keeps its carrier when the links below it lose theirs.
+    """
     if not (link.up and link.carrier):
         return [link]
-    others = [each for each in links if each is not link]  # The two ends of a veth pair name each other as lower.
-    return _dead_below_all([each for each in others if each.index == link.lower] or of(link, others), others)
+    others = [other for other in links if other is not link]  # The two ends of a veth pair name each other as lower.
+    return _dead_below_all([other for other in others if other.index == link.lower] or of(link, others), others)

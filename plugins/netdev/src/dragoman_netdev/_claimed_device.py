@@ -1,4 +1,8 @@
-"""Decides the health of one claimed device from the states of its link and its RDMA port. Reads nothing itself."""
+"""Decides the health of one claimed device from the states of its link and its RDMA port.
+
+``_health`` reads those states and passes them in. What the pod does to its link, such as setting it down or changing
+its MTU, must not count as an outage, so the health is unknown then.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,10 @@ class RdmaPorts(NamedTuple):
 
 
 class ClaimedDevice:
-    """Times are monotonic. ``attached_at`` is unknown for a device that was in its pod before this run."""
+    """The health history of one claimed device.
+
+    Times are monotonic. ``attached_at`` is unknown for a device that was in its pod before this run of the agent.
+    """
 
     def __init__(self, record: Record, *, attached_at: float = -math.inf) -> None:
         self.record = record
@@ -37,9 +44,12 @@ class ClaimedDevice:
         self._target = target if isinstance(target, Link) else None
         self.has_link = self._target is not None
         self.has_rdma = bool(self._target.companions) if self._target else not uses_vfio(record.allocation)
+
         self._link: LinkInfo | None = None
         self._started_at = attached_at
+        """When the link was last brought up or reset, unless it has been healthy since."""
         self._losses = 0
+        """The losses of carrier since the last call of ``next_report``."""
         self._last: HealthReport | None = None
 
     def link_changed(self, changes: LinkChanges, now: float) -> None:
@@ -60,6 +70,8 @@ class ClaimedDevice:
         before, report = self._last, self._health(now)
         if report.health is Health.HEALTHY:
             self._started_at = -math.inf
+
+        # A loss that this report itself shows was not missed.
         shows_loss = _is_unhealthy(report) and not _is_unhealthy(before)
         missed = max(self._losses - shows_loss, 0)
         self._last, self._losses = report, 0
@@ -83,6 +95,7 @@ class ClaimedDevice:
         assert self.record.attached is not None
         name, on_node = self.record.attached.interface, self._target.name
         of_port = self._port_health()
+
         # An InfiniBand port works without its IPoIB link, while a RoCE port goes down with its link.
         if self._device.attributes.get("linkLayer") == "InfiniBand" and _is_unhealthy(of_port):
             return of_port
@@ -115,7 +128,10 @@ class ClaimedDevice:
         return self._unhealthy(Problem(reason="RdmaPortInactive", message=message, advice=f"check {suspect} of {name}"))
 
     def _counts_losses(self, link: LinkInfo, now: float) -> bool:
-        """The agent counts those of a VF at its PF, and a tap loses its carrier whenever a program closes it."""
+        """Return whether the link's losses of carrier count as outages.
+
+        The agent counts those of a VF at its PF, and a tap loses its carrier whenever a program closes it.
+        """
         return not (self._is_negotiating(now) or self._device.depends_on or link.kind == "tun")
 
     def _is_negotiating(self, now: float) -> bool:

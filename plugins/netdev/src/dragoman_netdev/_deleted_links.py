@@ -20,17 +20,18 @@ from dragoman_netdev.settings import by_entry
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _DeletedLink:
-    """``selectors`` is a digest of those that its ``entry`` had."""
+    """The stored record of a link that no longer exists."""
 
     name: str
     kind: str
     identity: str
     entry: str
     selectors: str
+    """A digest of the selectors that its ``entry`` had."""
 
 
 class DeletedLinks:
-    """Any thread may call it. A failing disk costs only the explanation."""
+    """The files of the deleted links. Any thread may call it. A failing disk costs only the explanation."""
 
     def __init__(self, context: Context, selectors: Sequence[Selector]) -> None:
         self._folder = context.state_dir / "deleted-links"
@@ -55,14 +56,14 @@ class DeletedLinks:
 
     def causes(self, links: Sequence[LinkInfo], offered: Sequence[Device]) -> list[Problem]:
         """Forget the links that are back, and return a cause for each other whose selectors have not changed."""
-        names, identities = {each.name for each in links}, {each.identity for each in offered}
-        found = []
+        names, identities = {present.name for present in links}, {nic.identity for nic in offered}
+        problems = []
         for device, link in self._read():
             if link.name in names or link.identity in identities:
                 self.forget(device)
             elif link.selectors == self._digests.get(link.entry):
-                found.append(_cause(link))
-        return found
+                problems.append(_cause(link))
+        return problems
 
     def _read(self) -> Iterator[tuple[str, _DeletedLink]]:
         for path in sorted(self._folder.glob("*.json")):
@@ -71,7 +72,7 @@ class DeletedLinks:
 
 
 def _digest(selectors: Sequence[Selector]) -> str:
-    return tags.digest(json.dumps([schema.encode(each) for each in selectors], sort_keys=True), 12)
+    return tags.digest(json.dumps([schema.encode(selector) for selector in selectors], sort_keys=True), 12)
 
 
 def _cause(link: _DeletedLink) -> Problem:

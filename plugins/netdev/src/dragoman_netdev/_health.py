@@ -1,4 +1,7 @@
-"""Watches the claimed devices, most of which a scan cannot see. Links send events; RDMA ports have to be polled."""
+"""Watches the health of claimed devices, most of which are in pods, where a scan of the host cannot see them.
+
+Links send events, and RDMA ports have to be polled. ``ClaimedDevice`` turns their states into health reports.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +27,7 @@ class _Interval:
         self._ends_at = 0.0
 
     def has_passed(self, now: float) -> bool:
-        """If so, the next one begins."""
+        """Return whether the interval is over. If so, the next one begins."""
         if now < self._ends_at:
             return False
         self._ends_at = now + self._seconds
@@ -32,7 +35,10 @@ class _Interval:
 
 
 class HealthWatch:
-    """Hooks add and remove devices from any thread. Only the thread of ``run`` reads and updates them."""
+    """The claimed devices, and the loop that reports their health.
+
+    Hooks add and remove devices from any thread. Only the thread of ``run`` reads and updates them.
+    """
 
     def __init__(self, mover: RdmaMover, rdma_only: RdmaOnly) -> None:
         self._mover = mover
@@ -84,7 +90,7 @@ class HealthWatch:
                     request.report(reports)
 
     def _update_ports(self, devices: Mapping[str, ClaimedDevice], due: set[str]) -> set[str]:
-        """Return the devices whose ports have changed."""
+        """Read the RDMA ports, and return the names of the devices whose ports have changed."""
         changed = set()
         for name, device in devices.items():
             if device.has_rdma:
@@ -95,7 +101,7 @@ class HealthWatch:
         return changed
 
     def _read_ports(self, device: ClaimedDevice, last_name: str) -> RdmaPorts:
-        """Try the RDMA device's last name first. udev may change it, but looking it up costs far more."""
+        """Read a device's ports. Try its last RDMA name first: udev may change it, but looking it up costs far more."""
         record = device.record
         with contextlib.suppress(DeviceError):  # the pod has ended
             if last_name and (states := self._mover.port_states(last_name, record.netns)):
@@ -103,21 +109,21 @@ class HealthWatch:
             if device.has_link:
                 names = self._mover.current(record)
             else:
-                names = [each.name for each in self._rdma_only.current(record)]
+                names = [rdma_device.name for rdma_device in self._rdma_only.current(record)]
             if names:
                 return RdmaPorts(names[0], self._mover.port_states(names[0], record.netns))
         return RdmaPorts()
 
 
 def _needs_watch(record: Record) -> bool:
-    """Scans see a link until it is in its pod."""
+    """Return whether scans cannot see the device's health. They see a link until it is in its pod."""
     if record.prepared is None:
         return False
     return not isinstance(record.prepared.target, Link) or bool(record.attached and record.netns)
 
 
 def _reports(links: LinkWatcher, devices: Mapping[str, ClaimedDevice], due: set[str], now: float) -> list[HealthReport]:
-    with_link = {name: each.record for name, each in devices.items() if each.has_link}
+    with_link = {name: device.record for name, device in devices.items() if device.has_link}
     for name, changes in links.poll(with_link, reread=due).items():
         devices[name].link_changed(changes, now)
-    return [report for name, each in devices.items() if (report := each.next_report(now, renew=name in due))]
+    return [report for name, device in devices.items() if (report := device.next_report(now, renew=name in due))]

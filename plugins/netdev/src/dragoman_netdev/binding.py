@@ -34,18 +34,16 @@ _TRAFFIC_CLASSES = "traffic_classes"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """The NIC as it was before the claim. The ledger stores these field names.
-
-    ``link`` is the kit's snapshot of its link, which unbinding deletes. ``mac`` is the permanent one, which is what a
-    driver in user space reads from the card.
-    """
+    """The NIC as it was before the claim. The ledger stores these field names."""
 
     binding: Binding
     link: JsonObject | None
+    """The kit's snapshot of its link, which unbinding deletes."""
     mac: str | None
+    """The permanent MAC, which is what a driver in user space reads from the card."""
 
     def to_json(self) -> JsonObject:
-        """Return it as ``plan_device`` must."""
+        """Return the plan as the result of ``plan_device``."""
         return asdict(self)
 
     @classmethod
@@ -75,6 +73,7 @@ class Nic:
             if pci_drivers.is_open(self._sys, self._address):
                 raise DeviceError(f"a process has {self._address} open through vfio; stop it")
             link = self._require_unused(netlink, only_essential=self._device.selected_by_name)
+
         binding = pci_drivers.binding(self._sys, self._address)
         if link is None:
             return Plan(binding=binding, link=None, mac=None)
@@ -85,7 +84,7 @@ class Nic:
         return Plan(binding=binding, link=snapshot, mac=link.permanent_mac)
 
     def bind_vfio(self, mac: str | None) -> Prepared:
-        """Bind it to vfio-pci, unless it is. ``mac`` is its permanent MAC as far as it is known."""
+        """Bind the NIC to vfio-pci, unless it is bound already. ``mac`` is its permanent MAC as far as it is known."""
         self.require_present()
         if not self.is_on_vfio():
             vfio.require_usable(self._sys, self._address)
@@ -98,7 +97,7 @@ class Nic:
         return Prepared(state={GROUP: vfio.group_node(self._sys, self._address), MAC: mac})
 
     def bind_kernel(self) -> LinkInfo:
-        """Bind it to its kernel driver, unless it is, and return its link."""
+        """Bind the NIC to its kernel driver, unless it is bound already, and return its link."""
         self.require_present()
         if self.is_on_vfio() or self.driver() is None:
             pci_drivers.bind_default(self._sys, self._address, write=self._write)
@@ -108,12 +107,14 @@ class Nic:
         """Give the host its driver and its link back. A NIC that was removed needs nothing."""
         if self._absence():
             return
+
         if self.driver() != plan.binding.driver:
             with step(f"read NIC {self._address}"), Netlink() as netlink:
                 # NetworkManager may give a link a default route as soon as it is back from the pod.
                 self._require_unused(netlink, only_essential=True)
         elif pci_drivers.is_open(self._sys, self._address):
             raise DeviceError(f"cannot release {self._address}: a process still has it open through vfio")
+
         pci_drivers.bind(self._sys, self._address, plan.binding, write=self._write)
         if plan.link is not None:
             self._restore_link(cast("LinkSnapshot", plan.link), plan.mac)
@@ -125,6 +126,7 @@ class Nic:
             return absence
         if not self.is_on_vfio():
             return f"NIC {self._address} is bound to {self.driver() or 'no driver'}, not to vfio"
+
         try:
             node = vfio.group_node(self._sys, self._address)
         except DeviceError as error:
@@ -134,11 +136,11 @@ class Nic:
         )
 
     def driver(self) -> str | None:
-        """Return the driver that it is bound to."""
+        """Return the driver that the NIC is bound to."""
         return pci.driver(self._sys, self._address)
 
     def is_on_vfio(self) -> bool:
-        """Return whether it is bound to vfio-pci or a variant of it."""
+        """Return whether the NIC is bound to vfio-pci or a variant of it."""
         return is_vfio(self.driver())
 
     def require_present(self) -> None:
@@ -147,6 +149,7 @@ class Nic:
             raise DeviceError(absence)
 
     def _absence(self) -> str:
+        """Return why the published card is not at its address, or ""."""
         with step(f"read NIC {self._address}"):
             try:
                 function = pci.read(self._sys, self._address)
@@ -161,27 +164,28 @@ class Nic:
         if (self._folder / "virtfn0").is_symlink():
             raise DeviceError(f"{what}: that would delete its VFs; remove them first")
         devices = [self._folder, *self._folder.glob("virtio*")]
-        if any(hardware.has_link_elsewhere(self._sys, str(each.relative_to(self._sys))) for each in devices):
+        if any(hardware.has_link_elsewhere(self._sys, str(folder.relative_to(self._sys))) for folder in devices):
             raise DeviceError(f"{what}: its link is in another network namespace")
-        everything = netlink.links()
-        own = self._own_links(everything)
+
+        all_links = netlink.links()
+        own = self._own_links(all_links)
         if len(own) > 1:
             raise DeviceError(f"{what}: that would delete all of {', '.join(link.name for link in own)}")
-        use = host_use(netlink, everything).get(own[0].name) if own else None
+        use = host_use(netlink, all_links).get(own[0].name) if own else None
         if use and (use.essential or not only_essential):
             raise DeviceError(f"{what}: {use.reason}")
         return own[0] if own else None
 
     def _own_links(self, everything: list[LinkInfo]) -> list[LinkInfo]:
-        """Netlink's answer survives a rename by udev, but it names the hardware only since Linux 5.14."""
-        parents = {self._address, *(each.name for each in self._folder.glob("virtio*"))}
+        """Return the NIC's links. Netlink's parent device survives a rename by udev, but exists only since Linux 5.14."""
+        parents = {self._address, *(folder.name for folder in self._folder.glob("virtio*"))}
         names = pci.link_names(self._sys, self._address)
         return [
             link for link in everything if (link.parent_device in parents if link.parent_device else link.name in names)
         ]
 
     def _wait_for_link(self) -> LinkInfo:
-        """Some drivers, such as iavf, register the link after binding has returned."""
+        """Return the NIC's link once it exists. Some drivers, such as iavf, register it after binding has returned."""
         deadline = time.monotonic() + _LINK_SECONDS
         with step(f"look for the link of NIC {self._address}"), Netlink() as netlink:
             while not (own := self._own_links(netlink.links())):
@@ -198,6 +202,7 @@ class Nic:
             # The host configured the link at a boot and relies on it. An older snapshot could take it down.
             self._context.logger.warning("NIC %s keeps its present configuration: %s", self._address, use.reason)
             return
+
         mac = None if snapshot["mac"] == permanent_mac else snapshot["mac"]
         snapshot = snapshot | {"identity": identity.identify(link), "mac": mac}
         try:

@@ -1,4 +1,8 @@
-"""Turns the host links that the settings select into devices."""
+"""Turns the host links that the settings select into devices, and explains why a selected link is not offered.
+
+A device needs a name and an identity that survive its stay in a pod. Hardware is known by its PCI address where that
+has one link, and otherwise by its MAC. ``functions`` finds the devices that have no link.
+"""
 
 from __future__ import annotations
 
@@ -21,11 +25,13 @@ _IMMOVABLE = frozenset({"bond", "bridge", "openvswitch", "team", "vrf"})
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Nic:
-    """``multiport``: its hardware has further links. ``twins``: the other links with its MAC."""
+    """A selected link, with what decides its name and identity."""
 
     selected: Selected
     multiport: bool
+    """Whether its hardware has further links."""
     twins: Sequence[LinkInfo]
+    """The other links with its MAC."""
 
     @property
     def link(self) -> LinkInfo:
@@ -49,7 +55,7 @@ class _Nic:
 
     @property
     def name(self) -> str:
-        """Hardware is not named after its link: it may return from a pod under the pod's name for it."""
+        """The device's name. Hardware is not named after its link, which may return from a pod under another name."""
         if self.virtual:
             return tags.device_name(f"nic-{self.link.name}")
         if self.selected.function and not self.multiport:
@@ -64,10 +70,11 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
     by_mac: dict[str, list[LinkInfo]] = {}
     for link in links:
         by_mac.setdefault(_mac(link), []).append(link)
+
     for link in links:
         matches: dict[str, Selected] = {}
         try:
-            matches = {entry: found for entry, group in groups.items() if (found := _select(sys, group, link))}
+            matches = {entry: match for entry, group in groups.items() if (match := _select(sys, group, link))}
             if matches:
                 entry, selected = next(iter(matches.items()))
                 multiport = selected.device is not None and hardware.link_count(sys, selected.device) > 1
@@ -84,38 +91,43 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
 
 
 def _select(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> Selected | None:
-    found = select(sys, selectors, link)
-    if found and len(narrowed := fitting(sys, selectors, found.function)) < len(selectors):
+    """Match a link against selectors, including their ``standalone``, ``rdma`` and ``linkLayer``."""
+    selected = select(sys, selectors, link)
+    if selected and len(narrowed := fitting(sys, selectors, selected.function)) < len(selectors):
         return select(sys, narrowed, link)
-    return found
+    return selected
 
 
 def _missing_rdma(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> Problem | None:
     """Explain an unselected link that a selector names exactly, and would match without ``rdma``."""
     entries = []
-    for each in selectors:
-        if isinstance(each, NamedSelector) and each.rdma and each.matches_name(link):
-            found = _select(sys, [replace(each, rdma=False)], link)
-            if found and found.by_name:
-                entries.append(each.name)
+    for selector in selectors:
+        if isinstance(selector, NamedSelector) and selector.rdma and selector.matches_name(link):
+            selected = _select(sys, [replace(selector, rdma=False)], link)
+            if selected and selected.by_name:
+                entries.append(selector.name)
     if not entries:
         return None
+
     headline, evidence = f"link {link.name} is not offered", "its selector asks for an RDMA device, and it has none"
     problem = not_offered("LinkUnusable", headline, evidence, link=link.name, entries=entries)
     return replace(problem, advice="load the NIC's RDMA driver on the node, such as mlx5_ib, or change the selector")
 
 
 def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:
-    """Raises ``DeviceError`` where the administrator should learn why not."""
+    """Return whether a selected link is offered. Raises ``DeviceError`` where the administrator should learn why not."""
     link = nic.link
     if link.kind in _IMMOVABLE:
         raise DeviceError(f"the kernel does not move a {link.kind} link between network namespaces")
+
+    # On Hyper-V, a netvsc link and its VF move together, so only the netvsc link is a device.
     if link.parent_bus == "pci" and (netvsc := next(filter(hardware.is_netvsc, nic.twins), None)):
         if select(sys, selectors, netvsc):
             return False
         raise DeviceError(f"it is the VF of {netvsc.name} and follows that link everywhere; select {netvsc.name}")
     if link.master and (master := sys / "class/net" / link.name / "master").is_symlink() and not master.exists():
         return False  # Before Linux 6.12 a VF stays behind, as a port of the netvsc link in the pod.
+
     if not nic.identity.startswith("mac:"):
         return True
     if not (link.mac or "").strip("0:"):
@@ -135,6 +147,7 @@ def _device(sys: Path, nic: _Nic, rdma_devices: Sequence[rdma.RdmaDevice]) -> De
     if nic.vf and nic.vf.parent_device:
         rdma_names += rdma.of_link(rdma_devices, nic.vf.name, nic.vf.parent_device)
         topology = pci.read(sys, nic.vf.parent_device).standard_attributes()
+
     attributes: dict[str, AttributeValue | None] = {
         "ifName": link.name,
         "mac": link.mac,
@@ -148,6 +161,7 @@ def _device(sys: Path, nic: _Nic, rdma_devices: Sequence[rdma.RdmaDevice]) -> De
     if rdma_names:
         facts = Facts.read(sys, min(rdma_names))
         attributes |= {"linkLayer": facts.link_layer, "guid": facts.guid}
+
     device = Device(
         name=nic.name,
         identity=nic.identity,

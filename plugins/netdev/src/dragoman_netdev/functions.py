@@ -1,4 +1,7 @@
-"""PCI functions as devices. Those without a link are found here: RDMA devices, and NICs that rest on vfio-pci."""
+"""Describes PCI functions as devices, and finds those that have no link on the host.
+
+These are RDMA devices without a link, and NICs that *rest on vfio*: the host keeps them bound to vfio-pci.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +32,7 @@ def address_of(device: Device) -> str | None:
 
 
 def is_whole_function(device: Device) -> bool:
-    """Return False for a virtual link, a netvsc link, and one of several ports."""
+    """Return whether a device is a whole PCI function, unlike a virtual link, a netvsc link, or one of several ports."""
     return device.name == device_name(address_of(device) or "")
 
 
@@ -55,6 +58,7 @@ def with_function(sys: Path, device: Device, function: pci.PciDevice) -> Device:
         names = pci.link_names(sys, function.physical_function)
         parents = [name for name in names if not is_representor(sys, name)]
         filters["pfNames"] = frozenset(parents)
+
     attributes = {"vendor": function.vendor, "product": function.device, **function.standard_attributes()}
     return replace(
         device,
@@ -82,8 +86,11 @@ def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> 
 
     for address in _rdma_without_link(sys) if selecting else ():
         add(address, _rdma_device)
+
     # Such a NIC may belong to a virtual machine or to the host's own DPDK program, so vendor IDs are not enough.
-    selecting = [each for each in selecting if each.pci_addrs or any(map(pci_drivers.is_vfio, each.drivers))]
+    selecting = [
+        selector for selector in selecting if selector.pci_addrs or any(map(pci_drivers.is_vfio, selector.drivers))
+    ]
     for path in sorted(sys.glob("bus/pci/devices/*")) if selecting else ():
         if pci_drivers.is_vfio(pci.driver(sys, path.name)) and path.name not in held:
             add(path.name, _vfio_device)
@@ -91,9 +98,9 @@ def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> 
 
 
 def _rdma_without_link(sys: Path) -> list[str]:
-    addresses = {each.parent for each in rdma.devices(sys) if pci.is_address(each.parent) and not each.links}
+    addresses = {device.parent for device in rdma.devices(sys) if pci.is_address(device.parent) and not device.links}
     # The count includes a link that is in a pod.
-    return sorted(each for each in addresses if not hardware.link_count(sys, f"bus/pci/devices/{each}"))
+    return sorted(address for address in addresses if not hardware.link_count(sys, f"bus/pci/devices/{address}"))
 
 
 def _rdma_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> Device | None:

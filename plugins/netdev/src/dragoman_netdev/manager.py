@@ -1,4 +1,4 @@
-"""The hooks of the netdev manager.
+"""The hooks of the netdev manager, which gives a pod a whole NIC or RDMA device of the host.
 
 A claim uses its device in one of three ways: as a link, which the kit's base class moves and restores; through vfio;
 or as an RDMA device without a link. It has a plan only if vfio is involved, as the claim's driver or the host's.
@@ -78,7 +78,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         self._deleted = DeletedLinks(context, settings.selectors)
         self._health = HealthWatch(self._rdma, self._rdma_only)
         self._held: dict[str, Record] = {}
-        """By device name. Threads share it: read it through ``_records``."""
+        """The records of the claimed devices, by device name. Threads share it: read it through ``_records``."""
         super().__init__(context, settings, movers=[self._rdma])
 
     @hookimpl
@@ -91,11 +91,13 @@ class Netdev(NetdevManager[NetdevSettings]):
         """Return the selected devices that are on the host now; core keeps publishing those in pods."""
         if not self.settings.selectors:
             return Inventory(devices=())
+
         with step("list the host's links"), Netlink() as netlink:
             links = host_links(netlink)
             nics, causes = discover(self.context.host.sys, self.settings.selectors, links)
             others, warnings = self._without_link()
-        # A function that changed its driver between the two looks is in both lists.
+
+        # A function that changed its driver between the two scans is in both lists.
         names = {nic.name for nic in nics}
         devices = (*nics, *(device for device in others if device.name not in names))
         causes += self._deleted.causes(links, nics)
@@ -170,9 +172,12 @@ class Netdev(NetdevManager[NetdevSettings]):
         """Bind drivers again, and look up IOMMU groups, RDMA devices and links again."""
         self._held.update((record.allocation.device.name, record) for record in request.records)
         self._health.restore(request.records)
+
         nics = tuple(filter(_is_host_link, request.records))
         of_nics = iter(super().recover_devices(replace(request, records=nics)))
-        return [next(of_nics) if _is_host_link(each) else self._recover_function(each) for each in request.records]
+        return [
+            next(of_nics) if _is_host_link(record) else self._recover_function(record) for record in request.records
+        ]
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
@@ -205,7 +210,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         """Return the vfio or RDMA device nodes, and for a PCI function the ``PCIDEVICE_…`` variables."""
         record, ours = request.record, parameters.own(request.record.allocation.parameters)
         if function := self._function(record):
-            claim = (each for each in self._records() if each.allocation.claim_uid == record.allocation.claim_uid)
+            claim = (other for other in self._records() if other.allocation.claim_uid == record.allocation.claim_uid)
             return vfio.container_edits(self.context, function, filter(None, map(self._function, claim)))
         extra = vfio.vhost_nodes() if ours.need_vhost_net else ()
         return ContainerEdits(device_nodes=(*self._rdma.device_nodes(self._rdma.current(record)), *extra))
@@ -224,18 +229,21 @@ class Netdev(NetdevManager[NetdevSettings]):
         allocation, device = record.allocation, record.allocation.device
         nic = self._nic(device)
         self._held[device.name] = record  # From now on a scan must not take the NIC for one that rests on vfio.
+
         if is_rdma_only(device):
             nic.require_present()
             prepared = self._rdma_only.prepare(functions.address_of(device) or "")
         elif uses_vfio(allocation):
             prepared = nic.bind_vfio(record.prepared.state[binding.MAC] if record.prepared else record.plan["mac"])
         elif record.plan:
+            # The NIC rests on vfio, and the claim wants its link.
             link = nic.bind_kernel()
             device = replace(device, link=link.name, link_source=None, identity=identity.identify(link))
             prepared = super().setup_device(SetupDevice(allocation=replace(allocation, device=device), plan={}))
             prepared = replace(prepared, state=prepared.state | {"driver": nic.driver()})
         else:
             prepared = super().setup_device(SetupDevice(allocation=allocation, plan={}))
+
         self._held[device.name] = replace(record, prepared=prepared)
         self._health.add(self._held[device.name])
         return prepared
@@ -243,6 +251,7 @@ class Netdev(NetdevManager[NetdevSettings]):
     def _recover_function(self, record: Record) -> Recovered:
         if record.attached or record.snapshot or record.netns:
             return Recovered(outcome=Recovery.INTACT)  # It may be in a pod, and is verified there.
+
         try:
             was_unbound = uses_vfio(record.allocation) and not self._nic(record.allocation.device).is_on_vfio()
             prepared = self._set_up_device(record)
@@ -253,13 +262,17 @@ class Netdev(NetdevManager[NetdevSettings]):
         return Recovered(outcome=Recovery.INTACT)
 
     def _function(self, record: Record) -> vfio.Function | None:
-        """A link gets variables only on request: they could replace those of a VF in the same request."""
+        """Return the PCI function for the ``PCIDEVICE_…`` variables, or None if the device gets none.
+
+        A link gets variables only on request: they could replace those of a VF in the same request.
+        """
         device, ours = record.allocation.device, parameters.own(record.allocation.parameters)
         address, prepared = functions.address_of(device), record.prepared
         if not address or not prepared or (_is_host_link(record) and not ours.resource_name):
             return None
+
         if is_rdma_only(device):
-            rdma_devices = [each.name for each in self._rdma_only.current(record)]
+            rdma_devices = [rdma_device.name for rdma_device in self._rdma_only.current(record)]
         else:
             rdma_devices = self._rdma.current(record)
         return vfio.Function(
@@ -273,7 +286,10 @@ class Netdev(NetdevManager[NetdevSettings]):
 
 
 class _WatchedNetdev(Netdev):
-    """This hook needs ``health_from_scans``, which the descriptor of another subclass of ``Netdev`` may lack."""
+    """The manager with ``watch_health``.
+
+    That hook needs ``health_from_scans``, which the descriptor of another subclass of ``Netdev`` may lack.
+    """
 
     @hookimpl
     def watch_health(self, request: WatchHealth) -> None:

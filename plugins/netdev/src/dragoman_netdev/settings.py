@@ -51,14 +51,16 @@ class NetdevSettings:
 def by_entry(selectors: Sequence[Selector]) -> dict[str, list[Selector]]:
     """Group selectors by name, in the order of precedence. Those without a name come first, under ""."""
     groups: dict[str, list[Selector]] = {"": []}
-    for each in selectors:
-        groups.setdefault(_name(each), []).append(each)
+    for selector in selectors:
+        groups.setdefault(_name(selector), []).append(selector)
     return groups
 
 
 def fitting(sys: Path, selectors: Sequence[Selector], function: pci.PciDevice | None) -> list[Selector]:
     """Return the selectors whose ``standalone``, ``rdma`` and ``linkLayer`` a device meets."""
-    return [each for each in selectors if not isinstance(each, NamedSelector) or _fits(sys, each, function)]
+    return [
+        selector for selector in selectors if not isinstance(selector, NamedSelector) or _fits(sys, selector, function)
+    ]
 
 
 def _fits(sys: Path, selector: NamedSelector, function: pci.PciDevice | None) -> bool:
@@ -70,6 +72,7 @@ def _fits(sys: Path, selector: NamedSelector, function: pci.PciDevice | None) ->
         function.physical_function or (pci.device_path(sys, function.address) / "virtfn0").exists()
     ):
         return False
+
     names = rdma.names_of(sys, function.address)
     is_infiniband = bool(names) and Facts.read(sys, names[0]).link_layer == "InfiniBand"
     return (bool(names) or not selector.rdma) and selector.link_layer in (

@@ -1,4 +1,7 @@
-"""Warns of a claimed queue that RSS still feeds. Whatever the NIC puts into a bound queue lands in the pod's memory."""
+"""Warns if receive side scaling (RSS) still spreads the node's traffic over a claimed queue.
+
+Whatever the NIC puts into a queue that the pod has bound lands in the pod's memory.
+"""
 
 from __future__ import annotations
 

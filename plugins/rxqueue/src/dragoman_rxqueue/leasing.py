@@ -1,4 +1,4 @@
-"""Creates the lease on a pod's interface, and explains the kernel's refusals."""
+"""Leases an RX queue of a NIC to a pod's netkit interface, verifies that lease, and explains the kernel's refusals."""
 
 from __future__ import annotations
 
@@ -44,6 +44,7 @@ def lease_problem(nic: Nic, queue: int, virtual: int, pod: Netns | None) -> str:
         return ended
     if pod is None:
         return ""
+
     try:
         with netns.opened(pod) as handle:
             if held is None:
@@ -63,6 +64,7 @@ def ensure_lease(nic: Nic, queue: int, pod: int, interface: LinkInfo) -> int:
     held = nic.lease_of(queue)
     if held and (held.index, held.netns_id) == (interface.index, queues.netns_id(pod)):
         return held.queue
+
     with netns.opened(netns.own()) as host, netns.entered(pod):
         try:
             return queues.lease(interface.index, nic.link.index, queue, queues.netns_id(host))

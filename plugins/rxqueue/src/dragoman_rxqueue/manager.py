@@ -1,4 +1,8 @@
-"""The RX queue manager. It keeps no state: a share's reservation is its plan in the ledger."""
+"""The hooks of the RX queue manager, which gives a pod one receive queue of a NIC that stays on the host.
+
+Preparing a claim reserves a queue, and attaching leases it to the netkit interface that the pod already has. The
+manager keeps no state: a share's reservation is its plan in the ledger.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +51,7 @@ _CHANGED = "changedAttributes"
 """In the state: the published attributes that have another value since a reboot or a rename."""
 _PRIMARY_INTERFACE = "eth0"
 _RELEASE_DELAYS = (0, 0.05, 0.15, 0.3, 0.5, 1.0)
-"""Seconds between looks at a lease: the kernel destroys a pod's namespace in the background."""
+"""Seconds between checks of a lease: the kernel destroys a pod's namespace in the background."""
 
 
 class RxQueues:
@@ -65,15 +69,17 @@ class RxQueues:
         """Return a device for each NIC that exists; one that cannot lease now is unhealthy."""
         if not self._ifaces:
             return Inventory(devices=())
+
         with step("look for the NICs of RX queues"), Netlink() as netlink:
-            found = self._resolver.resolve(netlink, host_links(netlink))
-        self._offered = [chosen.link.name for chosen in found.chosen]
+            resolved = self._resolver.resolve(netlink, host_links(netlink))
+        self._offered = [chosen.link.name for chosen in resolved.chosen]
+
         devices, causes = [], []
-        for entry, why in found.problems.items():
+        for entry, why in resolved.problems.items():
             iface = self._ifaces[entry]
             headline = f"RX queues of {parents.label(entry, iface.choice)} are not offered"
             causes.append(not_offered("NoParent", headline, why, link=iface.if_name))
-        for chosen in found.chosen:
+        for chosen in resolved.chosen:
             try:
                 devices.append(Nic.read(chosen.link).device(self._ifaces[chosen.entry], self._sys))
             except (OSError, DeviceError) as error:
@@ -147,6 +153,7 @@ class RxQueues:
         record = request.record
         if record.prepared is None:
             return
+
         for delay in _RELEASE_DELAYS:
             time.sleep(delay)
             try:
@@ -187,6 +194,7 @@ class RxQueues:
             return Recovered(outcome=Recovery.LOST, message=str(error))
         if why := nic.missing_queue(_queue(record)):
             return Recovered(outcome=Recovery.LOST, message=why)
+
         if record.prepared is None or changed == _changed(record):
             return Recovered(outcome=Recovery.INTACT)
         state = {**record.prepared.state, _CHANGED: changed}
@@ -200,6 +208,7 @@ class RxQueues:
             except LinkMissing as error:
                 return Verified(lost=str(error))
         nic = nics[key]
+
         lost = nic.missing_queue(queue)
         if record.attached and not lost:
             with step(f"verify the lease of RX queue {queue} of {device.name}"):
@@ -207,11 +216,12 @@ class RxQueues:
         if lost:
             return Verified(lost=lost)
 
-        told, now = {**device.attributes, **_changed(record)}, {**device.attributes, **self._changes(nic, record)}
-        drift = tuple(f"{key} is {now[key]}, not {told[key]}" for key in now if now[key] != told[key])
+        reported, now = {**device.attributes, **_changed(record)}, {**device.attributes, **self._changes(nic, record)}
+        drift = tuple(f"{key} is {now[key]}, not {reported[key]}" for key in now if now[key] != reported[key])
         return Verified(drift=drift, problems=rss.problems(nic, queue, device.private["count"]))
 
     def _changes(self, nic: Nic, record: Record) -> JsonObject:
+        """Return the published attributes that have another value now."""
         device = record.allocation.device
         with step(f"read the attributes of {nic.link.name}"):
             now = nic.attributes(self._sys) | ({"ifName": nic.link.name} if "stableName" in device.private else {})

@@ -1,4 +1,4 @@
-"""The state of a NIC's queues, the device published for it, and the choice of a queue."""
+"""``Nic``: reads the state of a NIC's RX queues, builds the device that is published for it, and chooses a queue."""
 
 from __future__ import annotations
 
@@ -28,15 +28,17 @@ CAPACITY = "rxQueues"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Nic:
-    """A link and its active RX queues by id. ``can_lease``: the kernel has queue leasing."""
+    """A link and its RX queues at one moment."""
 
     link: LinkInfo
     rx_queues: Mapping[int, queues.RxQueue]
+    """The active queues by their id."""
     can_lease: bool = True
+    """Whether the kernel has queue leasing."""
 
     @classmethod
     def read(cls, link: LinkInfo) -> Nic:
-        """Ask the kernel. Raises ``DeviceError``."""
+        """Read a link's queues from the kernel. Raises ``DeviceError``."""
         with step(f"read the RX queues of {link.name}"):
             can_lease = queues.can_lease()
             return cls(link=link, rx_queues=queues.rx_queues(link.index) if can_lease else {}, can_lease=can_lease)
@@ -137,6 +139,7 @@ class Nic:
 
 
 def _find(netlink: Netlink, device: Device, sys: Path) -> LinkInfo:
+    """Return a device's link: by its stable name if selectors chose it, or else by its identity or its name."""
     name = device.private["name"]
     if stable_name := device.private.get("stableName"):
         link = netlink.link(name)
@@ -145,6 +148,7 @@ def _find(netlink: Netlink, device: Device, sys: Path) -> LinkInfo:
         if link is None:
             raise LinkMissing(f"NIC {stable_name}, last seen as {name}, does not exist on the host")
         return link
+
     try:
         return identity.require(netlink, device.private["identity"], name)
     except ForeignLink:
