@@ -177,7 +177,7 @@ class Nic:
         return own[0] if own else None
 
     def _own_links(self, everything: list[LinkInfo]) -> list[LinkInfo]:
-        """Return the NIC's links. Netlink's parent device survives a rename by udev, but exists only since Linux 5.14."""
+        """Return the NIC's links. Netlink's parent device survives a rename by udev, but needs Linux 5.14."""
         parents = {self._address, *(folder.name for folder in self._folder.glob("virtio*"))}
         names = pci.link_names(self._sys, self._address)
         return [

@@ -115,7 +115,7 @@ def _missing_rdma(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> P
 
 
 def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:
-    """Return whether a selected link is offered. Raises ``DeviceError`` where the administrator should learn why not."""
+    """Return whether a selected link is offered. Raises ``DeviceError`` if the administrator should learn why not."""
     link = nic.link
     if link.kind in _IMMOVABLE:
         raise DeviceError(f"the kernel does not move a {link.kind} link between network namespaces")

@@ -32,7 +32,7 @@ def address_of(device: Device) -> str | None:
 
 
 def is_whole_function(device: Device) -> bool:
-    """Return whether a device is a whole PCI function, unlike a virtual link, a netvsc link, or one of several ports."""
+    """Return whether a device is a whole PCI function, unlike a virtual or netvsc link, or one of several ports."""
     return device.name == device_name(address_of(device) or "")
 
 

@@ -1,4 +1,9 @@
-"""Device manager for SR-IOV virtual functions (VFs) of Ethernet and InfiniBand cards."""
+"""Device manager for SR-IOV virtual functions (VFs) of Ethernet and InfiniBand cards.
+
+``manager`` has the hooks. ``selection`` and ``provisioning`` find the physical functions (PFs) and create their VFs,
+and ``inventory`` publishes those. For a claim, ``plan`` records a VF's state, ``configure`` changes and later restores
+it, and ``verify`` checks it meanwhile.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The metrics of VFs under vfio. They have no link, so only their PF counts their traffic."""
+"""Prometheus metrics for the traffic of VFs under vfio. They have no link, so only their PF counts their traffic."""
 
 from __future__ import annotations
 
@@ -30,9 +30,9 @@ class Scrape:
 
     def collect(self) -> Iterable[Metric]:
         """Return the metrics, for Prometheus's client."""
-        families = {each.name: _family(each.name) for each in fields(VfCounters)}
+        families = {counter.name: _family(counter.name) for counter in fields(VfCounters)}
         read = functools.cache(self._read)
-        for device in (each for each in self.devices if each.record.plan):
+        for device in (held for held in self.devices if held.record.plan):
             allocation, plan = device.record.allocation, Holding.of(device.record).plan
             counters = read(plan.pf).get(plan.index) if plan.vfio else None
             if counters is None or counters == VfCounters():  # zeros may mean that the driver does not count
@@ -40,7 +40,7 @@ class Scrape:
             pod = device.pods[0] if len(device.pods) == 1 else ""
             for name, value in asdict(counters).items():
                 families[name].add_metric((allocation.claim_namespace, pod, allocation.claim_name, plan.address), value)
-        return [each for each in families.values() if each.samples]
+        return [family for family in families.values() if family.samples]
 
     def _read(self, address: str) -> Mapping[int, VfCounters]:
         try:

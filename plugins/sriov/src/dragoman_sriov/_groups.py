@@ -1,4 +1,4 @@
-"""Named groups of VFs, and the defaults that their claims get."""
+"""The setting ``groups``: named groups of VFs, and the default parameters that their claims get."""
 
 from __future__ import annotations
 
@@ -53,14 +53,17 @@ class Group:
     @property
     def defaults(self) -> JsonObject:
         """The parameters that a claim gets unless it sets them."""
-        found = {"mtu": self.mtu, "driver": self.driver, "needVhostNet": self.need_vhost_net}
-        return {key: value for key, value in found.items() if value}
+        parameters = {"mtu": self.mtu, "driver": self.driver, "needVhostNet": self.need_vhost_net}
+        return {key: value for key, value in parameters.items() if value}
 
     def has(self, index: int, function: pci.PciDevice, *, rdma: bool) -> bool:
         """Return whether a VF of one of the group's PFs matches."""
         return (
-            (not self.indexes or any(index in _range(each) for each in self.indexes))
-            and (not self.selectors or any(each.matches_hardware(function.driver, function) for each in self.selectors))
+            (not self.indexes or any(index in _range(item) for item in self.indexes))
+            and (
+                not self.selectors
+                or any(selector.matches_hardware(function.driver, function) for selector in self.selectors)
+            )
             and (rdma or not self.rdma)
         )
 
@@ -82,8 +85,8 @@ class Group:
 
 def defaults(allocation: Allocation) -> JsonObject:
     """Return the defaults of the group that the VF was in when its claim was prepared."""
-    found: JsonObject = allocation.device.private.get(DEFAULTS, {})
-    return found
+    parameters: JsonObject = allocation.device.private.get(DEFAULTS, {})
+    return parameters
 
 
 def _range(item: int | str) -> range:

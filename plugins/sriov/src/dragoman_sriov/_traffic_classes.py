@@ -33,7 +33,7 @@ def without(link: JsonObject | None) -> JsonObject | None:
 
 
 def restore(vf: VfAccess, classes: JsonObject) -> None:
-    """Set those that a VF with its kernel driver lacks. A failure is logged."""
+    """Set the traffic classes that a VF with its kernel driver lacks. A failure is logged."""
     if not classes:
         return
     with contextlib.suppress(DeviceError):

@@ -1,4 +1,7 @@
-"""Read and change one VF. Links are looked up by PCI address each time, because udev renames them at any moment."""
+"""Reads and changes one VF: its settings on the PF, its driver, its interface and its RDMA devices.
+
+Links are looked up by PCI address each time, because udev renames them at any moment.
+"""
 
 from __future__ import annotations
 
@@ -33,28 +36,31 @@ def list_vfs(kernel: SriovKernel, pf: Pf) -> Mapping[int, VfSettings] | None:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VfAccess:
-    """``pf_address`` and ``address`` are PCI addresses. All methods raise ``DeviceError``."""
+    """A handle for one VF, which keeps no state. All methods raise ``DeviceError``."""
 
     kernel: SriovKernel
     pf_address: str
+    """The PCI address of the PF."""
     index: int
+    """The VF's number on its PF."""
     address: str
+    """The PCI address of the VF."""
 
     def pf(self) -> Pf:
-        """Return its PF as it is now."""
+        """Return the VF's PF as it is now."""
         return Pf.at(self.kernel.sys, self.pf_address)
 
     def driver(self) -> str | None:
-        """Return the driver that it is bound to."""
+        """Return the driver that the VF is bound to."""
         return pci.driver(self.kernel.sys, self.address)
 
     def is_open(self) -> bool:
-        """Return whether a process uses it through vfio."""
+        """Return whether a process uses the VF through vfio."""
         with step(f"read VF {self.address}"):
             return pci_drivers.is_open(self.kernel.sys, self.address)
 
     def settings(self) -> VfSettings:
-        """Read what the PF enforces on it. Waits while it resets."""
+        """Read the settings that the PF enforces on the VF. Waits while the VF resets."""
         pf = self.pf()
         with step(f"read the settings of VF {self.index} of {pf.name}"):
             return vf_settings.when_ready(lambda: vf_settings.of_vf(list_vfs(self.kernel, pf), self.index))
@@ -74,7 +80,7 @@ class VfAccess:
             raise DeviceError(f"VF {self.address} is left as it is: {use.reason}")
 
     def unbind(self) -> None:
-        """Detach it from its driver, which deletes its interface."""
+        """Detach the VF from its driver, which deletes its interface."""
         if sysfs.is_in_other_namespace(self.kernel.sys, self.address):
             raise DeviceError(f"cannot unbind VF {self.address}: its interface is in another network namespace")
         if link := self.link():
@@ -84,15 +90,16 @@ class VfAccess:
         pci_drivers.unbind(self.kernel.sys, self.address, write=self.kernel.write)
 
     def bind(self, binding: Binding | None) -> None:
-        """Establish a binding; None stands for the default driver."""
+        """Bind the VF to a driver; None stands for the default driver."""
         if binding is None:
             pci_drivers.bind_default(self.kernel.sys, self.address, write=self.kernel.write)
         else:
             pci_drivers.bind(self.kernel.sys, self.address, binding, write=self.kernel.write)
 
     def link(self) -> LinkInfo | None:
-        """Return its interface, if that is on the host."""
+        """Return the VF's interface, if that is on the host."""
         with step(f"look for the interface of VF {self.address}"), Netlink() as netlink:
+            # udev may rename the link between sysfs and netlink, so retry until they agree or sysfs stays the same.
             while indexes := pci.link_attributes(self.kernel.sys, self.address, "ifindex"):
                 name = min(indexes)
                 if (link := netlink.link(name)) and (str(link.index),) == indexes[name]:
@@ -116,8 +123,8 @@ class VfAccess:
 
     def mac_origin(self) -> str:
         """Return ``addr_assign_type`` of its interface; "" without one."""
-        found = pci.link_attributes(self.kernel.sys, self.address, "addr_assign_type")
-        return found[min(found)][0] if found else ""
+        by_link = pci.link_attributes(self.kernel.sys, self.address, "addr_assign_type")
+        return by_link[min(by_link)][0] if by_link else ""
 
     def snapshot(self, host: HostPaths) -> JsonObject | None:
         """Return the kit's snapshot of its interface, if that is on the host."""
@@ -127,23 +134,23 @@ class VfAccess:
 
     def rdma_devices(self) -> list[rdma.Instance]:
         """Return its RDMA devices, on the host or in a pod."""
-        return [each for each in rdma.instances(self.kernel.sys) if each.parent == self.address]
+        return [device for device in rdma.instances(self.kernel.sys) if device.parent == self.address]
 
     def wait_for_link(self) -> LinkInfo:
-        """Some drivers, such as iavf, register the interface after binding has returned."""
+        """Return the interface once it exists. Some drivers, such as iavf, register it after binding has returned."""
         return self._wait(self.link, "network interface on the host")
 
     def wait_for_rdma(self) -> list[rdma.Instance]:
-        """The RDMA driver is a module of its own, which may be loaded only now."""
+        """Return the RDMA devices once they exist. Their driver is a module of its own, which may load only now."""
         return self._wait(self.rdma_devices, "RDMA device")
 
     def _wait(self, look: Callable[[], T | None], what: str) -> T:
         deadline = time.monotonic() + _APPEAR_SECONDS
-        while not (found := look()):
+        while not (result := look()):
             if time.monotonic() > deadline:
                 raise DeviceError(f"VF {self.address} (driver {self.driver()}) has no {what}; see the kernel log")
             time.sleep(0.05)
-        return found
+        return result
 
     def _has_name(self, name: str) -> bool:
         return name in pci.link_names(self.kernel.sys, self.address)

@@ -1,4 +1,4 @@
-"""When a VF needs a MAC or GUID from its PF, and what has to be written to undo that.
+"""Helpers for the MAC and the InfiniBand GUIDs of a VF: generating them, and finding out who has set them.
 
 A MAC that is set on the PF, the admin MAC, forbids an untrusted VF to choose another; zero lifts that. Most drivers
 show a MAC that the VF chose in the same field, so only the VF's interface tells the two apart.
@@ -67,5 +67,5 @@ def with_hardware_guids(vf: VfAccess, shown: VfSettings) -> VfSettings:
 
 
 def _guid(file: Path) -> str | None:
-    """A GUID is the lower half of a GID."""
+    """Read a GUID from a sysfs file that holds one, or a GID, whose lower half it is."""
     return bytes.fromhex(read_optional(file).replace(":", "")[-16:]).hex(":") or None

@@ -1,4 +1,7 @@
-"""A PF's bandwidth as consumable capacity. Kubernetes counts bits per second, drivers take whole Mbit/s."""
+"""Publishes a PF's bandwidth as a capacity that claims share, and reads the part that a claim was granted.
+
+Kubernetes counts bits per second, and drivers take whole Mbit/s.
+"""
 
 from __future__ import annotations
 

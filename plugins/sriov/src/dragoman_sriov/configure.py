@@ -1,6 +1,8 @@
-"""Bring a VF into the state that a claim wants, and back.
+"""Brings a VF into the state that a claim wants, and back: its settings on the PF, its MAC or GUID, and its driver.
 
-Both directions compare with the kernel before every change, so they complete whatever an interrupted call left.
+Both directions compare with the kernel before every change, so they complete whatever an interrupted call left. A VF's
+driver reads a new MAC or GUID only when it is bound, so such a change needs a rebind. ``addressing`` explains the
+*admin MAC*.
 """
 
 from __future__ import annotations
@@ -28,10 +30,11 @@ _PROVISIONAL_NAME = re.compile(r"(eth|ib|dev|dragoman)\d+")
 
 
 class VfConfigurator:
-    """One operation on a held VF. Creating it and all methods raise ``DeviceError``; ``LinkMissing`` if the VF is gone.
+    """Configures or restores one claimed VF. An instance serves one operation.
 
+    Creating it and all methods raise ``DeviceError``; ``LinkMissing`` if the VF is gone.
     ``recreated`` is for a record that does not name the instance of its VF, when there is other evidence.
-    ``attaching``: link plugins may have configured the VF for its pod already.
+    ``attaching`` means that link plugins may have configured the VF for its pod already.
     """
 
     def __init__(
@@ -45,6 +48,8 @@ class VfConfigurator:
         self._mac = self._wanted.mac or held.state.mac
         if held.plan.find(self._vf.pf()) is None:
             raise LinkMissing(f"VF {held.plan.address} no longer exists; check the VF count of PF {held.plan.pf}")
+
+        # A VF that was recreated, as after a reboot, has another state to return to than the plan recorded.
         self._instance = sysfs.instance(kernel.sys, sysfs.boot_id(context.host.proc), held.plan.address)
         self._renewed = held.state.plan
         self._classes = held.state.traffic_classes or _traffic_classes.recorded(held.plan.link)
@@ -63,6 +68,7 @@ class VfConfigurator:
         address = self._address_to_set(current)
         rebind = driver is None or is_vfio(driver) != vfio or (address != _NOTHING and not vfio)
         changed = rebind or bool(vf_settings.changes(current, live))
+
         if changed:
             vf.require_unused()
         vf.write(current, live)
@@ -90,10 +96,12 @@ class VfConfigurator:
         vf, previous = self._vf, self.plan
         current = vf.settings()
         address = self._address_to_restore(current)
+
         # First, so that a process that still has the VF open never sees it outside the claim's VLAN.
         driver = vf.driver()
         if driver != previous.binding.driver or vf.is_open() or (address != _NOTHING and not is_vfio(driver)):
             vf.unbind()
+
         vf.write(current, addressing.live(previous.settings))
         try:
             vf.write(_NOTHING, address)
@@ -101,6 +109,7 @@ class VfConfigurator:
             if address.node_guid != NO_GUID:
                 raise
             vf.write(_NOTHING, VfSettings(node_guid=addressing.RELEASED_GUID, port_guid=addressing.RELEASED_GUID))
+
         vf.bind(previous.binding)
         self._restore_link(with_mac=not addressing.is_set(self._admin_mac()) or vf.pf().is_mlx5)
         self._restore_classes()
@@ -114,25 +123,27 @@ class VfConfigurator:
         if pf.is_infiniband:
             guid = self._wanted.node_guid or addressing.with_hardware_guids(vf, vf.settings()).node_guid
             state = replace(state, guid=addressing.grouped(guid))
+
         if self.plan.vfio:
             group = pci_drivers.vfio_group_node(pf.sys, vf.address)
             return Prepared(state=replace(state, vfio_group=group, mac=self._mac).to_json())
+
         has_link = isinstance(self._before.target, Link) if self._before else not self.plan.is_rdma_only(pf)
         link = vf.wait_for_link() if has_link else None
         devices = vf.wait_for_rdma() if self.plan.rdma or link is None else vf.rdma_devices()
         stored = replace(state, rdma_devices=tuple(devices)).to_json()
         if link is None:
-            found = rdma_only.prepare(vf.address)
-            return replace(found, state=found.state | stored)
-        companions = tuple(Companion(kind=rdma.RdmaMover.kind, name=each.name) for each in devices)
+            without_link = rdma_only.prepare(vf.address)
+            return replace(without_link, state=without_link.state | stored)
+        companions = tuple(Companion(kind=rdma.RdmaMover.kind, name=device.name) for device in devices)
         target = Link(name=link.name, identity=identity.identify(link), companions=companions)
         return Prepared(state=stored, target=target)
 
     def _classes_of_new_vf(self, renewed: plan.Plan) -> JsonObject:
         """Return the node's traffic classes. If an interrupted recovery may have wiped them, the old ones hold."""
-        found = _traffic_classes.recorded(renewed.link)
+        current = _traffic_classes.recorded(renewed.link)
         may_be_rebound = renewed.link is None or addressing.is_set(self._vf.settings().mac)
-        return self._classes | found if may_be_rebound else found
+        return self._classes | current if may_be_rebound else current
 
     def _restore_classes(self) -> None:
         if (driver := self._vf.driver()) and not is_vfio(driver):
@@ -141,13 +152,15 @@ class VfConfigurator:
     def _address_to_set(self, current: VfSettings) -> VfSettings:
         """Return the MAC or GUIDs to write: the claim's, or some without which the workload could not use the VF."""
         if guid := self._wanted.node_guid or self._missing_guid(current):
-            has_it = current.node_guid == current.port_guid == guid
-            return _NOTHING if has_it else VfSettings(node_guid=guid, port_guid=guid)
+            has_guid = current.node_guid == current.port_guid == guid
+            return _NOTHING if has_guid else VfSettings(node_guid=guid, port_guid=guid)
         if self.plan.vfio:
             return VfSettings(mac=self._vfio_mac(current))
+
         link = self._vf.link()
         if mac := self._wanted.mac:
             return _NOTHING if current.mac == mac and (link is None or link.mac == mac) else VfSettings(mac=mac)
+
         # mlx5 derives the node GUID from the admin MAC, and rdma_cm ignores a device whose GUID is zero. With spoof
         # checking, only the admin MAC may send.
         needed = self.plan.rdma or self.plan.link is None or current.updated(self._wanted).spoof_check
@@ -156,13 +169,19 @@ class VfConfigurator:
         return _NOTHING
 
     def _vfio_mac(self, current: VfSettings) -> str | None:
-        """Only an admin MAC reaches the workload: opening the device resets the VF, and igb then forgets its own."""
+        """Return the admin MAC for a VF under vfio.
+
+        Only an admin MAC reaches the workload: opening the device resets the VF, and igb then forgets its own.
+        """
         if self._wanted.mac or current.mac is None:
             return self._wanted.mac
         return current.mac if addressing.is_set(current.mac) else self._generated(6)
 
     def _missing_guid(self, current: VfSettings) -> str | None:
-        """The subnet manager activates no port without a GUID. An interrupted call may have set only the node's."""
+        """Return a generated GUID if the VF needs one, because the subnet manager activates no port without it.
+
+        An interrupted call may have set only the node GUID.
+        """
         generated = self._generated(8)
         if current.node_guid is None or current.node_guid == generated:
             return current.node_guid
@@ -171,7 +190,7 @@ class VfConfigurator:
         return None if addressing.is_set(addressing.with_hardware_guids(self._vf, current).node_guid) else generated
 
     def _set_address(self, address: VfSettings) -> None:
-        """Write it even if the PF shows it already: that may be the VF's own choice."""
+        """Write a MAC or GUIDs, even if the PF shows them already: that may be the VF's own choice."""
         try:
             self._vf.write(_NOTHING, address)
         except DeviceError as error:
@@ -190,9 +209,11 @@ class VfConfigurator:
                 previous = VfSettings(node_guid=NO_GUID, port_guid=NO_GUID)
             guids = VfSettings(node_guid=previous.node_guid, port_guid=previous.port_guid)
             return guids if vf_settings.changes(current, guids) else _NOTHING
+
         admin, link = self._admin_mac(), self._vf.link()
         if admin is None or current.mac == admin:
             return _NOTHING
+
         was_set = bool(self._wanted.mac or self.plan.vfio) and current.mac != previous.mac
         if link and not was_set and addressing.is_own_mac(self._vf.pf(), current.mac, link.mac, self._vf.mac_origin()):
             if admin == NO_MAC:
@@ -211,6 +232,7 @@ class VfConfigurator:
         return addressing.generate(self._allocation, self._vf.address, length)
 
     def _bind_for_claim(self, *, with_own_mac: bool) -> None:
+        """Bind the VF's previous driver if it is of the kind that the claim wants, and else vfio-pci or the default."""
         previous = self.plan.binding
         if previous.driver and is_vfio(previous.driver) == self.plan.vfio:
             self._vf.bind(previous)

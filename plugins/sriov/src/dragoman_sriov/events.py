@@ -1,4 +1,4 @@
-"""Kernel events after which VFs may have changed."""
+"""Listens to the kernel's link and PCI events, so that the manager rescans when VFs may have changed."""
 
 from __future__ import annotations
 
@@ -34,12 +34,14 @@ def changes(
         (_NETLINK_KOBJECT_UEVENT, _GROUP, _is_on_pci),
         *([(socket.NETLINK_ROUTE, DEFAULT_ROUTE_GROUPS, may_move_default_route)] if default_route else []),
     ]
+
     with contextlib.ExitStack() as stack:
         watched = []
         for protocol, groups, is_relevant in sources:
             connection = stack.enter_context(socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, protocol))
             connection.bind((0, groups))
             watched.append((Rtnl(connection=connection), is_relevant))
+
         resync_at = 0.0
         while not stopped.wait(_TICK_SECONDS):
             received = [events.drain(is_relevant) for events, is_relevant in watched]

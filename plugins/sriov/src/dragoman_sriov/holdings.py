@@ -1,4 +1,4 @@
-"""The VFs that claims hold, as the scan, the provisioning and the hooks see them from their threads."""
+"""The manager's in-memory record of the VFs that claims hold. Scans, provisioning and hooks share it across threads."""
 
 from __future__ import annotations
 
@@ -14,17 +14,19 @@ from dragoman_sriov.state import State
 
 @dataclass(frozen=True)
 class Holding:
-    """A held VF. ``prepared`` is None while it is being set up or freed."""
+    """A VF that a claim holds."""
 
     allocation: Allocation
     plan: Plan
     prepared: Prepared | None = None
+    """None while the VF is being set up or freed."""
 
     @classmethod
     def of(cls, record: Record) -> Holding:
-        """Return the latest that a record knows. Raises ``DeviceError``."""
+        """Return the holding with the latest state and plan in a ledger record. Raises ``DeviceError``."""
         if not record.plan:
             raise DeviceError(f"the record of device {record.allocation.device.name} is incomplete; recreate its pod")
+
         prepared = record.prepared
         # An attach configures a VF that was recreated since its setup.
         if prepared and record.attached and State.from_json(record.attached.state).instance:

@@ -1,4 +1,7 @@
-"""Turn PFs and VFs into published devices: one per VF, or one shared device for a PF with ``bandwidth``."""
+"""Turns PFs and VFs into published devices: one per VF, or one shared device for a PF with ``bandwidth``.
+
+A claimed VF is published as it was before its claim, so that a claim's driver or a move into a pod changes no slice.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +26,7 @@ from dragoman_sriov.sysfs import Pf, Vf
 
 
 class Scan:
-    """One reading of the node. ``warnings`` names what had to be left out."""
+    """One reading of the node's PFs and VFs, taken when the object is created. ``warnings`` names what is left out."""
 
     def __init__(
         self,
@@ -37,6 +40,7 @@ class Scan:
         self._settings = settings
         self._ifaces = ifaces
         self._groups = groups or {}
+
         held_before = holdings.snapshot()
         self._pfs = {pf: pf.vfs(self.warnings.append) for pf in sysfs.physical_functions(sys)}
         self._rdma = {device.parent: device.name for device in rdma.devices(sys)}
@@ -47,13 +51,15 @@ class Scan:
 
     def devices(self) -> tuple[Device, ...]:
         """Return the devices. Those whose claim has lost its VF are unhealthy, and listed even if they are gone."""
-        found = {device.name: device for pf, vfs in self._pfs.items() for device in self._devices_of(pf, vfs)}
+        by_name = {device.name: device for pf, vfs in self._pfs.items() for device in self._devices_of(pf, vfs)}
         present = {vf.function.address: vf for vfs in self._pfs.values() for vf in vfs}
         for held in self._settled:
             if loss := _loss(held, present.get(held.plan.address)):
                 device = held.allocation.device
-                found[device.name] = found.get(device.name, device).with_cause(Problem(reason="VfLost", message=loss))
-        return tuple(found.values())
+                by_name[device.name] = by_name.get(device.name, device).with_cause(
+                    Problem(reason="VfLost", message=loss)
+                )
+        return tuple(by_name.values())
 
     def _devices_of(self, pf: Pf, vfs: Sequence[Vf]) -> Iterator[Device]:
         iface = self._ifaces.get(pf.address)
@@ -84,6 +90,7 @@ class Scan:
         if named := [group.name for group in groups if group.pfs]:
             why = f"it has bandwidth, so group {named[0]} gets none of its VFs"
             self.warnings.append(not_offered("PfShared", f"PF {pf.label}", why, link=pf.name or "", entries=named))
+
         candidates = self._before_claims(vfs, shared=True)
         if usable := [vf for vf in candidates if not vf.unavailable and vf.link not in self._used]:
             yield self._shared(pf, usable, total, _pf_attributes(pf))
@@ -96,12 +103,12 @@ class Scan:
 
     @cached_property
     def _used(self) -> Collection[str]:
-        """The agent withholds a dedicated VF that the host uses, but cannot know which VFs a share may get."""
+        """The links that the host uses. The agent withholds such a VF, but cannot know which VFs a share may get."""
         with step("find out which links the host uses"):
             return sysfs.host_use().keys()
 
     def _pf_problem(self, pf: Pf) -> Problem | None:
-        """The agent follows the carrier of a PF's link, but an InfiniBand PF may have none."""
+        """Return why a PF's VFs cannot work. The agent follows its link's carrier, but InfiniBand may have no link."""
         if pf.problem:
             advice = f"check that PF {pf.address} has its network driver, and that its interface is on the host"
             return Problem(reason="NoParent", message=pf.problem, advice=advice)
@@ -169,7 +176,7 @@ def _in_group(device: Device, group: Group | None) -> Device:
 
 
 def _vf_problem(vf: Vf) -> Problem | None:
-    """It names no VF, so that all with one cause take up one place in the node's report."""
+    """Return why a VF is unavailable. The text names no VF, so that all with one cause share a place in the report."""
     return Problem(reason="VfUnavailable", message=vf.unavailable) if vf.unavailable else None
 
 

@@ -1,4 +1,7 @@
-"""The hooks of the SR-IOV manager. The kit's base class moves a VF's interface and RDMA device."""
+"""The hooks of the SR-IOV manager, which gives a pod a VF as a network interface, through vfio, or as an RDMA device.
+
+The hooks here choose, configure and restore the VF. The kit's base class moves its interface and RDMA device.
+"""
 
 from __future__ import annotations
 
@@ -86,7 +89,7 @@ class Sriov(NetdevManager[SriovSettings]):
         self._provisioner.run()
 
     def inventory(self) -> Inventory:
-        """Scan sysfs."""
+        """Return the devices, from a scan of sysfs."""
         if self._is_idle():
             return Inventory(devices=())
         selection = self._provisioner.resolver.resolve()
@@ -129,6 +132,7 @@ class Sriov(NetdevManager[SriovSettings]):
         prepared = held.prepared
         if not sysfs.is_in_other_namespace(self._kernel.sys, held.plan.address):  # Else an earlier call has moved it.
             prepared, _ = self._apply(held, attaching=True)
+
         record = replace(request.record, prepared=prepared)
         if prepared and isinstance(prepared.target, InPlace):
             return self._rdma_only.attach(record, request.netns)
@@ -141,9 +145,11 @@ class Sriov(NetdevManager[SriovSettings]):
         vf, record = held.plan.access(self._kernel), replace(request.record, prepared=held.prepared)
         if held.prepared and isinstance(held.prepared.target, InPlace):
             return self._rdma_only.detach(record, request.netns)
+
         if record.snapshot and held.instance and self._inspect().is_recreated(held):
             # The snapshot is that of a VF that no longer exists, and nothing of it belongs on the new one.
             record = replace(record, snapshot=vf.snapshot(self.context.host) or record.snapshot)
+
         try:
             return self._move_back(replace(request, record=record), held)
         except DeviceError:
@@ -220,17 +226,19 @@ class Sriov(NetdevManager[SriovSettings]):
             self._holdings.put(held)
             if record.attached is not None or record.snapshot is not None:
                 return self._recover_attached(record, held, inspection)
+
             # Any number of containers may be using a device without a link.
             intact = not _has_link(record) and held.state.instance and not inspection.loss(held)
             prepared, changed = self._apply(held, in_use=bool(intact) or held.plan.access(self._kernel).is_open())
         except DeviceError as error:
             return Recovered(outcome=Recovery.LOST, message=str(error))
+
         if changed or not _only_adds(prepared, record.prepared):
             return Recovered(outcome=Recovery.RESTORED, prepared=prepared)
         return Recovered(outcome=Recovery.INTACT, prepared=None if prepared == record.prepared else prepared)
 
     def _recover_attached(self, record: Record, held: Holding, inspection: Inspection) -> Recovered:
-        """A VF that is lost is left as it is: core detaches it, and then recovers it."""
+        """Repair the settings of a VF in a pod. A lost VF is left as it is: core detaches it, and then recovers it."""
         with contextlib.suppress(DeviceError):
             drifted = not inspection.loss(held) and inspection.drift(held, record)
             if drifted and self._repair(VfConfigurator(self.context, self._kernel, held)):
@@ -248,7 +256,7 @@ class Sriov(NetdevManager[SriovSettings]):
     def _metrics(self, devices: Sequence[HeldDevice]) -> str:
         from dragoman_sriov._counters import Scrape  # noqa: PLC0415 - commands need not load Prometheus's client
 
-        return Scrape(self._kernel, [each for each in devices if each.manager == self.type]).text()
+        return Scrape(self._kernel, [device for device in devices if device.manager == self.type]).text()
 
     def _inspect(self) -> Inspection:
         return Inspection(self._kernel, self.context.host)
@@ -268,5 +276,5 @@ def _has_link(record: Record) -> bool:
 
 
 def _only_adds(new: Prepared, old: Prepared | None) -> bool:
-    """An earlier release recorded less of the same VF."""
+    """Return whether the new state only adds keys, as when an earlier release recorded less of the same VF."""
     return old is not None and new.target == old.target and new.state == new.state | old.state

@@ -116,6 +116,7 @@ def link_layer_faults(allocation: Allocation, *, infiniband: bool, configurable:
         if ours.guid:
             yield Fault("guid", "applies only to InfiniBand, and this is an Ethernet VF")
         return
+
     ethernet = {"vlan": common.vlan, "mac": common.mac, "trust": ours.trust, "spoofCheck": ours.spoof_check}
     for key, value in (ethernet | {"minTxRate": ours.min_tx_rate, "maxTxRate": ours.max_tx_rate}).items():
         if value is not None:

@@ -1,4 +1,7 @@
-"""Choose the VF of an allocation, and record its state before anything changes it."""
+"""Chooses the VF of an allocation, and records its state before anything changes it.
+
+The ledger stores this *plan*, from which ``configure`` restores the VF when the claim ends, also after a crash.
+"""
 
 from __future__ import annotations
 
@@ -23,25 +26,27 @@ _GUIDS = ("node_guid", "port_guid")
 class Plan:
     """The VF, whether the claim uses it through vfio, and its previous state.
 
-    ``pf`` and ``address`` are PCI addresses; ``model`` tells whether another card is in the slot after a reboot.
-    ``link`` is the kit's snapshot of the VF's interface, which is deleted whenever the driver is unbound.
-
     The ledger stores these field names, and older agents fail on any other, except inside ``link``. So ``settings``
     has GUIDs only for a claim with ``guid``, which that release cannot read anyway.
     """
 
     pf: str
+    """The PCI address of the PF."""
     index: int
     address: str
+    """The PCI address of the VF."""
     model: str
+    """Its vendor and device ID, which show whether another card is in the slot after a reboot."""
     vfio: bool
     settings: VfSettings
     binding: Binding
     link: JsonObject | None
+    """The kit's snapshot of the VF's interface, which is deleted whenever the driver is unbound."""
     rdma: bool
+    """Whether the VF had an RDMA device."""
 
     def to_json(self) -> JsonObject:
-        """Return it as ``plan_device`` must."""
+        """Return the plan as the result of ``plan_device``."""
         settings = {key: value for key, value in asdict(self.settings).items() if value or key not in _GUIDS}
         return asdict(self) | {"settings": settings}
 
@@ -78,6 +83,7 @@ def create(kernel: SriovKernel, host: HostPaths, allocation: Allocation, taken: 
     pf, index = Pf.at(kernel.sys, allocation.device.private["pf"]), allocation.device.private.get("vf")
     if pf.problem:
         raise DeviceError(pf.problem)
+
     with step(f"read the VFs of {pf.label}"):
         vf = _any_free(pf, taken) if index is None else _dedicated(pf, index, taken)
         access = VfAccess(kernel=kernel, pf_address=pf.address, index=vf.index, address=vf.function.address)
@@ -100,33 +106,38 @@ def renew(plan: Plan, kernel: SriovKernel, host: HostPaths, allocation: Allocati
     if driver and not is_vfio(driver) and not plan.is_rdma_only(pf):
         with contextlib.suppress(DeviceError):
             access.wait_for_link()
-    found = _record(access, host, allocation, model=plan.model, vfio=plan.vfio)
-    wanted, now = asdict(parameters.vf_settings(allocation)), asdict(found.settings)
+    fresh = _record(access, host, allocation, model=plan.model, vfio=plan.vfio)
+
+    wanted, now = asdict(parameters.vf_settings(allocation)), asdict(fresh.settings)
     kept = {key: value for key, value in asdict(plan.settings).items() if wanted[key] == now[key] is not None}
-    previous_mac, link = addressing.admin_mac(pf, plan.settings.mac, plan.link), found.link
+    previous_mac, link = addressing.admin_mac(pf, plan.settings.mac, plan.link), fresh.link
     may_be_ours = driver is None or is_vfio(driver) == plan.vfio
     generated = addressing.generate(allocation, plan.address, 6)
     if "mac" in kept or now["mac"] == generated or (may_be_ours and link is None and previous_mac == NO_MAC):
         kept["mac"], link = previous_mac, link and link | {"mac": None}
+
     return replace(
-        found,
-        settings=replace(found.settings, **kept),
-        binding=plan.binding if may_be_ours else found.binding,
+        fresh,
+        settings=replace(fresh.settings, **kept),
+        binding=plan.binding if may_be_ours else fresh.binding,
         link=link,
-        rdma=found.rdma or plan.rdma,
+        rdma=fresh.rdma or plan.rdma,
     )
 
 
 def _record(access: VfAccess, host: HostPaths, allocation: Allocation, *, model: str, vfio: bool) -> Plan:
+    """Return a plan with the VF's present state."""
     settings = access.settings()
     if parameters.own(allocation.parameters).guid:
         settings = addressing.with_hardware_guids(access, settings)
     else:
         settings = replace(settings, node_guid=None, port_guid=None)
+
     if link := access.snapshot(host):
         instance = sysfs.instance(access.kernel.sys, sysfs.boot_id(host.proc), access.address)
         link |= {addressing.MAC_ORIGIN: access.mac_origin(), _INSTANCE: instance}
         link |= _traffic_classes.record(access)
+
     return Plan(
         pf=access.pf_address,
         index=access.index,
@@ -158,6 +169,7 @@ def _any_free(pf: Pf, taken: Collection[str]) -> Vf:
 
 
 def _check(pf: Pf, plan: Plan, allocation: Allocation) -> None:
+    """Raise ``InvalidConfig`` for parameters that the VF cannot have, and ``DeviceError`` for what the node lacks."""
     common = allocation.parameters
     faults = list(parameters.link_layer_faults(allocation, infiniband=pf.is_infiniband, configurable=bool(pf.name)))
     if plan.vfio:
@@ -166,6 +178,7 @@ def _check(pf: Pf, plan: Plan, allocation: Allocation) -> None:
         faults += parameters.rdma_only_faults(common)
     if faults:
         raise InvalidConfig(faults)
+
     if common.mtu and (limit := pf.link_number("mtu")) and common.mtu > limit:
         raise DeviceError(f"mtu {common.mtu} exceeds the MTU of PF {pf.name}, {limit}; raise it with ifaces[].mtu")
     if plan.vfio:

@@ -1,4 +1,8 @@
-"""Give the listed PFs the MTU and the VFs (``sriov_numvfs``) that the settings ask for."""
+"""Gives the listed PFs the MTU and the number of VFs (``sriov_numvfs``) that the settings ask for.
+
+Changing a PF's count destroys its VFs, so an existing count changes only with ``reconcileVfs``, and only while none of
+them is in use. A failed change is retried with a growing delay.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +36,8 @@ class _Instance(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Failure:
+    """A failed change of one setting of a PF, and when to retry it."""
+
     message: str
     delay: float
     retry_at: float
@@ -75,6 +81,7 @@ class Provisioner:
             selection = self.resolver.resolve()
         except DeviceError as error:
             return [Problem(reason="PfNotProvisioned", message=str(error))]
+
         problems = []
         for entry, iface in enumerate(self._settings.ifaces):
             if entry in selection.problems:
@@ -84,6 +91,7 @@ class Provisioner:
         for address, groups in selection.groups.items():
             if address not in selection.ifaces:
                 problems += self._provision(address, groups)
+
         matched = {group.name for groups in selection.groups.values() for group in groups}
         return problems + [
             not_offered("NoParent", f"group {group.name}", "it matches no card with SR-IOV", entries=[group.name])
@@ -96,9 +104,10 @@ class Provisioner:
         return any(self._last_run < failure.retry_at <= self._clock() for failure in self._failures.values())
 
     def _provision(self, address: str, entries: Sequence[Iface | Group]) -> Iterator[Problem]:
-        pf, entries = Pf.at(self._sys, address), [each for each in entries if isinstance(each, Iface) or each.pfs]
-        mtu = max((each.mtu for each in entries if each.mtu is not None), default=None)
-        count = max((each.vf_count for each in entries if each.vf_count is not None), default=None)
+        pf, entries = Pf.at(self._sys, address), [entry for entry in entries if isinstance(entry, Iface) or entry.pfs]
+        mtu = max((entry.mtu for entry in entries if entry.mtu is not None), default=None)
+        count = max((entry.vf_count for entry in entries if entry.vf_count is not None), default=None)
+
         # The MTU comes first, so that no claim gets a VF whose PF is still to be reset for it.
         for provide, wanted in ((self._raise_mtu, mtu), (self._provide_vfs, count)):
             try:
@@ -123,6 +132,7 @@ class Provisioner:
         if current == wanted:
             self._failures.pop((instance, "vfCount"), None)
             return
+
         if wanted > (total := int((pf.path / "sriov_totalvfs").read_text())):
             raise DeviceError(f"vfCount is {wanted}, but it supports at most {total} VFs")
         # An administrator changes the count by way of 0, so that alone is no reason to create VFs again.
@@ -130,6 +140,7 @@ class Provisioner:
             failure = self._failures.get((instance, "vfCount"))
             kept = f"it keeps its {current} VFs although vfCount is {wanted}; set reconcileVfs to change it"
             raise DeviceError(failure.message if failure else kept)
+
         with self._holdings.lock(pf.address):
             if current and (obstacle := next(self._obstacles(pf), None)):
                 raise DeviceError(f"the change from {current} to {wanted} VFs is postponed: {obstacle}")
@@ -145,6 +156,7 @@ class Provisioner:
         self._provisioned.add(instance)
 
     def _obstacles(self, pf: Pf) -> Iterator[str]:
+        """Yield the reasons why the PF's VFs must not be destroyed now."""
         if not self.holdings_complete:
             yield "the node's claims are not recovered yet"
         for address, held in self._holdings.snapshot().items():
@@ -166,6 +178,7 @@ class Provisioner:
             previous = None
         if previous and self._clock() < previous.retry_at:
             raise DeviceError(previous.message)
+
         try:
             yield
         except DeviceError as error:
@@ -176,6 +189,7 @@ class Provisioner:
         self._failures.pop(key, None)
 
     def _resize(self, pf: Pf, current: int, wanted: int) -> None:
+        """Change the VF count by way of 0. If that fails and leaves no VFs, restore the old count."""
         if current:
             self._set_count(pf, 0)
         try:

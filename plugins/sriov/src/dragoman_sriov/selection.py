@@ -1,4 +1,4 @@
-"""Which PFs the entries of ``ifaces`` mean on this node.
+"""Finds the PFs of this node that each entry of the settings ``ifaces`` and ``groups`` refers to.
 
 Selectors are applied to the PCI functions that support SR-IOV, so a VF, a representor or a virtual link cannot match.
 """
@@ -24,22 +24,23 @@ _INFINIBAND_CLASS = "0x0207"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Selection:
-    """The entry of each listed PF by PCI address, and by index why an entry has no PF.
-
-    ``groups`` has the groups that may take VFs of each PF, in the order of precedence.
-    """
+    """The settings' entries, matched to this node's PFs."""
 
     ifaces: Mapping[str, Iface]
+    """The entry of each listed PF, by PCI address."""
     problems: Mapping[int, Problem]
+    """Why an entry has no PF, by the entry's index."""
     groups: Mapping[str, Sequence[Group]] = field(default_factory=dict)
+    """The groups that may take VFs of each PF, in the order of precedence."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Candidate:
-    """``link`` is None for an InfiniBand PF without IPoIB."""
+    """A PF that supports SR-IOV, as selectors see it."""
 
     function: pci.PciDevice
     link: LinkInfo | None
+    """None for an InfiniBand PF without IPoIB."""
     has_default_route: bool
 
     def matches(self, selector: Selector) -> bool:
@@ -51,7 +52,7 @@ class _Candidate:
 
 
 class PfResolver:
-    """A PF belongs to the entry that names it, or else to the first whose selectors match it."""
+    """Matches entries to PFs. A PF belongs to the entry that names it, or else to the first that selects it."""
 
     def __init__(self, sys: Path, settings: SriovSettings) -> None:
         self._sys = sys
@@ -64,6 +65,7 @@ class PfResolver:
         """Read the node. Raises ``DeviceError`` if its links cannot be listed."""
         owners, problems = dict[str, int](), dict[int, Problem]()
         candidates = self._candidates() if self._groups or any(iface.selectors for iface in self._ifaces) else []
+
         for entry, iface in sorted(enumerate(self._ifaces), key=lambda item: bool(item[1].selectors)):
             try:
                 matches = self._matching(iface, candidates) if iface.selectors else [self._named(iface.if_name)]
@@ -73,8 +75,9 @@ class PfResolver:
             except DeviceError as error:
                 headline = f"PF {parents.label(entry, iface.choice)}"
                 problems[entry] = not_offered("NoParent", headline, str(error), link=iface.if_name)
+
         ifaces = {address: self._ifaces[entry] for address, entry in owners.items()}
-        groups = {each.function.address: found for each in candidates if (found := self._groups_of(each))}
+        groups = {pf.function.address: matching for pf in candidates if (matching := self._groups_of(pf))}
         return Selection(ifaces=ifaces, problems=problems, groups=groups)
 
     def _groups_of(self, pf: _Candidate) -> list[Group]:
@@ -83,6 +86,7 @@ class PfResolver:
         return [group for group in matching if group.link_layer in (None, layer)]
 
     def _named(self, name: str) -> str:
+        """Return the PCI address of the PF with this interface. Raises ``DeviceError``."""
         with step("read it"):
             if (address := pci.address_of_link(self._sys, name)) is None:
                 raise DeviceError("the host has no PCI network interface of this name; check ifaces[].ifName")
@@ -94,8 +98,8 @@ class PfResolver:
         return address
 
     def _matching(self, iface: Iface, candidates: Collection[_Candidate]) -> list[str]:
-        if found := [each.function.address for each in candidates if any(map(each.matches, iface.selectors))]:
-            return found
+        if addresses := [pf.function.address for pf in candidates if any(map(pf.matches, iface.selectors))]:
+            return addresses
         raise DeviceError(self.default_route.problem(iface.selectors) or "its selectors match no card with SR-IOV")
 
     def _candidates(self) -> list[_Candidate]:

@@ -1,4 +1,7 @@
-"""``Prepared.state`` of a VF: all that a reboot or a rebind can change. Every recovery reads it from the kernel."""
+"""The state of a prepared VF, which the ledger stores as ``Prepared.state``.
+
+It has all that a reboot or a rebind can change. Every recovery reads it from the kernel again.
+"""
 
 from __future__ import annotations
 
@@ -11,24 +14,24 @@ from dragoman_sriov.plan import Plan
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class State:
-    """Older records have only ``driver`` and ``vfio_group``.
-
-    ``instance`` is that of ``sysfs.instance``. ``mac`` is what a workload gets under vfio. ``plan`` replaces the
-    record's plan once the VF has been recreated, and ``traffic_classes`` then replace those in the plan.
-    """
+    """The state of a prepared VF. Older records have only ``driver`` and ``vfio_group``."""
 
     driver: str | None = None
     vfio_group: str | None = None
     instance: str | None = None
+    """The value of ``sysfs.instance``, which changes when the VF is recreated."""
     pf_name: str | None = None
     mac: str | None = None
+    """The MAC that a workload gets under vfio."""
     guid: str | None = None
     rdma_devices: tuple[rdma.Instance, ...] = ()
     plan: Plan | None = None
+    """Replaces the record's plan once the VF has been recreated."""
     traffic_classes: JsonObject | None = None
+    """Replace those in the plan once the VF has been recreated."""
 
     def to_json(self) -> JsonObject:
-        """Return it as the hooks must."""
+        """Return the state in the form that hooks return."""
         values = {
             "driver": self.driver,
             "vfioGroup": self.vfio_group,

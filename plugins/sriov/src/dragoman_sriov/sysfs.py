@@ -1,4 +1,4 @@
-"""Physical and virtual functions as sysfs shows them. Every VF costs a constant number of reads."""
+"""Reads physical functions (PFs) and virtual functions (VFs) from sysfs, with a constant number of reads per VF."""
 
 from __future__ import annotations
 
@@ -24,28 +24,31 @@ _REPRESENTOR = re.compile(r"(c\d+)?pf\d+([sv]f\d+)?|(vf)?\d+")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Vf:
-    """A virtual function. ``link`` is its interface on the host, ``unavailable`` why no claim can have it now."""
+    """A virtual function."""
 
     index: int
     function: pci.PciDevice
     link: str | None
+    """The name of its interface on the host."""
     unavailable: str
+    """Why no claim can have it now, or ""."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Pf:
-    """A physical function. ``name`` is None unless it has exactly one interface of its own on the host."""
+    """A physical function."""
 
     sys: Path
     address: str
     name: str | None
+    """The name of its interface. None unless it has exactly one of its own on the host."""
 
     @classmethod
     def at(cls, sys: Path, address: str) -> Pf:
         """Return the PF at a PCI address, under its current name."""
-        found = pci.link_attributes(sys, address, "phys_port_name", "ifindex", "iflink")
+        links = pci.link_attributes(sys, address, "phys_port_name", "ifindex", "iflink")
         # The IPoIB interface of a partition is stacked on the PF's own.
-        ports = {name: port for name, (port, index, lower) in found.items() if lower in (index, "") or len(found) == 1}
+        ports = {name: port for name, (port, index, lower) in links.items() if lower in (index, "") or len(links) == 1}
         names = [name for name, port in ports.items() if not _REPRESENTOR.fullmatch(port)]
         # A representor has no port name while it is being registered.
         names = [name for name in names if ports[name]] or names
@@ -99,13 +102,13 @@ class Pf:
 
     def vfs(self, warn: Callable[[Problem], None]) -> list[Vf]:
         """Return its VFs; one that cannot be read is left out with a warning."""
-        found = []
+        vfs = []
         for index in self.vf_indexes():
             try:
-                found.append(self.vf(index))
+                vfs.append(self.vf(index))
             except (OSError, ValueError) as error:
                 warn(not_offered("VfUnreadable", f"VF {index} of {self.label} cannot be read", str(error)))
-        return found
+        return vfs
 
     def vf(self, index: int) -> Vf:
         """Read one VF. Raises ``OSError``, which is ``FileNotFoundError`` if it does not exist."""

@@ -1,4 +1,7 @@
-"""Compare held VFs with the kernel. Nothing here changes anything."""
+"""Compares claimed VFs with the kernel, and changes nothing.
+
+A VF is *lost* if it is gone, recreated or bound to another driver. It has *drifted* if only its settings differ.
+"""
 
 from __future__ import annotations
 
@@ -34,8 +37,8 @@ class Inspection:
             held = Holding.of(record)
             if lost := self.loss(held):
                 return Verified(lost=lost)
-            found = self._verify_rdma(held, record) or link
-            return replace(found, drift=self.drift(held, record) + found.drift)
+            verified = self._verify_rdma(held, record) or link
+            return replace(verified, drift=self.drift(held, record) + verified.drift)
         return link
 
     def loss(self, held: Holding) -> str:
@@ -47,6 +50,7 @@ class Inspection:
                 return f"VF {address} no longer exists"
             if held.instance:
                 return f"VF {address} was recreated"
+
         if (driver := pci.driver(sys, address)) != state.driver:
             return f"VF {address} was taken from its claim: its driver is now {driver or 'none'}"
         if state.vfio_group:
@@ -62,6 +66,7 @@ class Inspection:
             return self.instance(held) not in (None, held.instance)
         if held.prepared is None:
             return False
+
         # Older records have no instance. A new VF has another driver, IOMMU group or random MAC.
         link, mac = held.plan.access(self._kernel).link(), held.allocation.parameters.mac
         expected = mac.lower() if mac else (held.plan.link or {}).get("mac")
@@ -75,9 +80,10 @@ class Inspection:
         """Return the settings that differ from the claim's."""
         if (current := self._listed(held).get(held.plan.index)) is None:
             return ()
+
         wanted = parameters.vf_settings(held.allocation)
         wanted = replace(wanted, mac=wanted.mac or held.state.mac)
-        pairs = {each.name: (getattr(current, each.name), getattr(wanted, each.name)) for each in fields(wanted)}
+        pairs = {field.name: (getattr(current, field.name), getattr(wanted, field.name)) for field in fields(wanted)}
         return tuple(
             f"{json_key(name)} is {_text(actual)}, not {_text(value)}"
             for name, (actual, value) in pairs.items()
@@ -87,17 +93,17 @@ class Inspection:
         )
 
     def _is_workloads_mac(self, held: Holding, record: Record, current: VfSettings) -> bool:
-        """A trusted VF may change its MAC, and most PFs then show that one."""
+        """Return whether the workload has chosen the MAC. A trusted VF may do that, and most PFs then show it."""
         if not current.trust or not addressing.is_set(current.mac) or self._pf(held).is_mlx5:
             return False
         target = held.prepared and held.prepared.target
         if not isinstance(target, Link):
             return held.plan.access(self._kernel).is_open()
-        found = record.netns and find_inside(target, record.netns)
-        return bool(found and found[1].mac == current.mac)
+        inside = record.netns and find_inside(target, record.netns)
+        return bool(inside and inside[1].mac == current.mac)
 
     def _verify_rdma(self, held: Holding, record: Record) -> Verified | None:
-        """The base class verifies the RDMA devices of a link that is in a pod."""
+        """Verify the VF's RDMA devices, except those of a link in a pod, which the base class verifies."""
         before, sys = held.state.rdma_devices, self._host.sys
         if not before or held.prepared is None:
             return None
@@ -105,7 +111,8 @@ class Inspection:
             return RdmaOnly(sys).verify(record, self._rdma)
         if record.attached or record.snapshot:
             return None
-        now = [each for each in self._rdma if each.parent == held.plan.address]
+
+        now = [device for device in self._rdma if device.parent == held.plan.address]
         if problem := rdma.RdmaMover(sys).problem(before, now, attached=False):
             return Verified(lost=problem)
         return None if now[0].name == before[0].name else Verified(lost=f"its RDMA device is now named {now[0].name}")

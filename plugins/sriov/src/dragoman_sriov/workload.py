@@ -1,4 +1,4 @@
-"""What a container learns of its VFs: device nodes, the SR-IOV device plugin's variables, and metadata."""
+"""Builds what a container learns of its VFs: device nodes, the SR-IOV device plugin's variables, and metadata."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from dragoman_sriov.holdings import Holding
 
 def container_edits(context: Context, held: Holding, others: Iterable[Holding]) -> ContainerEdits:
     """Return the edits for one VF. Its variables also list the claim's ``others``."""
-    claim = [each for each in others if each.allocation.claim_uid == held.allocation.claim_uid]
-    known = rdma.instances(context.host.sys) if any(each.has_rdma for each in (held, *claim)) else []
-    return vfio.container_edits(context, _function(held, known), [_function(each, known) for each in claim])
+    claim = [other for other in others if other.allocation.claim_uid == held.allocation.claim_uid]
+    known = rdma.instances(context.host.sys) if any(holding.has_rdma for holding in (held, *claim)) else []
+    return vfio.container_edits(context, _function(held, known), [_function(holding, known) for holding in claim])
 
 
 def metadata(context: Context, held: Holding) -> Metadata:
@@ -33,6 +33,7 @@ def metadata(context: Context, held: Holding) -> Metadata:
         "guid": state.guid,
     }
     attributes = {name: value for name, value in values.items() if value is not None}
+
     if not plan.vfio:
         return Metadata(attributes=attributes)
     mac = common.mac.lower() if common.mac else state.mac
@@ -48,6 +49,6 @@ def _function(held: Holding, known: Sequence[rdma.Instance]) -> vfio.Function:
         address=held.plan.address,
         resource_name=own.resource_name,
         group_node=held.state.vfio_group,
-        rdma_devices=tuple(each.name for each in known if held.has_rdma and each.parent == held.plan.address),
+        rdma_devices=tuple(device.name for device in known if held.has_rdma and device.parent == held.plan.address),
         vhost_net=bool(own.need_vhost_net or by_default),
     )
