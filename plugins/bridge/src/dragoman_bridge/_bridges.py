@@ -247,6 +247,7 @@ def _add_pair(tag: str, mac: str, mtu: int, netlink: Netlink, name: str) -> None
 
 
 def _has_other_use(netlink: Netlink, bridge: LinkInfo) -> bool:
-    return any(_gateways.of_the_node(netlink, bridge)) or any(
-        link.lower == bridge.index for link in host_links(netlink)
-    )
+    """Return whether someone else has given the bridge an address, or has stacked a link on it."""
+    if any(_gateways.of_the_node(netlink, bridge)):
+        return True
+    return any(link.lower == bridge.index for link in host_links(netlink))

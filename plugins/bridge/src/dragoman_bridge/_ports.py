@@ -49,8 +49,9 @@ class PortSpec:
 
 @functools.lru_cache(maxsize=256)
 def _vlans(native: int, trunk: tuple[int | str, ...], also_untagged: int) -> frozenset[Vlan]:
-    flags = {also_untagged: UNTAGGED} | dict.fromkeys(vlan_ids(trunk), 0) | {native: PVID | UNTAGGED}
-    return frozenset(Vlan(*item) for item in flags.items() if item[0])
+    # Where a VLAN has several roles, the later one wins. VLAN 0 stands for none.
+    flags_by_id = {also_untagged: UNTAGGED} | dict.fromkeys(vlan_ids(trunk), 0) | {native: PVID | UNTAGGED}
+    return frozenset(Vlan(vlan, flags) for vlan, flags in flags_by_id.items() if vlan)
 
 
 def port_name(tag: str) -> str:

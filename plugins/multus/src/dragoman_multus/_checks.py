@@ -174,9 +174,11 @@ class _Checker:
         """Return the warnings about the text of a networks annotation. Raises ``InvalidConfig``."""
         attachments = parse_annotation(text, namespace or "default")
         resolved = {attachment.network: self._given(attachment.network, namespace) for attachment in attachments}
-        networks = {
-            name: network for name, target in resolved.items() if target and (network := self._networks[target])
-        }
+        networks = {}
+        for name, target in resolved.items():
+            network = self._networks[target] if target else None
+            if network:
+                networks[name] = network
 
         # The claim can be built only if all of the pod's networks are known.
         if len(networks) == len(resolved):

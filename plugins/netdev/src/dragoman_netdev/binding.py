@@ -176,13 +176,11 @@ class Nic:
             raise DeviceError(f"{what}: {use.reason}")
         return own[0] if own else None
 
-    def _own_links(self, everything: list[LinkInfo]) -> list[LinkInfo]:
+    def _own_links(self, links: list[LinkInfo]) -> list[LinkInfo]:
         """Return the NIC's links. Netlink's parent device survives a rename by udev, but needs Linux 5.14."""
         parents = {self._address, *(folder.name for folder in self._folder.glob("virtio*"))}
         names = pci.link_names(self._sys, self._address)
-        return [
-            link for link in everything if (link.parent_device in parents if link.parent_device else link.name in names)
-        ]
+        return [link for link in links if (link.parent_device in parents if link.parent_device else link.name in names)]
 
     def _wait_for_link(self) -> LinkInfo:
         """Return the NIC's link once it exists. Some drivers, such as iavf, register it after binding has returned."""

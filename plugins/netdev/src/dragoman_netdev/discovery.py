@@ -125,7 +125,8 @@ def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:
         if select(sys, selectors, netvsc):
             return False
         raise DeviceError(f"it is the VF of {netvsc.name} and follows that link everywhere; select {netvsc.name}")
-    if link.master and (master := sys / "class/net" / link.name / "master").is_symlink() and not master.exists():
+    master = sys / "class/net" / link.name / "master"
+    if link.master and master.is_symlink() and not master.exists():
         return False  # Before Linux 6.12 a VF stays behind, as a port of the netvsc link in the pod.
 
     if not nic.identity.startswith("mac:"):

@@ -104,7 +104,9 @@ def _rdma_without_link(sys: Path) -> list[str]:
 
 
 def _rdma_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> Device | None:
-    if not _is_selected(sys, selecting, function) or not (names := rdma.names_of(sys, function.address)):
+    if not _is_selected(sys, selecting, function):
+        return None
+    if not (names := rdma.names_of(sys, function.address)):
         return None
     facts = Facts.read(sys, names[0])
     if facts.link_layer == "Ethernet":  # RoCE needs a link, which its driver is about to create.

@@ -75,10 +75,8 @@ def _fits(sys: Path, selector: NamedSelector, function: pci.PciDevice | None) ->
 
     names = rdma.names_of(sys, function.address)
     is_infiniband = bool(names) and Facts.read(sys, names[0]).link_layer == "InfiniBand"
-    return (bool(names) or not selector.rdma) and selector.link_layer in (
-        None,
-        "InfiniBand" if is_infiniband else "Ethernet",
-    )
+    link_layer = "InfiniBand" if is_infiniband else "Ethernet"
+    return (bool(names) or not selector.rdma) and selector.link_layer in (None, link_layer)
 
 
 def with_entry(device: Device, name: str) -> Device:

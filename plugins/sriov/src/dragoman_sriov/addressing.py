@@ -59,8 +59,11 @@ def admin_mac(pf: Pf, shown: str | None, snapshot: JsonObject | None) -> str | N
 
 def with_hardware_guids(vf: VfAccess, shown: VfSettings) -> VfSettings:
     """Add the GUIDs that the PF shows as zero because they were not set through it, but in the firmware."""
-    if shown.node_guid is None or is_set(shown.node_guid) or not (devices := vf.rdma_devices()):
+    if shown.node_guid is None or is_set(shown.node_guid):
         return shown
+    if not (devices := vf.rdma_devices()):
+        return shown
+
     folder = vf.kernel.sys / "class/infiniband" / devices[0].name
     node, port = _guid(folder / "node_guid"), _guid(folder / "ports/1/gids/0")
     return replace(shown, node_guid=node, port_guid=port or node) if is_set(node) else shown

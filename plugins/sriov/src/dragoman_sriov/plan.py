@@ -155,7 +155,8 @@ def _dedicated(pf: Pf, index: int, taken: Collection[str]) -> Vf:
     if index not in pf.vf_indexes():
         raise DeviceError(f"VF {index} of {pf.label} no longer exists; recreate the pod to get another one")
     vf = pf.vf(index)
-    if reason := "another claim holds it" if vf.function.address in taken else vf.unavailable:
+    reason = "another claim holds it" if vf.function.address in taken else vf.unavailable
+    if reason:
         raise DeviceError(f"VF {vf.function.address} of {pf.label} is not available: {reason}")
     return vf
 
@@ -179,7 +180,8 @@ def _check(pf: Pf, plan: Plan, allocation: Allocation) -> None:
     if faults:
         raise InvalidConfig(faults)
 
-    if common.mtu and (limit := pf.link_number("mtu")) and common.mtu > limit:
+    limit = pf.link_number("mtu") if common.mtu else None
+    if common.mtu and limit and common.mtu > limit:
         raise DeviceError(f"mtu {common.mtu} exceeds the MTU of PF {pf.name}, {limit}; raise it with ifaces[].mtu")
     if plan.vfio:
         pci_drivers.vfio_group_node(pf.sys, plan.address)

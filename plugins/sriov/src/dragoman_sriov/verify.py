@@ -83,14 +83,16 @@ class Inspection:
 
         wanted = parameters.vf_settings(held.allocation)
         wanted = replace(wanted, mac=wanted.mac or held.state.mac)
-        pairs = {field.name: (getattr(current, field.name), getattr(wanted, field.name)) for field in fields(wanted)}
-        return tuple(
-            f"{json_key(name)} is {_text(actual)}, not {_text(value)}"
-            for name, (actual, value) in pairs.items()
-            if None not in (actual, value)
-            and actual != value
-            and not (name == "mac" and self._is_workloads_mac(held, record, current))
-        )
+
+        differences = []
+        for field in fields(wanted):
+            actual, value = getattr(current, field.name), getattr(wanted, field.name)
+            if None in (actual, value) or actual == value:
+                continue
+            if field.name == "mac" and self._is_workloads_mac(held, record, current):
+                continue
+            differences.append(f"{json_key(field.name)} is {_text(actual)}, not {_text(value)}")
+        return tuple(differences)
 
     def _is_workloads_mac(self, held: Holding, record: Record, current: VfSettings) -> bool:
         """Return whether the workload has chosen the MAC. A trusted VF may do that, and most PFs then show it."""

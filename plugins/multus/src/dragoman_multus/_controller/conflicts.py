@@ -109,7 +109,8 @@ def with_precedence(body: JsonObject, of: Footprint) -> JsonObject:
 
 def conflicts(own: Footprint, others: Iterable[Footprint]) -> tuple[Fault, ...]:
     """Return the conflicts of a definition. ``others`` may repeat, and include itself and those of other wires."""
-    rest = sorted({each.name: each for each in others if each.name != own.name}.values(), key=lambda o: o.precedence)
+    by_name = {other.name: other for other in others if other.name != own.name}
+    rest = sorted(by_name.values(), key=lambda other: other.precedence)
     return (*_parent_conflicts(own, rest), *_address_conflicts(own, rest))
 
 
@@ -161,13 +162,13 @@ def _parent_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[F
     # A definition that has itself lost the parent on all the nodes that it shares with this one is no rival.
     offered: dict[object, Footprint] = {}
     rivals = (other for other in others if own.use and other.use and other.parent == own.parent)
-    for rival in (rival for rival in rivals if rival.precedence < own.precedence):
+    earlier_rivals = (rival for rival in rivals if rival.precedence < own.precedence)
+    for rival in earlier_rivals:
         if not any(_excludes(first, rival) and first.nodes <= rival.nodes | own.nodes for first in offered.values()):
             offered.setdefault((rival.use, rival.nodes), rival)
 
-    if winner := next(
-        (rival for rival in offered.values() if _excludes(rival, own) and _share_nodes(rival, own)), None
-    ):
+    winners = (rival for rival in offered.values() if _excludes(rival, own) and _share_nodes(rival, own))
+    if winner := next(winners, None):
         parent = own.parent or "the default route's link"
         where = "nodes" if winner.nodes <= own.nodes else "the nodes that both select"
         yield ParentTaken(

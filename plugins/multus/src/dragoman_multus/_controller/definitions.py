@@ -74,7 +74,8 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str, routing: R
         return Definition(name=name, body=body, refusal="; ".join([*refused, *map(str, network.warnings)]))
 
     network = persistent_ips.beside_multus(network) if settings.coexist else network
-    if (rule := settings.rule(name.namespace)) and rule.source_check:
+    rule = settings.rule(name.namespace)
+    if rule and rule.source_check:
         network = replace(network, checks_sources=True)
     occupied = footprint(network, body)
     objects = _objects(network, occupied, settings, driver)
@@ -98,7 +99,8 @@ def _objects(network: Network, occupied: Footprint, settings: MultusSettings, dr
 
 def for_older_agents(definition: Definition, settings: MultusSettings, driver: str) -> Definition:
     """Return a definition whose class and claims have no routing parameter that agents of 0.1.3 would refuse."""
-    if (network := definition.network) is None or network.routing is not Routing.MULTUS:
+    network = definition.network
+    if network is None or network.routing is not Routing.MULTUS:
         return definition
     if network.confines_routes or network.has_leased_default:
         older = evaluate(definition.body, settings, driver, Routing.UNTIL_UPGRADED)

@@ -43,8 +43,9 @@ class Forms:
     def choose(self, name: NetworkName, definition: Definition | None, neighbours: Iterable[Footprint]) -> Choice:
         """Return the form to write now. ``neighbours`` are the definitions on the same wires."""
         since = self._moving_since.pop(name, time.monotonic())
-        if not (definition and definition.footprint and (unshared := definition.unshared)):
+        if not (definition and definition.footprint and definition.unshared):
             return Choice(definition)
+        unshared = definition.unshared
         if is_contested(definition.footprint, neighbours):
             return Choice(unshared)
 

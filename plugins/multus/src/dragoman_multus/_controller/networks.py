@@ -267,10 +267,11 @@ class Networks:
         for (kind, object_name), body in outdated.items():
             path, uid = api_path(COLLECTIONS[kind], object_name), body["metadata"]["uid"]
             cutoff = annotation(body, _LAST_CLAIM)
+            grace_left = outdated_since[uid] + self._settings.grace_seconds - now
             if kind == "DeviceClass":
                 self._cluster.delete(path, uid=uid)
                 self._renew_resource(body)
-            elif not cutoff and (grace_left := outdated_since[uid] + self._settings.grace_seconds - now) > 0:
+            elif not cutoff and grace_left > 0:
                 self.queue.add(name, after=grace_left)
             elif claims := [claim for claim in self._watches.claims.get(name) if not cutoff or claim.created <= cutoff]:
                 kept = annotated(body, _LAST_CLAIM, cutoff or max(claim.created for claim in claims))
@@ -318,7 +319,8 @@ def _counted_as(stored: _Objects, wanted: _Objects) -> str:
 
 def _refusals(stored: JsonObject, wanted: JsonObject) -> Iterator[str]:
     """Yield why the address controller refuses a pool in its present form."""
-    conditions = (stored.get("status") or {}).get("conditions") or () if stored["spec"] == wanted["spec"] else ()
-    for condition in conditions:
+    if stored["spec"] != wanted["spec"]:
+        return
+    for condition in (stored.get("status") or {}).get("conditions") or ():
         if (condition["type"], condition["status"]) == ("Ready", "False"):
             yield f"{wanted['kind']} {wanted['metadata']['name']}: {condition.get('message') or condition['reason']}"

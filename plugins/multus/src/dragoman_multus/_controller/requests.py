@@ -127,7 +127,8 @@ class Requests:
 
     def _check_quotas(self, namespace: str, resource: str, outcomes: Mapping[NetworkName, Outcome]) -> None:
         """Raise ``Unavailable`` if the pod's devices would escape a quota, because it has lost its limit."""
-        if (refusal := self.watches.quota_informer.refusal) and refusal.status == HTTPStatus.FORBIDDEN:
+        refusal = self.watches.quota_informer.refusal
+        if refusal and refusal.status == HTTPStatus.FORBIDDEN:
             raise Unavailable(f"a ResourceQuota may limit {resource}, and the controller cannot read them: {refusal}")
 
         quotas = self.watches.quotas.get(namespace)

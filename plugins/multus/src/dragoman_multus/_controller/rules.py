@@ -54,7 +54,9 @@ def violations(network: Network, settings: MultusSettings) -> Iterator[str]:
         else:
             cause = "may not use " + ", nor ".join(dict.fromkeys(violation.what for violation in forbidden))
         yield f"namespace {namespace} {cause}; {how_to_allow(settings, namespace, _entries_by_list(forbidden))}"
-    if rule and (resource := network.link.resource_name) and resource not in settings.resources:
+
+    resource = network.link.resource_name
+    if rule and resource and resource not in settings.resources:
         yield f"a pod's limit for {resource} would take a second device: add it to the chart value multus.resources"
 
 
@@ -63,9 +65,9 @@ def missing_entries(network: Network, rule: NamespaceRule) -> dict[str, list[int
     return _entries_by_list(_forbidden(network, rule))
 
 
-def _entries_by_list(found: Iterable[_Violation]) -> dict[str, list[int | str]]:
+def _entries_by_list(forbidden: Iterable[_Violation]) -> dict[str, list[int | str]]:
     missing: dict[str, list[int | str]] = defaultdict(list)
-    for violation in found:
+    for violation in forbidden:
         missing[violation.key] += violation.entries
     return missing
 

@@ -99,7 +99,8 @@ class StatusWriter:
             return None
 
         version = (body["metadata"]["uid"], text, json.dumps(body.get("spec")))
-        if (attempts := self._attempts.get(name)) is None or attempts.version != version:
+        attempts = self._attempts.get(name)
+        if attempts is None or attempts.version != version:
             self._warn(definition, outcome)
             attempts = self._attempts[name] = _Attempts(version)
         if attempts.count < _MAX_WRITES and self._annotate(definition, text, attempts):

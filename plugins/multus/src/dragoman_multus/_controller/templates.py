@@ -135,7 +135,8 @@ class Templates:
         texts = dict.fromkeys([*([stored.text] if stored else []), *(pod.text for pod in pods)])
         text = next((candidate for candidate in texts if _leads_to(candidate, name)), None)
 
-        request, refusal, for_guest = None, None, any(pod.is_virtual_machine for pod in pods)
+        for_guest = any(pod.is_virtual_machine for pod in pods)
+        request, refusal = None, None
         try:
             request = None if text is None else self._requests.of(text, name.namespace, for_guest=for_guest)
         except Unavailable as error:

@@ -118,7 +118,9 @@ def _bandwidth(plugin: Fields, network: Network) -> Network:
     # The definition's own values win over the pod's, even if they are 0.
     is_fixed = any(plugin.raw(way + key) is not None for way in ("ingress", "egress") for key in ("Rate", "Burst"))
     accepts = ("bandwidth",) if has_capability(plugin, "bandwidth") and not is_fixed else ()
-    if (limit := rate_limit(plugin)) or accepts:
+
+    limit = rate_limit(plugin)
+    if limit or accepts:
         plugin.refuse("a limit applies to all of the link's traffic", "shapedSubnets", "unshapedSubnets")
     else:
         plugin.drop("has no effect without a rate", "shapedSubnets", "unshapedSubnets")

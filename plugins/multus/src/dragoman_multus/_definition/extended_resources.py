@@ -229,12 +229,12 @@ def _by_pf(selectors: Fields, hardware: JsonObject) -> list[JsonObject]:
         selectors.error("", f"lists more than {_MAX_ENTRIES} PFs")
         return []
 
-    groups = (
-        {"pfs": [pf] if (pf := _set(hardware | {"ifNames": some, "pciAddrs": others})) else None, "indexes": a + b}
-        for a, some in _by_indexes(names)
-        for b, others in _by_indexes(addresses)
-    )
-    return list(groups)
+    groups: list[JsonObject] = []
+    for name_indexes, pf_names in _by_indexes(names):
+        for address_indexes, pf_addresses in _by_indexes(addresses):
+            pf = _set(hardware | {"ifNames": pf_names, "pciAddrs": pf_addresses})
+            groups.append({"pfs": [pf] if pf else None, "indexes": name_indexes + address_indexes})
+    return groups
 
 
 def _by_indexes(choices: Sequence[_Choice]) -> Iterator[tuple[list[str], list[str]]]:

@@ -192,9 +192,13 @@ def _whereabouts_range(entry: Fields) -> Range | None:
 
 
 def _bound(entry: Fields, key: str, text: str, subnet: Subnet) -> Ip | None:
+    """Return a range's start or end. One that is not an address in the subnet is ignored with a warning."""
+    if not text:
+        return None
     try:
-        if not text or (bound := _sloppy_ip(text)) in subnet:
-            return bound if text else None
+        bound = _sloppy_ip(text)
+        if bound in subnet:
+            return bound
     except ValueError:
         pass
     entry.warn(key, f"ignored, as by whereabouts, because {shown(text)} is not an address in {subnet}")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from dragoman_hookspecs import Fault, InvalidConfig
 from dragoman_kit.wording import similar_names
@@ -45,14 +45,34 @@ _OTHER_PLUGINS: Final = (
 """Plugins that exist, so their names are no misspellings."""
 
 
+class _Untranslated(NamedTuple):
+    """A plugin whose type has no translation in its role."""
+
+    path: str
+    kind: str
+    role: str
+    """A key of ``_TRANSLATED``."""
+
+
 def check(main: Fields, later_plugins: Sequence[Fields]) -> None:
     """Raise ``InvalidConfig`` for a mistake, or else ``StaysWithMultus`` for a plugin without a translation."""
-    roles = [(main, "main"), *((each, "chained") for each in later_plugins), (main.section("ipam"), "IPAM")]
-    others = [(each.path("type"), kind, role) for each, role in roles if (kind := each.text("type"))]
-    others = [(path, kind, role) for path, kind, role in others if kind not in _TRANSLATED[role]]
-    if faults := [SyntaxFault(path, message) for path, kind, role in others if (message := _mistake(kind, role))]:
-        raise InvalidConfig(faults)
-    if foreign := [*(Fault(path, _why_foreign(kind, role)) for path, kind, role in others), *_bond_of_node(main)]:
+    roles = [(main, "main"), *((plugin, "chained") for plugin in later_plugins), (main.section("ipam"), "IPAM")]
+    untranslated = []
+    for plugin, role in roles:
+        kind = plugin.text("type")
+        if kind and kind not in _TRANSLATED[role]:
+            untranslated.append(_Untranslated(plugin.path("type"), kind, role))
+
+    mistakes = []
+    for other in untranslated:
+        if message := _mistake(other.kind, other.role):
+            mistakes.append(SyntaxFault(other.path, message))
+    if mistakes:
+        raise InvalidConfig(mistakes)
+
+    foreign = [Fault(other.path, _why_foreign(other.kind, other.role)) for other in untranslated]
+    foreign += _bond_of_node(main)
+    if foreign:
         raise StaysWithMultus(foreign)
 
 

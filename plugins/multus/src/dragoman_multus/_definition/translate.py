@@ -122,7 +122,10 @@ def located(fault: Fault) -> Fault:
 
 
 def _annotation(annotations: JsonObject, key: str) -> str:
-    if not isinstance(text := "" if annotations.get(key) is None else annotations[key], str):
+    text = annotations.get(key)
+    if text is None:
+        text = ""
+    if not isinstance(text, str):
         raise InvalidConfig.at(key, f"must be a string, not {shown(text)}; put it in quotes")
     _check_rendered(key, text)
     return text.strip()
@@ -134,7 +137,8 @@ def _check_rendered(path: str, text: str) -> None:
 
 
 def _flag(annotations: JsonObject, key: str) -> bool | None:
-    if (text := _annotation(annotations, key)) and values.BOOLEAN.error(text):
+    text = _annotation(annotations, key)
+    if text and values.BOOLEAN.error(text):
         raise InvalidConfig.at(key, f'must be "true" or "false", not {shown(text)}')
     return values.BOOLEAN.parse(text) if text else None
 

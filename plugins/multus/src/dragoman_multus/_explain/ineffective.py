@@ -32,10 +32,11 @@ _ONLY_NEW: Final = "recreate the pod: it gets its networks only when it is creat
 def explain_annotation(request: ExplainSubject) -> Iterator[Cause | Fact]:
     """Yield what keeps Multus's annotation from having an effect on a pod."""
     for finding in _findings(request):
-        # None of this keeps a pod from starting.
-        yield (
-            Fact(text=f"{finding.text}; {finding.advice}") if request.stuck and isinstance(finding, Cause) else finding
-        )
+        if request.stuck and isinstance(finding, Cause):
+            # None of this keeps a pod from starting.
+            yield Fact(text=f"{finding.text}; {finding.advice}")
+        else:
+            yield finding
 
 
 def _findings(request: ExplainSubject) -> Iterator[Cause | Fact]:
@@ -155,11 +156,8 @@ def _not_converted(request: ExplainSubject) -> Cause:
         other = "" if policies else WITHOUT_ADMISSION
         return Cause(text=f"{start} {uncovered}", advice=f"{ask}, then recreate the pod{other}")
 
-    if any(
-        condition.get("name") == "is-not-left-to-multus"
-        for policy in covering
-        for condition in policy["spec"].get("matchConditions") or ()
-    ):
+    conditions = (condition for policy in covering for condition in policy["spec"].get("matchConditions") or ())
+    if any(condition.get("name") == "is-not-left-to-multus" for condition in conditions):
         late = f"multus.leftToMultus names its network, or {late}"
     pods = () if covering else request.objects.list(PODS, namespace) or ()
     if covering or any(admission.CONVERTED_LABEL in object_at(pod, "metadata", "labels") for pod in pods):

@@ -25,12 +25,16 @@ from dragoman_multus._json.walk import nested_objects
 
 def explain_offers(request: ExplainSubject) -> Iterator[Cause]:
     """Yield the causes for the nodes on which a class of a definition selects no device."""
-    for device_class, name in classes(request).items() if request.unmatched else ():
+    if not request.unmatched:
+        return
+    for device_class, name in classes(request).items():
         if network := find_served_network(request.objects, name):
             unlabelled = request.unmatched.get(tag_class_name(name), ())
             others = [node for node in request.unmatched.get(device_class, ()) if node not in set(unlabelled)]
-            yield from _without_device(request, network, others) if others else ()
-            yield from [_without_label(network, unlabelled)] if unlabelled else ()
+            if others:
+                yield from _without_device(request, network, others)
+            if unlabelled:
+                yield _without_label(network, unlabelled)
 
 
 def missing_everywhere(request: ExplainSubject, name: NetworkName) -> list[Cause]:

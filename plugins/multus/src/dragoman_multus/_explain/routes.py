@@ -25,7 +25,9 @@ def explain_routes(request: ExplainSubject) -> Iterator[Cause | Fact]:
     # A guest configures its links itself, and the members of a bond have no addresses.
     is_exempt = is_virtual_machine(request.subject) or any("members" in device.parameters for device in devices)
     for device in devices:
-        if device.pod_uid != uid or (name := network_of(device.device_class)) is None:
+        if device.pod_uid != uid:
+            continue
+        if (name := network_of(device.device_class)) is None:
             continue
         if definition := find_definition(request.objects, name):
             needs_address = device.status.is_link and (not is_exempt or "members" in device.parameters)
@@ -34,10 +36,14 @@ def explain_routes(request: ExplainSubject) -> Iterator[Cause | Fact]:
 
 def explain_refused_gateways(request: ExplainSubject) -> Iterator[Cause]:
     """Yield the gateways over which the kernel refuses a stuck pod's routes."""
-    for claim in request.claims if request.stuck else ():
+    if not request.stuck:
+        return
+    for claim in request.claims:
         for device in reported_devices(claim, request.driver):
             name = network_of(device.device_class)
-            if name and not device.interface and (network := find_network(request.objects, name)):
+            if not name or device.interface:
+                continue
+            if network := find_network(request.objects, name):
                 yield from _refused_gateways(network, device)
 
 

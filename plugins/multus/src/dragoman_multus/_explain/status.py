@@ -34,7 +34,9 @@ def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:
     if not (definitions and objects.list(DEVICE_CLASSES)):
         return
     served = ServedNetworks(definitions, objects, request.driver)
-    if not served.networks or (slices := request.nearby.list(RESOURCE_SLICES)) is None:
+    if not served.networks:
+        return
+    if (slices := request.nearby.list(RESOURCE_SLICES)) is None:
         return
 
     published = _Devices(slices, request, served.networks)

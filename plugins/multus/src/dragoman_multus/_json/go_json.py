@@ -191,7 +191,11 @@ class Fields:
 
     def link_name(self, key: str) -> str:
         """Return the name of an interface, or an empty string."""
-        if (name := self.text(key)) and (message := rules.interface_name(name) or syntax_faults.unrendered(name)):
+        name = self.text(key)
+        if not name:
+            return name
+
+        if message := rules.interface_name(name) or syntax_faults.unrendered(name):
             if alias := re.fullmatch(r"([\w.-]+):\w+", name):
                 message = f"is the label of an address, not a link; did you mean {alias[1]}?"
                 self.error(key, f"{shown(name)} {message}")

@@ -185,7 +185,9 @@ class _Converter:
         findings.notes += network.notes
         own = self._footprints.setdefault(name, footprint(network, body))
         self._neighbours.add(own)
-        if (resource := network.link.resource_name) and self._resources.isdisjoint((resource, _bare(resource))):
+
+        resource = network.link.resource_name
+        if resource and self._resources.isdisjoint((resource, _bare(resource))):
             advice = "convert its node policy or the device plugin's ConfigMap too"
             findings.notes.append(Fault("", f"nothing here defines the devices of {resource}; {advice}"))
         findings.notes += vf_notes.of_definition(network, self._options.driver)
@@ -199,7 +201,9 @@ class _Converter:
         """Add a definition's network, and the form and the notes that need all definitions to be known."""
         generated_objects = result.objects if result.concerns_multus and not result.errors else ()
         classes = (body["metadata"]["name"] for body in generated_objects if body.get("kind") == "DeviceClass")
-        if (name := next(map(network_of, classes), None)) is None or (own := self._footprints.get(name)) is None:
+        if (name := next(map(network_of, classes), None)) is None:
+            return result
+        if (own := self._footprints.get(name)) is None:
             return result
 
         notes = (*self._needed_values.get(name, ()), *result.notes, *self._neighbours.conflicts(own))
@@ -244,9 +248,8 @@ class _Converter:
     ) -> Sequence[JsonObject]:
         resources = read(Fields(body, findings))
         for resource in resources:
-            if not same(
-                self._fragments.setdefault(resource.fragment["metadata"]["name"], resource.fragment), resource.fragment
-            ):
+            earlier = self._fragments.setdefault(resource.fragment["metadata"]["name"], resource.fragment)
+            if not same(earlier, resource.fragment):
                 raise InvalidConfig.at("", f"{resource.name} is defined twice, differently; convert the two separately")
 
         self._resources.update(resource.name for resource in resources)

@@ -50,13 +50,15 @@ def of_cluster(survey: Survey) -> Iterator[Row]:
         yield Row.of(sources[0], "SR-IOV device plugin", notes=[_DEVICE_PLUGIN])
 
 
-def of_files(given: Sequence[Manifest]) -> Iterator[tuple[Manifest, Fault]]:
+def of_files(manifests: Sequence[Manifest]) -> Iterator[tuple[Manifest, Fault]]:
     """Yield each note with its manifest."""
-    for manifest in given:
+    for manifest in manifests:
         yield from ((manifest, Fault("", note)) for note in _of_multus(manifest.body))
-    if sources := [
-        source for source in given if source.body.get("kind") == POLICY or is_device_plugin_config(source.body)
-    ]:
+
+    sources = [
+        source for source in manifests if source.body.get("kind") == POLICY or is_device_plugin_config(source.body)
+    ]
+    if sources:
         yield sources[0], Fault("", _DEVICE_PLUGIN)
 
 

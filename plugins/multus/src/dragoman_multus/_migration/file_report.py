@@ -60,39 +60,40 @@ def report_on(files: Sequence[Path], options: Options, form: str | None, namespa
     return Output(text=text, messages=(), complete=complete)
 
 
-def _program_notes(given: repository.Repository, namespace: str) -> Iterator[str]:
-    for manifest, note in (*policy_notes.of_files(given.objects, namespace), *daemon_notes.of_files(given.objects)):
+def _program_notes(inputs: repository.Repository, namespace: str) -> Iterator[str]:
+    for manifest, note in (*policy_notes.of_files(inputs.objects, namespace), *daemon_notes.of_files(inputs.objects)):
         yield f"{manifests.title(manifest.body)}: {note}"
 
 
-def _placeholders(found: Assessment) -> dict[Path, str]:
+def _placeholders(assessment: Assessment) -> dict[Path, str]:
     """Return a word for each folder whose namespace is unknown. Two folders need not have the same."""
-    folders = {found.layout.folder(verdict.manifest) for verdict in found.verdicts if verdict.namespace == UNSET}
+    unplaced = (verdict for verdict in assessment.verdicts if verdict.namespace == UNSET)
+    folders = {assessment.layout.folder(verdict.manifest) for verdict in unplaced}
     if len(folders) <= 1:
         return dict.fromkeys(folders, _PLACEHOLDER)
     top = os.path.commonpath(list(folders))
     return {folder: f"{_PLACEHOLDER}({folder.relative_to(top)})" for folder in folders}
 
 
-def _chart_values(found: Assessment) -> JsonObject:
+def _chart_values(assessment: Assessment) -> JsonObject:
     """Return the values under ``multus`` with which all that can move does, and the rest keeps running."""
-    placeholders = _placeholders(found)
+    placeholders = _placeholders(assessment)
 
     def shown(namespace: str, verdict: Verdict) -> str:
         if namespace != UNSET:
             return namespace
-        return placeholders.get(found.layout.folder(verdict.manifest), _PLACEHOLDER)
+        return placeholders.get(assessment.layout.folder(verdict.manifest), _PLACEHOLDER)
 
     def name_of(definition: Verdict) -> NetworkName:
         assert definition.defines
         return NetworkName(shown(definition.namespace, definition), definition.defines.name)
 
     # A workload that uses any network which stays with Multus does not decide whether its namespace is served.
-    left = {verdict.defines.name for verdict in found.verdicts if verdict.defines and verdict.errors}
+    left = {verdict.defines.name for verdict in assessment.verdicts if verdict.defines and verdict.errors}
     users: dict[NetworkName, set[str]] = defaultdict(set)
     ready: set[str] = set()
     blocked: set[str] = set()
-    for verdict in found.verdicts:
+    for verdict in assessment.verdicts:
         if verdict.defines or any(name_of(use.definition).name in left for use in verdict.uses):
             continue
         namespaces = set()
@@ -106,7 +107,7 @@ def _chart_values(found: Assessment) -> JsonObject:
         else:
             blocked |= (namespaces | {verdict.namespace}) - set(placeholders.values())
 
-    networks = [replace(verdict.network, name=name_of(verdict)) for verdict in found.verdicts if verdict.network]
+    networks = [replace(verdict.network, name=name_of(verdict)) for verdict in assessment.verdicts if verdict.network]
     optional = {
         "resources": sorted({network.link.resource_name for network in networks} - {""}),
         "leftToMultus": sorted(left),
@@ -127,27 +128,28 @@ def _values_file(values: JsonObject) -> list[str]:
     return lines
 
 
-def _caveats(found: Assessment, given: repository.Repository, values: JsonObject) -> Iterator[str]:
+def _caveats(assessment: Assessment, inputs: repository.Repository, values: JsonObject) -> Iterator[str]:
     """Yield what the files leave open, and so what the reader must still check."""
     open_points = []
-    if any(verdict.namespace == UNSET for verdict in found.verdicts):
+    if any(verdict.namespace == UNSET for verdict in assessment.verdicts):
         open_points.append(f"Kustomize or Helm sets the namespaces shown as ?. Fill them in for each {_PLACEHOLDER}.")
-    if len(owners := values.get("rules", ())) > 1 and any(owner.startswith(_PLACEHOLDER) for owner in owners):
+    owners = values.get("rules", ())
+    if len(owners) > 1 and any(owner.startswith(_PLACEHOLDER) for owner in owners):
         open_points.append("If two rules are then for one namespace, merge their lists: Helm keeps only the last.")
-    if inferred := sorted(set(map(str, found.inferred))):
+    if inferred := sorted(set(map(str, assessment.inferred))):
         open_points.append(f"The namespace of {some(inferred)} is taken from the workloads that name it.")
-    if repeated := [str(name) for name, versions in found.definitions.items() if len(versions) > 1]:
+    if repeated := [str(name) for name, versions in assessment.definitions.items() if len(versions) > 1]:
         open_points.append(f"Defined more than once, as in overlays: {some(repeated)}. The rules allow each version.")
-    if any(verdict.doubts and (verdict.defines or not verdict.uses) for verdict in found.verdicts):
+    if any(verdict.doubts and (verdict.defines or not verdict.uses) for verdict in assessment.verdicts):
         open_points.append("The values lack what the objects marked unknown need.")
     yield from open_points
 
-    if open_points or any(verdict.doubts for verdict in found.verdicts):
+    if open_points or any(verdict.doubts for verdict in assessment.verdicts):
         yield f"For an exact answer, {RENDER_FIRST}."
-    if unread := list(dict.fromkeys(found.layout.unread)):
+    if unread := list(dict.fromkeys(assessment.layout.unread)):
         yield f"Not checked, because the input only points to them: {some(unread)}. Add them with -f."
-    if given.unread:
-        yield f"Only searched as text, as templates or invalid: {some([file.source for file in given.unread], 1)}."
+    if inputs.unread:
+        yield f"Only searched as text, as templates or invalid: {some([file.source for file in inputs.unread], 1)}."
     yield "Files do not show all that a chart or an operator adds. Before you move, run this without -f too."
 
 
@@ -175,9 +177,9 @@ def _to_json(verdict: Verdict) -> JsonObject:
     }
 
 
-def _table(found: Assessment) -> list[str]:
-    verdicts = found.verdicts
-    if not verdicts and found.layout.unread:
+def _table(assessment: Assessment) -> list[str]:
+    verdicts = assessment.verdicts
+    if not verdicts and assessment.layout.unread:
         return ["These files do not show what can move: they only point to others."]
     if not verdicts:
         return ["No Multus network or annotated workload was found."]

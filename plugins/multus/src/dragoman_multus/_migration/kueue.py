@@ -128,12 +128,12 @@ def section(row: Row | None) -> list[str]:
     return [f"# For Kueue's configuration, {_CONFIG_KEY}:\n{text}"]
 
 
-def _row(found: Sequence[JsonObject], kueue: _Installation, results: Sequence[Result]) -> Row | None:
-    """Return the advice, unless no network needs a mapping. ``found`` are Kueue's own objects."""
+def _row(kueue_objects: Sequence[JsonObject], kueue: _Installation, results: Sequence[Result]) -> Row | None:
+    """Return the advice, unless no network needs a mapping."""
     queued = [result for result in results if _claim_parts(result) and kueue.is_queued(result.manifest.body)]
     used, unused = _networks_by_use(results, queued)
     # Jobs come and go, so any network may be used from a queue. Those in use get the first of the limited places.
-    wanted = [*used, *unused] if found else used
+    wanted = [*used, *unused] if kueue_objects else used
     if not wanted:
         return None
 
@@ -142,7 +142,7 @@ def _row(found: Sequence[JsonObject], kueue: _Installation, results: Sequence[Re
         mappings.add_vf_count()
 
     notes = list(_notes(kueue, wanted, mappings, queued))
-    body = found[0] if found else queued[0].manifest.body
+    body = kueue_objects[0] if kueue_objects else queued[0].manifest.body
     row = Row(str(body.get("kind")), object_at(body, "metadata").get("namespace"), _name(body), "Kueue", notes=notes)
     return replace(row, mappings=mappings.entries) if mappings.added else row
 

@@ -133,14 +133,17 @@ def _start_scripts(words: Sequence[str]) -> Sequence[str]:
 
 
 def _needs_value(word: str) -> bool:
-    return bool((match := _FLAG.fullmatch(word)) and match[2] is None and match[1] not in SWITCHES)
+    """Return whether a word is a flag whose value is the next word."""
+    match = _FLAG.fullmatch(word)
+    return match is not None and match[2] is None and match[1] not in SWITCHES
 
 
 def _flags(words: Sequence[str]) -> dict[Flag, str]:
     """Return the last value of each flag, and leave out those that are off or empty."""
     values = {}
     for word, following in pairwise([*words, ""]):
-        if (match := _FLAG.fullmatch(word)) and match[1] in tuple(Flag):
+        match = _FLAG.fullmatch(word)
+        if match and match[1] in tuple(Flag):
             flag = Flag(match[1])
             values[flag] = _flag_value(flag, match[2], following)
     return {flag: value for flag, value in values.items() if value}
@@ -202,5 +205,7 @@ def _sources(path: str, container: JsonObject, pod: JsonObject) -> Iterator[Conf
         for source in (volume, *objects_at(volume, "projected", "sources")):
             config_map = object_at(source, "configMap")
             keys = {text_at(item, "path"): text_at(item, "key") for item in objects_at(config_map, "items")}
-            if (name := text_at(config_map, "name")) and (key := keys.get(inside) if keys else inside):
+            name = text_at(config_map, "name")
+            key = keys.get(inside) if keys else inside
+            if name and key:
                 yield ConfigMapKey(name, key)

@@ -108,13 +108,15 @@ def _limits_without_network(pod: _Pod, is_replaced: Callable[[str], bool]) -> It
 
 
 def _runtime(pod: _Pod) -> Iterator[Fault]:
-    if (name := pod.spec.get("runtimeClassName")) and not _ORDINARY_RUNTIME.fullmatch(str(name)):
+    name = pod.spec.get("runtimeClassName")
+    if name and not _ORDINARY_RUNTIME.fullmatch(str(name)):
         cause = "the links arrive after the sandbox has started, which fails with gVisor and is untested with Kata"
         yield Fault("spec.runtimeClassName", f"{cause}; if {name} is such a runtime, keep the pod with Multus")
 
 
 def _scheduling(pod: _Pod) -> Iterator[Fault]:
-    if (name := pod.spec.get("schedulerName")) and name != "default-scheduler":
+    name = pod.spec.get("schedulerName")
+    if name and name != "default-scheduler":
         yield Fault("spec.schedulerName", f"the pod starts only if {name} allocates claims; check that it has DRA on")
     if pod.resources and pod.spec.get("priorityClassName") and pod.spec.get("preemptionPolicy") != "Never":
         message = f"the scheduler preempts no pod for a claim, so this one waits for a free {', '.join(pod.resources)}"

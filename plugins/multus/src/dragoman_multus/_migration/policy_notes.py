@@ -53,7 +53,7 @@ def of_cluster(survey: Survey, namespace: str | None) -> Iterator[Row]:
         yield Row.of(crd, _PROGRAM, notes=(program_advice.CRD_PRUNES, program_advice.CRD_REMEDY))
 
 
-def of_files(given: Sequence[Manifest], namespace: str) -> Iterator[tuple[Manifest, Fault]]:
+def of_files(manifests: Sequence[Manifest], namespace: str) -> Iterator[tuple[Manifest, Fault]]:
     """Yield each note with its manifest. ``namespace`` is that of objects that name none."""
 
     def namespace_of(body: JsonObject) -> str:
@@ -63,10 +63,10 @@ def of_files(given: Sequence[Manifest], namespace: str) -> Iterator[tuple[Manife
         named = (candidate.body for candidate in config_maps if _name(candidate.body) == name)
         return next((body for body in named if namespace_of(body) == namespace_of(beside)), Absent.NOT_FOUND)
 
-    config_maps = [source for source in given if source.body.get("kind") == "ConfigMap"]
-    notes = [
-        (source, note) for source in given for note in _workload_notes(source.body, partial(config_map, source.body))
-    ]
+    config_maps = [source for source in manifests if source.body.get("kind") == "ConfigMap"]
+    notes: list[tuple[Manifest, str]] = []
+    for source in manifests:
+        notes += [(source, note) for note in _workload_notes(source.body, partial(config_map, source.body))]
 
     with_daemon = {namespace_of(source.body) for source, _ in notes}
     # Without the daemon, only its name shows that a ConfigMap holds rules.
@@ -74,8 +74,10 @@ def of_files(given: Sequence[Manifest], namespace: str) -> Iterator[tuple[Manife
         if namespace_of(source.body) not in with_daemon:
             notes += ((source, note) for note in _config_map_notes(source.body))
 
-    notes += [(source, program_advice.FORWARDED) for source in given if source.body.get("kind") == NETWORK_POLICY][:1]
-    for source in given:
+    policies = [source for source in manifests if source.body.get("kind") == NETWORK_POLICY]
+    if policies:
+        notes.append((policies[0], program_advice.FORWARDED))
+    for source in manifests:
         if source.body.get("kind") == CRD and _name(source.body) == _CRD_NAME and _prunes(source.body):
             notes += [(source, program_advice.CRD_PRUNES), (source, program_advice.CRD_REMEDY)]
     return ((manifest, Fault("", note)) for manifest, note in notes)

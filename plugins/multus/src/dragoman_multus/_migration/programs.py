@@ -163,13 +163,13 @@ def _whereabouts(survey: Survey) -> Iterator[Row]:
     subnets = {(ipam.space, span.subnet) for _, ipam in definitions for span in ipam.ranges}
 
     # Two subnets overlap only if one contains the other.
-    overlapping = {
-        member
-        for space, subnet in subnets
-        for length in range(subnet.prefixlen)
-        if (outer := (space, subnet.supernet(new_prefix=length))) in subnets
-        for member in ((space, subnet), outer)
-    }
+    overlapping = set()
+    for space, subnet in subnets:
+        for length in range(subnet.prefixlen):
+            outer = subnet.supernet(new_prefix=length)
+            if (space, outer) in subnets:
+                overlapping.add((space, subnet))
+                overlapping.add((space, outer))
 
     rows = []
     for body, ipam in definitions:

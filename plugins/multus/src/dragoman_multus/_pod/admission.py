@@ -150,9 +150,9 @@ def _without_claim(pod: JsonObject) -> JsonObject:
 def _move_sysctls(pod: JsonObject, networks: str) -> str:
     """Move the extra links' sysctls to our annotation, and return its text. A copy of a converted pod has it."""
     annotations = pod["metadata"]["annotations"]
-    if text := str(annotations.get(link_sysctls.ANNOTATION) or "") + link_sysctls.encode(
-        link_sysctls.take(pod["spec"], networks)
-    ):
+    moved_earlier = str(annotations.get(link_sysctls.ANNOTATION) or "")
+    text = moved_earlier + link_sysctls.encode(link_sysctls.take(pod["spec"], networks))
+    if text:
         annotations[link_sysctls.ANNOTATION] = text
     if len(networks + text) > MAX_LENGTH:
         both = f"the annotation {NETWORKS_ANNOTATION} and the sysctls of its links"

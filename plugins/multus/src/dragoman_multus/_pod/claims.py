@@ -108,7 +108,11 @@ def _tag_requests(attached: Sequence[Network], findings: Findings) -> list[JsonO
     """Return a request for each label that the pod's node must have."""
     by_key: dict[str, Network] = {}
     for network in attached:
-        if (own := network.node_label) and (first := by_key.setdefault(own.key, network)).node_label != own:
+        own = network.node_label
+        if not own:
+            continue
+        first = by_key.setdefault(own.key, network)
+        if first.node_label != own:
             needs = f"{first.name} needs a node with {first.node_label}, and {network.name} one with {own}"
             findings.errors.append(Fault("networks", f"{needs}; no node can have both"))
     if len(attached) + len(by_key) > MAX_ATTACHMENTS:
@@ -159,10 +163,12 @@ def _check_gateways(entry: Fields, attachment: Attachment, network: Network, par
     subnets = [span.subnet for span in network.ipam.ranges]
     direct = [route["destination"] for route in parameters["routes"] if "gateway" not in route]
     others = [ip_network(cidr, strict=False) for cidr in (*parameters.get("addresses", ()), *direct)]
-    for gateway in attachment.default_route or () if subnets else ():
-        if not (
-            gateway.is_link_local or gateway.is_unspecified or any(gateway in subnet for subnet in (*subnets, *others))
-        ):
+    if not subnets:
+        return
+
+    for gateway in attachment.default_route or ():
+        is_in_subnet = any(gateway in subnet for subnet in (*subnets, *others))
+        if not (gateway.is_link_local or gateway.is_unspecified or is_in_subnet):
             listed = ", ".join(dict.fromkeys(map(str, subnets)))
             entry.error("default-route", f"the gateway {gateway} is in no subnet of {network.name}, which has {listed}")
 

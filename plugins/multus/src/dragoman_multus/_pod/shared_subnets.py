@@ -90,8 +90,13 @@ def _main_routes(link: PodLink) -> list[JsonObject]:
 def _prefer_last_default(links: Sequence[PodLink]) -> None:
     """Give the last IPv4 default route metric 0, if a link in the same subnet has another default gateway."""
     rivals = [link for link in links if cluster_routes.may_have_ipv4_default(link.network, link.merged)]
-    if not rivals or not (default := _first_default(last := rivals[-1])):
+    if not rivals:
         return
+    last = rivals[-1]
+    default = _first_default(last)
+    if not default:
+        return
+
     of_peers = (_first_default(link) for link in rivals if link.subnets & last.subnets)
     if any(route and route.get("gateway") != default.get("gateway") for route in of_peers):
         routes = last.merged["routes"]

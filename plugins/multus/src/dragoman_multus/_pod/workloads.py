@@ -141,7 +141,8 @@ class Workloads:
         spec, metadata = pod["spec"], object_at(body, "metadata")
         if annotations.get(DEFAULT_NETWORK):
             raise InvalidConfig.at(DEFAULT_NETWORK, "Dragoman adds links, and cannot replace the pod's eth0")
-        if not isinstance(text := annotations.get(NETWORKS_ANNOTATION) or "", str):
+        text = annotations.get(NETWORKS_ANNOTATION) or ""
+        if not isinstance(text, str):
             raise InvalidConfig.at(NETWORKS_ANNOTATION, f"must be a string, not {shown(text)}; put it in quotes")
         namespace = str(metadata.get("namespace") or self._namespace)
         if not (attachments := parse_annotation(text, namespace)):

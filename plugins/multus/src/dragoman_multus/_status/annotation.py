@@ -49,15 +49,15 @@ def _is_gone(error: ApiRefused) -> bool:
     return replaced or error.status in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT)
 
 
-def _completed(found: entries.PodEntries, pod: JsonObject) -> list[JsonObject]:
+def _completed(pod_entries: entries.PodEntries, pod: JsonObject) -> list[JsonObject]:
     """Add what only the annotations know: the entries of Multus, and the gateways that went to a guest."""
     annotations = pod["metadata"].get("annotations") or {}
     gateways = {}
-    for earlier in _entries_for(found.of_guest, annotations.get(KEY)):
+    for earlier in _entries_for(pod_entries.of_guest, annotations.get(KEY)):
         if "gateway" in earlier:
             gateways[earlier.get("interface")] = {"gateway": earlier["gateway"]}
-    own = [entry | gateways.get(entry.get("interface"), {}) for entry in found.entries]
-    return own + _entries_for(found.others, annotations.get(DIVERTED) or annotations.get(KEY))
+    own = [entry | gateways.get(entry.get("interface"), {}) for entry in pod_entries.entries]
+    return own + _entries_for(pod_entries.others, annotations.get(DIVERTED) or annotations.get(KEY))
 
 
 def _entries_for(interfaces: Collection[str], annotation: str | None) -> list[JsonObject]:
