@@ -1,7 +1,8 @@
 """Derives a JSON schema, and the reference tables, from the settings classes of the agent and the standard plugins.
 
-The schema for editors, the CRDs, the chart's schema and ``docs/settings.md`` are all generated from it. An *entry* is
-the schema of one setting. Its *spellings* are the ways in which users may write the value, such as ``60`` or ``1m``.
+The schema for editors, the CRDs, the chart's schema and ``docs/reference/settings.md`` are all generated from it.
+An *entry* is the schema of one setting. Its *spellings* are the ways in which users may write the value, such as
+``60`` or ``1m``.
 """
 
 from __future__ import annotations
@@ -146,7 +147,7 @@ def _with_spellings(entry: JsonObject) -> JsonObject:
 
 
 def reference() -> str:
-    """Return the tables of ``docs/settings.md``."""
+    """Return the tables of ``docs/reference/settings.md``."""
     live, top = set(map(json_key, LIVE)), settings_schema()["properties"]
     own = [row for key, entry in top.items() for row in _rows(key, entry, () if key in live else ("restart",))]
     tables = {"Agent": [row for row in own if "Configs." not in row[0] and not row[0].startswith("`pools[]")]}

@@ -65,13 +65,13 @@ def table() -> str:
 
 
 def plugin_table() -> str:
-    """List the names of each standard plugin, for a page in docs."""
+    """List the names of each standard plugin, for a page in docs/operate."""
     rows = ["| plugin | package | settings key | manager type |", "|---|---|---|---|"]
     for name, plugin in distributions.plugins().items():
         exported = list(descriptors.installed(list(entry_points(group="dragoman.plugins", name=name))))
         keys = ", ".join(dict.fromkeys(f"`{descriptor.settings_key}`" for descriptor in exported))
         types = ", ".join(f"`{descriptor.type}`" for descriptor in exported if isinstance(descriptor, DeviceManager))
-        rows.append(f"| [`{name}`](../{plugin.folder}/README.md) | `{plugin.name}` | {keys} | {types} |")
+        rows.append(f"| [`{name}`](../../{plugin.folder}/README.md) | `{plugin.name}` | {keys} | {types} |")
     return "\n".join([*rows, ""])
 
 

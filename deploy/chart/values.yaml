@@ -22,7 +22,8 @@ imagePullSecrets: []
 # To change it, uninstall the release first.
 driverName: net.dragoman.dev
 
-# The settings file of every agent and of the controller (docs/settings.md). A ClusterConfig overrides it per node.
+# The settings file of every agent and of the controller (docs/reference/settings.md).
+# A ClusterConfig overrides it per node.
 settings: {}
 
 # A name that nearly matches one of Dragoman's is taken for a typo. List those that are right here: plugins, sections
@@ -33,7 +34,7 @@ thirdPartyNames: []
 #   storage: {pool: storage, parameters: {mtu: 9000, locked: [mtu]}}
 deviceClasses: {}
 
-# Runs Multus's NetworkAttachmentDefinitions and pod annotations (docs/multus.md). Needs Kubernetes 1.36.
+# Runs Multus's NetworkAttachmentDefinitions and pod annotations (docs/workloads/multus.md). Needs Kubernetes 1.36.
 multus:
   # The namespaces whose pods Dragoman serves, or ["*"]. Null is off. [] serves none, and cleans up what is unused.
   namespaces: null
@@ -55,7 +56,7 @@ multus:
   rules: {}
 
 # Host access by plugin. `enabled: false` blocks dragoman-<name> and removes its access. A plugin that is not listed
-# runs with the agent's own access. An entry with an image installs a plugin (docs/installing-plugins.md):
+# runs with the agent's own access. An entry with an image installs a plugin (docs/operate/installing-plugins.md):
 #   serial: {image: "registry.example.com/dragoman-serial:1.0.0", parameters: [baudRate]}
 # Its other keys are imagePullPolicy, hostPaths, capabilities, writableSysfs, privileged and rules.
 plugins:
@@ -84,7 +85,8 @@ plugins:
     resources: []
 
 host:
-  # standard, crio, gke, k0s, k3s, microk8s, openshift or rke2 (docs/install.md). Sets kubeletRoot and runtimeSocket.
+  # standard, crio, gke, k0s, k3s, microk8s, openshift or rke2 (docs/start/install.md).
+  # Sets kubeletRoot and runtimeSocket.
   preset: standard
   # Each of these two overrides the preset.
   kubeletRoot: ""
@@ -137,7 +139,7 @@ controller:
   replicas: 1
   # Null: system-cluster-critical, or the agent's class if you have changed that. "" is none.
   priorityClassName: null
-  # Enough for 100 nodes. docs/production.md has the requests for larger clusters.
+  # Enough for 100 nodes. docs/start/production.md has the requests for larger clusters.
   resources:
     requests: {cpu: 100m, memory: 256Mi}
   nodeSelector:
@@ -190,8 +192,8 @@ monitoring:
 # `helm uninstall` refuses while claims are in use, and otherwise cleans the nodes.
 uninstall:
   enabled: true
-  # Render these hooks also where Helm sees no cluster. Only for Argo CD 3.4 or later (docs/install.md). A tool that
-  # applies hooks like other objects, such as kubectl, would uninstall Dragoman at once.
+  # Render these hooks also where Helm sees no cluster. Only for Argo CD 3.4 or later (docs/start/install.md).
+  # A tool that applies hooks like other objects, such as kubectl, would uninstall Dragoman at once.
   renderWithoutCluster: false
   # Seconds to wait for the nodes. Keep it below helm's --timeout.
   timeout: 180

@@ -1,4 +1,4 @@
-# A DPDK application with one SR-IOV virtual function in VLAN 100. See docs/dpdk.md.
+# A DPDK application with one SR-IOV virtual function in VLAN 100. See docs/workloads/dpdk.md.
 # Requires: an SR-IOV card ens1f0, an IOMMU, the module vfio-pci, and huge pages
 apiVersion: dragoman.dev/v1alpha1
 kind: ConfigFragment

@@ -1,4 +1,4 @@
-# Two workers, each with the RDMA NICs of two rails and a GPU next to each. See docs/rdma.md.
+# Two workers, each with the RDMA NICs of two rails and a GPU next to each. See docs/workloads/rdma.md.
 # Requires: RDMA NICs ens2np0 and ens3np0, and GPUs whose DRA driver publishes pcieRoot
 apiVersion: dragoman.dev/v1alpha1
 kind: ConfigFragment

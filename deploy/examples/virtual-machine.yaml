@@ -1,4 +1,4 @@
-# A guest in VLAN 100 that keeps its address when it migrates. See docs/virtual-machines.md.
+# A guest in VLAN 100 that keeps its address when it migrates. See docs/workloads/virtual-machines.md.
 # Requires: KubeVirt with ipam-extensions, and a bridge br1 with VLAN filtering on each node
 apiVersion: k8s.cni.cncf.io/v1
 kind: NetworkAttachmentDefinition

@@ -1,4 +1,4 @@
-# What runs under Multus and whereabouts at the start of docs/migrating-from-multus.md.
+# What runs under Multus and whereabouts at the start of docs/migrate/migrating-from-multus.md.
 apiVersion: v1
 kind: Namespace
 metadata: {name: shop}

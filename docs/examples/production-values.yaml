@@ -1,4 +1,4 @@
-# Chart values for production. Each section of docs/production.md explains some of them.
+# Chart values for production. Each section of docs/start/production.md explains some of them.
 image:
   repository: registry.example.com/dragoman
 host:

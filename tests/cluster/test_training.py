@@ -1,4 +1,7 @@
-"""The claim of docs/rdma.md beside a second DRA driver. Its GPUs are fake, and pools give veth links a topology."""
+"""The claim of docs/workloads/rdma.md beside a second DRA driver.
+
+Its GPUs are fake, and pools give veth links a topology.
+"""
 
 import contextlib
 

@@ -13,4 +13,4 @@ def test_the_link_and_the_image_of_the_copied_files_are_named(tmp_path):
     (image,) = set(re.findall(r"image: ([^\s,]+)", copies))
     assert link in tutorial.INSTRUCTIONS
     assert image in tutorial.INSTRUCTIONS
-    assert f"`{link}`" in (WORKSPACE / "docs" / "tutorial.md").read_text("utf-8")
+    assert f"`{link}`" in (WORKSPACE / "docs" / "start" / "tutorial.md").read_text("utf-8")

@@ -18,7 +18,7 @@ WORKSPACE = Path(__file__).resolve().parents[2]
 PAGES = (
     "*.md",
     "docs/*.md",
-    "docs/development/*.md",
+    "docs/*/*.md",
     "hookspecs/*.md",
     "tests/README.md",
     "core/*/*.md",
@@ -29,7 +29,8 @@ TEXT = {
     for pattern in PAGES
     for path in sorted(WORKSPACE.glob(pattern))
 }
-LINK_PLUGIN = "docs/writing-a-link-plugin.md"
+INDEX = "docs/README.md"
+LINK_PLUGIN = "docs/extend/writing-a-link-plugin.md"
 """Its manifest needs its plugin, so the end-to-end tests check and run it."""
 CLAIM = "apiVersion: resource.k8s.io/v1\nkind: ResourceClaim\nmetadata: {name: fragment}\nspec:\n  devices:\n"
 REQUESTS = "requests: [{name: net, exactly: {deviceClassName: any}}]\n"
@@ -109,17 +110,34 @@ def unknown_word(command, arguments):
 def test_every_link_leads_to_a_file_and_heading():
     found = [(page, target, anchor) for page in TEXT for target, anchor in links(page)]
 
-    assert ("README.md", "docs/guarantees.md", "later-versions") in found
+    assert ("README.md", "docs/reference/guarantees.md", "later-versions") in found
     assert [(page, target) for page, target, _ in found if not (WORKSPACE / target).exists()] == []
     assert [(page, anchor) for page, target, anchor in found if anchor and anchor not in anchors(target)] == []
 
 
-@pytest.mark.parametrize(("index", "folder"), [("README.md", "docs"), ("CONTRIBUTING.md", "docs/development")])
-def test_every_page_is_linked_from_its_index(index, folder):
-    pages = {page for page in TEXT if Path(page).parent == Path(folder)}
+def test_the_index_lists_every_page_under_its_file_name():
+    pages = [Path(page) for page in TEXT if page.startswith("docs/") and page != INDEX]
 
     assert pages
-    assert pages - {target for target, _ in links(index)} == set()
+    assert [page for page in pages if f"[{page.name}]({page.relative_to('docs')})" not in TEXT[INDEX]] == []
+
+
+def test_the_readme_links_to_every_page_for_users():
+    """The site's navigation comes from the README."""
+    pages = {page for page in TEXT if page.startswith("docs/") and not page.startswith("docs/development/")}
+
+    assert pages
+    assert pages - {target for target, _ in links("README.md")} == set()
+
+
+def test_every_page_that_a_message_or_comment_names_exists():
+    patterns = ("core/*/src/**/*.py", "plugins/*/src/**/*.py", "deploy/**/*.yaml", "deploy/**/*.txt")
+    texts = [path.read_text("utf-8") for pattern in patterns for path in WORKSPACE.glob(pattern)]
+    named = {found for text in texts for found in re.findall(r"\b(docs/[\w/-]+\.md)(?:#([\w-]+))?", text)}
+
+    assert ("docs/operate/operate.md", "autoscalers") in named
+    assert [page for page, _ in named if page not in TEXT] == []
+    assert [(page, anchor) for page, anchor in named if anchor and anchor not in anchors(page)] == []
 
 
 @pytest.mark.variation
@@ -132,7 +150,7 @@ def test_settings_and_manifests_pass_config_check(page, tmp_path):
 
 
 @pytest.mark.variation
-@pytest.mark.parametrize("page", ["docs/tutorial.md", "docs/rdma.md", "docs/parameters.md"])
+@pytest.mark.parametrize("page", ["docs/start/tutorial.md", "docs/workloads/rdma.md", "docs/reference/parameters.md"])
 def test_config_check_would_find_a_misspelt_parameter_in_a_manifest_or_fragment(page, tmp_path):
     done = config_check([block.replace("podIfName", "podIfname") for block in blocks(page, "yaml")], tmp_path)
 
@@ -149,22 +167,22 @@ def test_the_readmes_claim_is_the_one_that_runs_in_the_sandbox():
 def test_the_example_for_kind_is_the_one_that_runs_on_real_nodes():
     _comment, _, example = (WORKSPACE / "deploy/examples/multus.yaml").read_text("utf-8").partition("\n")
 
-    assert blocks("docs/kind.md", "yaml") == [example]
+    assert blocks("docs/start/kind.md", "yaml") == [example]
 
 
 def test_every_command_and_option_on_a_page_exists(program):
     unknown = {(page, word) for page in TEXT for each in commands(page) if (word := unknown_word(program, each))}
 
     # That page's example plugin adds the command, and test_snippets.py runs it.
-    assert unknown == {("docs/writing-a-manager.md", "count-claims")}
+    assert unknown == {("docs/extend/writing-a-manager.md", "count-claims")}
     assert unknown_word(program, "--config x allocations release --froce") == "--froce"
 
 
 def test_every_command_is_on_the_page_of_commands(program):
-    assert set(program.commands) <= {each.split()[0] for each in commands("docs/commands.md")}
+    assert set(program.commands) <= {each.split()[0] for each in commands("docs/reference/commands.md")}
 
 
-@pytest.mark.parametrize("page", [page for page in TEXT if blocks(page, "python") and page != "docs/hooks.md"])
+@pytest.mark.parametrize("page", [page for page in TEXT if blocks(page, "python") and page != "docs/extend/hooks.md"])
 def test_python_on_a_page_compiles(page):
     for number, block in enumerate(blocks(page, "python")):
         compile(block, f"{page}, block {number}", "exec")

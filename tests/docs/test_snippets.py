@@ -1,4 +1,4 @@
-"""The programs of docs/writing-a-manager.md beside its example do what the page says of them."""
+"""The programs of docs/extend/writing-a-manager.md beside its example do what the page says of them."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate, context
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
-PAGE = (DOCS / "writing-a-manager.md").read_text("utf-8")
+PAGE = (DOCS / "extend" / "writing-a-manager.md").read_text("utf-8")
 CLAIM: JsonObject = {"metadata": {"uid": "u-1"}}
 
 

@@ -9,7 +9,7 @@ from tests.docs.reasons import reasons_in
 from tests.faults.table import FAULTS
 
 WORKSPACE = Path(__file__).resolve().parents[2]
-PAGE = (WORKSPACE / "docs" / "troubleshooting.md").read_text("utf-8")
+PAGE = (WORKSPACE / "docs" / "operate" / "troubleshooting.md").read_text("utf-8")
 SOURCES = [path for folder in ("core", "plugins") for path in WORKSPACE.glob(f"{folder}/*/src/**/*.py")]
 REPORTS_NOTHING = re.compile(
     r"dragoman_(testkit|allocator|explain(?!/_outdated)|connectivity)/|dragoman_multus/_migration/convert"
@@ -31,7 +31,9 @@ def linked_reasons():
     """Return the reasons that the page leaves to another, each with that page."""
     section = PAGE.partition("## Reasons that other pages explain")[2].partition("\n## ")[0]
     rows = re.findall(r"\]\((.*?)#.*?\) \| (.*) \|", section)
-    return {reason: WORKSPACE / "docs" / page for page, cell in rows for reason in re.findall("`(.*?)`", cell)}
+    return {
+        reason: WORKSPACE / "docs" / "operate" / page for page, cell in rows for reason in re.findall("`(.*?)`", cell)
+    }
 
 
 def entries():

@@ -1,4 +1,4 @@
-"""The commands of docs/tutorial.md, with the output that the page shows for each."""
+"""The commands of docs/start/tutorial.md, with the output that the page shows for each."""
 
 import re
 import time
@@ -16,7 +16,7 @@ _VARYING = {
 
 def steps(section):
     """Return each command below a second-level heading, with its output."""
-    page = (WORKSPACE / "docs" / "tutorial.md").read_text("utf-8")
+    page = (WORKSPACE / "docs" / "start" / "tutorial.md").read_text("utf-8")
     text = page.split(f"\n## {section}\n")[1].partition("\n## ")[0]
     blocks = re.findall(r"```console\n(.*?)```", text, re.DOTALL)
     found = [step for block in blocks for step in commands(block)]

@@ -1,4 +1,4 @@
-"""The link plugin of docs/writing-a-link-plugin.md, on the links of unchanged managers and in the commands."""
+"""The link plugin of docs/extend/writing-a-link-plugin.md, on the links of unchanged managers and in the commands."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""The README and then the first half of docs/tutorial.md in one sandbox: each command prints what the page shows."""
+"""The README, then the first half of docs/start/tutorial.md in one sandbox: each command prints what is shown."""
 
 import os
 import subprocess

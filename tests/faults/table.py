@@ -1,4 +1,4 @@
-"""The table: every fault of ``docs/troubleshooting.md``."""
+"""The table: every fault of ``docs/operate/troubleshooting.md``."""
 
 from tests.faults.fault import Fault
 from tests.faults.rows import agent, bridges, configuration, devices, lost, pods, policy

@@ -17,7 +17,7 @@ from tests.cluster.harness.tools import Failed
 from tests.cluster.harness.waiting import until
 
 pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
-PAGE = (helm.DEPLOY.parent / "docs" / "install.md").read_text()
+PAGE = (helm.DEPLOY.parent / "docs" / "start" / "install.md").read_text()
 LAN = {"type": "macvlan", "master": "uplink0", "ipam": {"type": "whereabouts", "range": "203.0.113.0/24"}}
 VALUES = {
     "image": {key.removeprefix("image."): value for key, value in CHART_VALUES.items() if key.startswith("image.")},

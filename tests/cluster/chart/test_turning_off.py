@@ -1,4 +1,4 @@
-"""The commands of docs/multus.md that remove a rule and the Multus support, with real Helm."""
+"""The commands of docs/workloads/multus.md that remove a rule and the Multus support, with real Helm."""
 
 import re
 
@@ -10,7 +10,7 @@ from tests.cluster.harness.projects import multus
 from tests.cluster.harness.waiting import until
 
 pytestmark = multus.NEEDS_MUTATING_POLICIES
-PAGE = (helm.DEPLOY.parent / "docs" / "multus.md").read_text()
+PAGE = (helm.DEPLOY.parent / "docs" / "workloads" / "multus.md").read_text()
 
 
 @pytest.mark.extended

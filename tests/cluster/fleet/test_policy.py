@@ -101,7 +101,7 @@ def test_an_init_container_sees_no_forbidden_packet(cluster, case, annotated):
 
 @pytest.mark.usefixtures("upgraded")
 def test_a_new_peer_on_another_node_is_let_in_and_a_stranger_is_not(cluster, case, record_property):
-    """The delay from a peer's first instruction to its first connection is recorded, for docs/performance.md."""
+    """Records the delay from a peer's first instruction to its first connection, for docs/reference/performance.md."""
     define(case)
     server = start(case, "server", cluster.nodes[0], SERVER, script=f"nc -ll -p {OPEN} -e true & {objects.FOREVER}")
     start(case, "stranger", cluster.nodes[1], {})

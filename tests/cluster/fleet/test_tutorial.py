@@ -1,4 +1,4 @@
-"""The second half of docs/tutorial.md on three nodes: each command prints what the page shows."""
+"""The second half of docs/start/tutorial.md on three nodes: each command prints what the page shows."""
 
 import pytest
 

@@ -79,7 +79,7 @@ class Fleet:
             # A namespace can outlive its pod, so the next pod can miss the link before the checker sees it destroyed.
             for link in re.findall(r"device nic-(\w+) of pool ([\w-]+), allocated to claim", str(new)):
                 until(lambda link=link: link in self.destroyed_links(), f"the missing link {link} is destroyed")
-            # The kernel deletes a veth with a pod that ends while no agent is active (docs/guarantees.md).
+            # The kernel deletes a veth with a pod that ends while no agent is active (docs/reference/guarantees.md).
             self._excused |= {each for each in self.checker.violations if each.rule == "borrowed link destroyed"}
             self.cluster.on_each_node(Node.restore_lenders)
         # With an error after it, the report has failed. Without, it is only slow.

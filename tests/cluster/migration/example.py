@@ -1,4 +1,4 @@
-"""The cluster from which docs/migrating-from-multus.md starts."""
+"""The cluster from which docs/migrate/migrating-from-multus.md starts."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""The steps of docs/migrating-from-multus.md: each command prints what the page shows."""
+"""The steps of docs/migrate/migrating-from-multus.md: each command prints what the page shows."""
 
 import json
 import re
@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 
 
 def blocks_by_step():
-    page = (WORKSPACE / "docs/migrating-from-multus.md").read_text("utf-8")
+    page = (WORKSPACE / "docs/migrate/migrating-from-multus.md").read_text("utf-8")
     steps = page.split("\n## Steps\n")[1].partition("\n## ")[0].split("\n### ")[1:]
     assert len(steps) == 7
     return [re.findall(r"```(\w+)\n(.*?)```", step, re.DOTALL) for step in steps]

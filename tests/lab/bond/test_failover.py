@@ -68,7 +68,7 @@ async def test_traffic_resumes_when_either_pf_goes_down_also_while_the_agent_is_
                 assert lab.next_container("app")
             await lab.sh(f"ip link set {PFS[failing]} up")
     with capsys.disabled():
-        print("\nlongest pause between answers:", *gaps, sep="\n  ")  # noqa: T201 - the figures of docs/performance.md
+        print("\nlongest pause between answers:", *gaps, sep="\n  ")  # noqa: T201 - the figures of docs/reference/performance.md
 
 
 @pytest.mark.extended

@@ -171,7 +171,7 @@ async def test_other_members_fail_over_and_leave_the_cards_as_they_were(lab, by,
         await eventually(has_failed_over, "the second member takes over")
         gap = await pings.answered()
     with capsys.disabled():
-        print(f"longest pause between answers: {gap:.2f} s")  # noqa: T201 - the figure of docs/performance.md
+        print(f"longest pause between answers: {gap:.2f} s")  # noqa: T201 - the figure of docs/reference/performance.md
     await lab.end("app")
     for pf in bonded.PFS.values():
         assert (await lab.ip(f"link show {pf}"))[0]["address"] == hardware.NICS[pf].mac

@@ -1,4 +1,4 @@
-"""The link plugin of docs/writing-a-link-plugin.md on a VF."""
+"""The link plugin of docs/extend/writing-a-link-plugin.md on a VF."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The hook specifications, in one module for each kind of plugin. ``docs/hooks.md`` is generated from them.
+"""The hook specifications, in one module for each kind of plugin. ``docs/extend/hooks.md`` is generated from them.
 
 Hooks are ordinary blocking methods that run on the plugin's own threads. An implementation may leave out ``request``.
 Every call has a timeout. While a timed-out call is still running, other calls for its device fail at once, except

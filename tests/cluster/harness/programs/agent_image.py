@@ -16,7 +16,7 @@ from tests.cluster.harness.tools import again, run
 
 REPOSITORY = "dragoman.invalid/dragoman"
 STANDARD, EXTENDED = "standard", "extended"
-"""Tags: the image as shipped, and that image with the example plugin added as docs/install.md describes."""
+"""Tags: the image as shipped, and that image with the example plugin added as docs/start/install.md describes."""
 _RELEASE_COMMIT = "cd14149860b19ba0fc075188f303b81882ed5c87"
 RELEASED = _RELEASE_COMMIT[:7]
 """Tag: release 0.1.1, built from git history. The tests that use it need a release without network policy."""
@@ -95,7 +95,9 @@ def _release(commit: str) -> Path:
 
 
 def _documented_dockerfile() -> str:
-    (text,) = re.findall(r"```dockerfile\n(.*?)```", (WORKSPACE / "docs" / "install.md").read_text(), re.DOTALL)
+    (text,) = re.findall(
+        r"```dockerfile\n(.*?)```", (WORKSPACE / "docs" / "start" / "install.md").read_text(), re.DOTALL
+    )
     return str(text)
 
 

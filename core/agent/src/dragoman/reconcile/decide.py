@@ -1,7 +1,9 @@
 """The one place that decides what happens to a claim next.
 
 ``next_step`` takes a claim's observed state and returns the action of the first rule in ``RULES`` that applies. It has
-no side effects: the claim's worker runs the step and asks again. docs/states.md is generated from ``RULES``.
+no side effects: the claim's worker runs the step and asks again.
+
+docs/development/states.md is generated from ``RULES``.
 
 A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
 """

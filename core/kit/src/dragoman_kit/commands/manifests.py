@@ -1,4 +1,7 @@
-"""Kubernetes objects from files, folders and standard input. ``docs/manifests.md`` describes the accepted input."""
+"""Kubernetes objects from files, folders and standard input.
+
+``docs/reference/manifests.md`` describes the accepted input.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Advice in the migration report for clusters with the job queue Kueue. See ``docs/kueue.md``.
+"""Advice in the migration report for clusters with the job queue Kueue. See ``docs/workloads/kueue.md``.
 
 Kueue admits a pod with a claim only if its configuration maps the claim's classes to resources that have a quota. This
 module finds Kueue and the queued workloads, in files or in a cluster, and words what must change before they move.

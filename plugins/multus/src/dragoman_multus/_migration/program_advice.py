@@ -1,7 +1,7 @@
 """The texts of the migration report about other programs: what happens to each, and what to do.
 
-``programs`` and ``policy_notes`` choose among them. docs/other-programs.md and docs/policy-differences.md have the same
-facts.
+``programs`` and ``policy_notes`` choose among them.
+docs/migrate/migrating-from-multus.md and docs/migrate/policy-differences.md have the same facts.
 """
 
 from __future__ import annotations
@@ -32,7 +32,8 @@ NETWORK_POLICY: Final = (
 )
 FORWARDED: Final = (
     "Dragoman also filters the traffic that a selected pod forwards, which multi-networkpolicy does not. Before you "
-    "move a router or gateway, allow that traffic in its policies. docs/policy-differences.md lists every difference."
+    "move a router or gateway, allow that traffic in its policies. "
+    "docs/migrate/policy-differences.md lists every difference."
 )
 _ALLOW_ICMP: Final = "the chart value settings.pluginConfigs.policy.allowIcmp=true, which allows all ICMP and ICMPv6"
 ACCEPT_ICMP: Final = f"ICMP errors always pass in Dragoman. For ping and the rest, set {_ALLOW_ICMP}."
@@ -64,7 +65,8 @@ WHERE_TO_ADD_RULES: Final = (
     "rule in one without policyTypes, also closes every open pod that it selects."
 )
 FLAGS_UNREAD: Final = (
-    "More flags may come from {places}, which this command does not read. Look those up in docs/policy-differences.md."
+    "More flags may come from {places}, which this command does not read. "
+    "Look those up in docs/migrate/policy-differences.md."
 )
 _PRUNING: Final = (
     "the API server drops a misspelt key unless the client asks for strict validation, as kubectl does by default. "
@@ -111,12 +113,13 @@ CLUSTER_AUTOSCALER: Final = (
     ),
     (
         "Keep the nodes with devices in groups of their own (agent.nodeSelector) with a minimum size of 1, and give "
-        "pods that must not move a PodDisruptionBudget. See docs/operate.md#autoscalers."
+        "pods that must not move a PodDisruptionBudget. See docs/operate/operate.md#autoscalers."
     ),
 )
 KARPENTER: Final = (
     "Moved pods have claims. By default it adds no node for such a pod, and does not consolidate a node that runs one.",
-    "Run them on nodes that Karpenter does not manage, or in a static NodePool. See docs/operate.md#autoscalers.",
+    "Run them on nodes that Karpenter does not manage, or in a static NodePool. "
+    "See docs/operate/operate.md#autoscalers.",
 )
 INJECTOR: Final = (
     (
@@ -124,7 +127,7 @@ INJECTOR: Final = (
         "annotation still holds. It lacks /etc/podnetinfo, user-defined injections, and the limit for a resource that "
         "is not the link itself, such as a shared RDMA device."
     ),
-    "Write those into the manifest; docs/multus.md#network-resources-injector has the volume.",
+    "Write those into the manifest; docs/workloads/multus.md#network-resources-injector has the volume.",
 )
 MUTATING_WEBHOOK: Final = (
     (
