@@ -88,6 +88,22 @@ def test_the_recovery_of_the_page_records_the_index_of_the_new_link(tmp_path):
         assert result.prepared.state["index"] == netlink.link("br0-port0").index
 
 
+@pytest.mark.kernel
+def test_the_metadata_of_the_page_has_the_queue_length_of_the_claim(tmp_path):
+    example, *others = blocks(2)
+    (override,) = [block for block in others if "class DescribedPorts" in block]
+    names = {"__name__": __name__}
+    exec(compile(example + override, "writing-a-manager.md", "exec"), names)
+    parameters = Parameters(own=names["PortParameters"](queue_length=50))
+
+    with netns.private_host(), Netlink() as netlink:
+        netlink.add_link("br0", "bridge")
+        bench = Bench(names["DescribedPorts"](context(tmp_path), names["PortSettings"](bridge="br0")), 60)
+        record = bench.prepare(allocate(bench.scan().devices[0], parameters))
+
+        assert bench.describe("device_metadata", record).attributes["queueLength"] == 50
+
+
 class OneClaim:
     """A cluster that has one claim, which goes."""
 
