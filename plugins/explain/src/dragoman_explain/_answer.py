@@ -1,4 +1,8 @@
-"""Turn the command's options into reports."""
+"""The main flow of ``dragoman explain``: from the command's options to one report for each subject.
+
+A *subject* is a pod, claim or template that the user asks about. This module reads the objects, applies ``--what-if``
+and ``--without``, repeats the scheduler's work, and lets the later steps add causes and details.
+"""
 
 from __future__ import annotations
 
@@ -72,11 +76,14 @@ class Question:
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """Reports in scheduling order, by the rules of a release. ``unreadable``: what the user may not list."""
+    """The result of the command."""
 
     release: str
+    """The Kubernetes release whose rules were applied."""
     reports: Sequence[Report]
+    """In scheduling order."""
     unreadable: Sequence[str] = ()
+    """What the user may not list."""
 
 
 def answer(question: Question, connect: Connect, check: CheckParameters, now: datetime) -> Answer:
@@ -95,6 +102,8 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
         asked = Asked.of(question.subjects, question.home)
         gates, store = _read_cluster(question, asked, connection) if connection else _read_files(question)
     now = store.server_time or now
+
+    # Add the subjects from files, and then the changes that the user wants to try.
     asked.keys = workloads.as_pods(store, asked.keys)
     replaced = [key for key, manifest in asked.new.items() if _recreates(store, key, manifest)]
     for key in replaced:
@@ -103,6 +112,7 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
         store.add(manifest, question.home)
     before = store.copy()
     new = asked.new.keys() | _change(question, store)
+
     cluster = ClusterState.of(store, gates, now)
     keys = asked.keys or _pending(cluster, question.namespace)
     reports = _explain(cluster, keys, asked, new, question.devices, check)
@@ -110,14 +120,17 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
         cluster = ClusterState.of(store, gates, now)
         reports = _explain(cluster, keys, asked, new, question.devices, check)
     reports = _with_explainers(question, connect, cluster, reports, asked, check.check)
+
     if not asked.keys:
         for job, why in kueue.suspended_jobs(store).items():
             if question.namespace in (None, job.namespace):
                 manifests.note(f"{job} waits: {why}")
     if question.what_if or question.without:
         reports = _compared(reports, ClusterState.of(before, gates, now), asked, question.namespace, check)
-    reports = [_as_recreated(each) if each.key in replaced else each for each in reports]
-    reports = [_as_partial(each, asked.partial[each.key]) if each.key in asked.partial else each for each in reports]
+    reports = [_as_recreated(report) if report.key in replaced else report for report in reports]
+    reports = [
+        _as_partial(report, asked.partial[report.key]) if report.key in asked.partial else report for report in reports
+    ]
     return Answer(gates.rules, reports, rights.unreadable(store))
 
 
@@ -140,12 +153,13 @@ def _explain(
 def _add_holders(question: Question, connect: Connect, cluster: ClusterState, reports: Sequence[Report]) -> bool:
     """Read the pods that are in the subjects' way, and return whether that changes the reports.
 
-    Only the reports show which pods those are. They have taken each to be running, as nearly all are.
+    Only the reports show which pods those are. They assume that each is running, as nearly all are.
     """
     store = cluster.store
     claims = holders.named_in(reports) & store.objects.keys()
     if store.from_files or not (unread := [pod for pod in store.pods_holding(claims) if not store.knows_pod(pod)]):
         return False
+
     with _cluster(question, connect) as connection:
         Live.of(connection).add_named(store, unread)
     states = {state for key in claims for _, state in cluster.consumers(cluster.claims[key])}
@@ -160,7 +174,10 @@ def _with_explainers(
     asked: Asked,
     check: CheckParameters,
 ) -> list[Report]:
-    """Connect again on demand: while a connection's thread runs, nodes cannot be tried in several processes."""
+    """Add the causes that nodes and plugins know, and the links of running pods.
+
+    It connects again only on demand: while a connection's thread runs, nodes cannot be tried in several processes.
+    """
     with ExitStack() as stack:
         reader = cache(lambda: CompactReader(stack.enter_context(_cluster(question, connect))))
         objects = Objects(cluster.store, reader, question.home)
@@ -168,9 +185,11 @@ def _with_explainers(
         facts = ClusterFacts(cluster, objects, question.driver, question.managers)
         misspellings = Misspellings(cluster, facts)
         explainers = Explainers(question.explainers, objects, nearby, question.driver, misspellings, facts, check)
-        explained = (explainers.extend(cluster, each) for each in reports)
+
+        explained = (explainers.extend(cluster, report) for report in reports)
         survey = Survey(nearby, question.driver, nearby.slices_of, {report.key.namespace for report in reports})
-        extended = [verdict.extend(cluster, each, nearby, question.driver, survey) for each in explained]
+        extended = [verdict.extend(cluster, report, nearby, question.driver, survey) for report in explained]
+
     _note_unused(cluster.store, objects, asked)
     return [with_down_node(cluster, report) for report in extended]
 
@@ -187,6 +206,7 @@ def _note_unused(store: Store, objects: Objects, asked: Asked) -> None:
                 untried.append(manifests.title(manifest.body))
         elif not objects.was_listed(manifest.body):
             unused.append(manifest)
+
     manifests.note_unused(unused)
     if untried:
         manifests.note(f"not tried: the pod templates of {some(untried)}; to try one, give its file as the subject")
@@ -209,9 +229,10 @@ def _as_recreated(report: Report) -> Report:
 
 
 def _checked(question: Question) -> Question:
-    """Spell the subjects in one way, and refuse wrong usage before anything is read."""
+    """Return the question with its subjects as ``KIND/NAME``. Wrong usage is refused before anything is read."""
     if [*question.subjects, *map(str, (*question.files, *question.what_if))].count(_STDIN) > 1:
         raise Misused("standard input (-) can be read only once")
+
     subjects = object_names.joined(question.subjects)
     for text in subjects:
         object_names.check_subject(text)
@@ -231,6 +252,7 @@ def _read_files(question: Question) -> tuple[Features, Store]:
 
 
 def _read_cluster(question: Question, asked: Asked, connection: Cluster) -> tuple[Features, Store]:
+    """Read only what the named subjects need if that is possible, and otherwise all that may matter."""
     live = Live.of(connection)
     release = question.release or live.release()
     has_changes = asked.new or asked.beside or question.what_if or question.without
@@ -248,6 +270,7 @@ def _read_cluster(question: Question, asked: Asked, connection: Cluster) -> tupl
 
 
 def _read_widely(question: Question, asked: Asked, live: Live, release: str) -> tuple[Features, Store]:
+    """Read the slices, nodes and claims of the whole cluster, and the pods of the namespaces that matter."""
     named = [*asked.keys, *(object_names.parse(text, question.home) for text in question.without)]
     store = live.slices()
     gates = features(release, question.gates, implied_gates(store))
@@ -255,6 +278,7 @@ def _read_widely(question: Question, asked: Asked, live: Live, release: str) -> 
     live.complete(store, sorted(namespaces), everywhere=not asked.keys or gates.on(_ACCOUNTING))
     if not asked.keys and all(store.hides(Key(kind, question.home, "")) for kind in ("Pod", "ResourceClaim")):
         raise Unusable(f"you may list neither pods nor claims in namespace {question.home}: give yours with -n")
+
     unnamed = [] if asked.keys else [key for key in store.objects if key.kind in object_names.SUBJECTS]
     unnamed += [pod for key in asked.keys if key.kind in ALL_WORKLOADS for pod in workloads.pods_of(store, key)]
     live.fetch_unlisted(store, [*named, *unnamed], asked.new)
@@ -265,8 +289,8 @@ def _read_widely(question: Question, asked: Asked, live: Live, release: str) -> 
 
 
 def _cluster(question: Question, connect: Connect) -> AbstractContextManager[Connection]:
-    given = question.kubeconfig, question.context, question.request_timeout
-    return manifests.or_files(lambda: connect(*given))
+    options = question.kubeconfig, question.context, question.request_timeout
+    return manifests.or_files(lambda: connect(*options))
 
 
 def _change(question: Question, store: Store) -> set[Key]:
@@ -279,8 +303,8 @@ def _change(question: Question, store: Store) -> set[Key]:
 def _pending(cluster: ClusterState, namespace: str | None) -> list[Key]:
     """Return the pods that wait for devices, bound or not, and the other claims that are not allocated."""
     pods = [key for key in cluster.pods if namespace in (None, key.namespace) and _waits(cluster, key)]
-    of_pods = {Key("ResourceClaim", pod.namespace, name) for pod in pods for name in _claim_names(cluster, pod)}
-    claims = [key for key, claim in cluster.claims.items() if claim.status.allocation is None and key not in of_pods]
+    pod_claims = {Key("ResourceClaim", pod.namespace, name) for pod in pods for name in _claim_names(cluster, pod)}
+    claims = [key for key, claim in cluster.claims.items() if claim.status.allocation is None and key not in pod_claims]
     return [key for key in [*pods, *claims] if namespace in (None, key.namespace)]
 
 
@@ -309,5 +333,5 @@ def _compared(
     """Add the state that each subject has without the changes, if it exists without them."""
     keys = [*(asked.keys or _pending(before, namespace)), *(report.key for report in reports)]
     existing = [key for key in keys if key in before.store.objects]
-    states = {each.key: each.state for each in _explain(before, existing, asked, asked.new, 0, check)}
+    states = {report.key: report.state for report in _explain(before, existing, asked, asked.new, 0, check)}
     return [replace(report, before=states.get(report.key)) for report in reports]

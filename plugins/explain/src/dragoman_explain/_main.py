@@ -1,4 +1,4 @@
-"""Run the command and render its result."""
+"""Runs ``dragoman explain`` once its options are parsed: it answers the question and renders the result."""
 
 from __future__ import annotations
 
@@ -24,10 +24,10 @@ def run(
 ) -> tuple[str, int]:
     """Return the output and the exit code. JSON lists all devices. Raises ``DragomanError``."""
     question = Question(**given, devices=devices if output == "text" else None)
-    found = answer(question, connect, check, datetime.now(UTC))
-    shown = (
-        text.render(found, nodes=nodes, devices=devices, details=details)
+    result = answer(question, connect, check, datetime.now(UTC))
+    rendered = (
+        text.render(result, nodes=nodes, devices=devices, details=details)
         if output == "text"
-        else structured.render(found, output)
+        else structured.render(result, output)
     )
-    return shown, exit_code(found.reports)
+    return rendered, exit_code(result.reports)

@@ -1,4 +1,4 @@
-"""The options of ``dragoman explain``."""
+"""Defines the command ``dragoman explain`` and its options. The work is in ``_main``, which is imported on use."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ def command(
         if given.pop("all_namespaces") and not given["subjects"]:
             given["namespace"] = None
         try:
-            shown, code = _main.run(
+            rendered, code = _main.run(
                 given | {"explainers": explainers(), "managers": managers()},
                 connect,
                 check,
@@ -104,7 +104,7 @@ def command(
             )
         except store.Misused as error:
             raise click.UsageError(str(error)) from error
-        click.echo(shown)
+        click.echo(rendered)
         ctx.exit(code)
 
     return explain

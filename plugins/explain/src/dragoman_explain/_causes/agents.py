@@ -1,4 +1,7 @@
-"""Causes that lie with Dragoman's agents: they are stopped for an uninstall, or still attach a pod's devices."""
+"""Finds the causes that lie with Dragoman's agents: they were stopped for an uninstall, or are still attaching.
+
+Until a pod's devices are attached, its containers need a CDI device that does not exist yet, the *guard*.
+"""
 
 from __future__ import annotations
 
@@ -13,13 +16,14 @@ from dragoman_kit.commands.kinds import DAEMON_SETS, DEVICE_CLASSES
 
 
 def with_agents(report: Report, request: ExplainSubject) -> Report:
-    """Add such a cause. Stopped agents replace the other causes, which would blame the nodes for lacking devices."""
+    """Add such a cause to a stuck subject. Stopped agents replace the other causes, which would blame the nodes."""
     if not request.stuck:
         return report
     if stopped := next(_stopped_agents(report, request), None):
         return replace(report, causes=[stopped])
     if report.causes or not _only_guarded(report, request.driver):
         return report
+
     guard = Cause(
         text="containers are held back until the agent has attached the pod's devices; the kubelet calls that "
         '"unresolvable CDI devices"',
@@ -33,7 +37,7 @@ def _only_guarded(report: Report, driver: str) -> bool:
     """Return whether the runtime lacks only the driver's guards, and nothing else has failed."""
     for reason in report.blocked:
         devices = reason.missing_cdi_devices if isinstance(reason, NodeFailure) else []
-        if not devices or not all(each.startswith(f"{driver}/guard=") for each in devices):
+        if not devices or not all(device.startswith(f"{driver}/guard=") for device in devices):
             return False
     return bool(report.blocked)
 
@@ -43,6 +47,7 @@ def _stopped_agents(report: Report, request: ExplainSubject) -> Iterator[Cause]:
         daemon_sets = request.objects.list(DAEMON_SETS) if _needs_agents(report, request) else ()
     except DragomanError:
         return  # the answer is useful without this
+
     for body in daemon_sets or ():
         if _is_stopped(body, request.driver):
             namespace, name = body["metadata"]["namespace"], body["metadata"]["name"]
@@ -56,11 +61,12 @@ def _stopped_agents(report: Report, request: ExplainSubject) -> Iterator[Cause]:
 def _needs_agents(report: Report, request: ExplainSubject) -> bool:
     """Return whether the subject has a device of the driver, or finds none of a class that names the driver."""
     for held in report.held:
-        if any(each.driver == request.driver for each in held.allocation.devices.results or ()):
+        if any(result.driver == request.driver for result in held.allocation.devices.results or ()):
             return True
+
     classes = request.objects.list(DEVICE_CLASSES) if request.unmatched else ()
-    unmatched = [each for each in classes or () if each["metadata"]["name"] in request.unmatched]
-    return any(_selects_driver(each, request.driver) for each in unmatched)
+    unmatched = [class_ for class_ in classes or () if class_["metadata"]["name"] in request.unmatched]
+    return any(_selects_driver(class_, request.driver) for class_ in unmatched)
 
 
 def _selects_driver(device_class: JsonObject, driver: str) -> bool:

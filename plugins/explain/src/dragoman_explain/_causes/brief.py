@@ -1,4 +1,8 @@
-"""The brief form of a report: the cause comes first, and nothing that was generated is named."""
+"""Turns a report into its brief form, which the text output shows unless ``--details`` is given.
+
+The main cause comes first, and the details that it explains are dropped. An object that a plugin has generated, such as
+the class for a Multus network, is called by its *title*, which names what the user wrote.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +49,7 @@ def _main_cause(report: Report) -> Cause | None:
     if report.state not in (State.STUCK, State.UNDECIDED):
         return None
     nearest = report.nodes[0].node if report.nodes and not report.blocked else None
-    return next((each for each in report.causes if not each.nodes or nearest in each.nodes), None)
+    return next((cause for cause in report.causes if not cause.nodes or nearest in cause.nodes), None)
 
 
 def with_cause_first(report: Report) -> Report:
@@ -59,20 +63,21 @@ def with_cause_first(report: Report) -> Report:
 def simplified(report: Report, devices: int) -> Report:
     """Leave out the nodes that a cause explains, generated names, and devices of other classes."""
     titles = _titles(report)
-    notes = [with_titles(each, titles) for each in report.notes]
+    notes = [with_titles(note, titles) for note in report.notes]
     if report.main_cause:
         notes = [*_other_reasons(report, titles), *notes]
     return replace(
         report,
         text=with_titles(_headline(report, titles), titles),
         notes=notes,
-        held=() if report.running else [each for each in report.held if _is_of_interest(each, titles)],
-        nodes=[_node(report, each, devices) for each in _unexplained_nodes(report)],
+        held=() if report.running else [held for held in report.held if _is_of_interest(held, titles)],
+        nodes=[_node(report, node, devices) for node in _unexplained_nodes(report)],
     )
 
 
 def _origins(report: Report, kind: str) -> dict[str, str]:
-    return {each.name: each.text for each in report.origins if each.kind == kind}
+    """Return the titles of the generated objects of one kind, by name."""
+    return {origin.name: origin.text for origin in report.origins if origin.kind == kind}
 
 
 def _titles(report: Report) -> Titles:
@@ -81,6 +86,7 @@ def _titles(report: Report) -> Titles:
     for origin in report.origins:
         name = f"{report.key.namespace}/{origin.name}" if origin.kind == "ResourceClaim" else origin.name
         titles[origin.kind, name] = origin.text
+
     for device, device_class in _allocated_devices(report):
         if title := titles.get(("DeviceClass", device_class)):
             titles[device.kind, device.name] = f"the device of {title}"
@@ -104,13 +110,13 @@ def _headline(report: Report, titles: Titles) -> str:
         where = f"all {total} nodes; on the nearest, {first.node}," if total > 1 else f"node {first.node}"
         return Phrase(f"stuck on {where} because ", _cause_on(report, first))
     if report.blocked and not report.main_cause:
-        reasons = [_reason(report, each, titles) for each in _without_echoes(report.blocked)]
+        reasons = [_reason(report, reason, titles) for reason in _without_echoes(report.blocked)]
         return headlines.blocked(reasons, report.bound_to, report.nodes)
     return report.text
 
 
 def _other_reasons(report: Report, titles: Titles) -> Iterator[str]:
-    """A reason about a generated object or the guard only repeats the main cause."""
+    """Yield the reasons besides the main cause. One about a generated object or the CDI guard only repeats it."""
     for reason in _without_echoes(report.blocked):
         if not _is_guard(reason) and not mentions_any(of_reason(reason, None), titles):
             yield f"also, {_reason(report, reason, titles)}"
@@ -126,14 +132,17 @@ def _reason(report: Report, reason: Reason, titles: Titles) -> str:
 
 
 def _without_echoes(reasons: Sequence[Reason]) -> Iterator[Reason]:
-    """A failure on the node shows in the claim's status, in an event, and in the guard that holds back containers."""
-    in_claims: list[str] = []
+    """Yield each failure only once.
+
+    A failure on the node shows in the claim's status, in an event, and in the CDI guard that holds back containers.
+    """
+    claim_messages: list[str] = []
     for reason in reasons:
         if isinstance(reason, NodeFailure):
-            if in_claims and (_is_guard(reason) or reason.quotes_any(in_claims)):
+            if claim_messages and (_is_guard(reason) or reason.quotes_any(claim_messages)):
                 continue
             if reason.claim and reason.message:
-                in_claims.append(reason.message)
+                claim_messages.append(reason.message)
         yield reason
 
 
@@ -149,25 +158,31 @@ def _unexplained_nodes(report: Report) -> list[NodeReport]:
     cause = report.main_cause
     if cause and not cause.nodes and not isinstance(cause, Misspelling):
         return []
-    explained = {name for each in report.causes for name in each.nodes}
-    return [each for each in report.nodes if each.node not in explained]
+    explained = {name for other in report.causes for name in other.nodes}
+    return [node for node in report.nodes if node.node not in explained]
 
 
 def _node(report: Report, node: NodeReport, devices: int) -> NodeReport:
+    """Return the brief form of a node's report, without the details of generated classes and claims."""
     classes, claims = _origins(report, "DeviceClass"), _origins(report, "ResourceClaim")
     if node.state is State.FITS and any(name.partition("/")[2] in claims for name in node.allocations):
         return replace(node, text="it has all the devices")
     if not node.short or node.reasons is None:
         return node
-    own = [each for each in node.short if each.device_class not in classes]
+
+    own_requests = [request for request in node.short if request.device_class not in classes]
     # A selector is worth showing if the user wrote it, and it is the reason.
-    rejected = {each.request for each in own if not _of_class(each) or Check.REQUEST_SELECTOR in each.causes}
-    remedies = (_remedy(each, generated=bool(claims)) for each in node.reasons.remedies)
+    rejected = {
+        request.request
+        for request in own_requests
+        if not _of_class(request) or Check.REQUEST_SELECTOR in request.causes
+    }
+    remedies = (_remedy(remedy, generated=bool(claims)) for remedy in node.reasons.remedies)
     return replace(
         node,
         cause=_cause_on(report, node),
-        rejections=[each for each in node.rejections if each.request in rejected],
-        details=[line for request in own for line in _near_misses(request, node, devices)],
+        rejections=[rejection for rejection in node.rejections if rejection.request in rejected],
+        details=[line for request in own_requests for line in _near_misses(request, node, devices)],
         reasons=replace(node.reasons, remedies=list(filter(None, remedies))),
     )
 
@@ -201,16 +216,19 @@ def _of_class(request: RequestReasons) -> Mapping[Check, int]:
 
 
 def _shortfall(request: RequestReasons, title: str, node: NodeReport) -> str:
+    """Describe how many devices a request wants, and why those of its class on this node do not fit."""
     counts = _of_class(request)
     if request.error or request.wanted is None or not (request.tally or request.fits):
         return shortfall(request, title)
     if not counts and not request.fits:
         return f"{title} has no device there"
+
     words = dict(_WORDS)
-    tainted = [each.device for each in request.devices if not each.foreign and Check.TAINT in _checks(each)]
-    if tainted and all(each in node.unhealthy for each in tainted):
-        why = "; ".join(dict.fromkeys(filter(None, (node.unhealthy[each] for each in tainted))))
+    tainted = [device.device for device in request.devices if not device.foreign and Check.TAINT in _checks(device)]
+    if tainted and all(device in node.unhealthy for device in tainted):
+        why = "; ".join(dict.fromkeys(filter(None, (node.unhealthy[device] for device in tainted))))
         words[Check.TAINT] = f"unhealthy ({why})" if why else "unhealthy"
+
     ordered = sorted(counts.items(), key=lambda item: (-item[1], item[0].value))
     tally = ", ".join(f"{number} {words.get(check, check.value)}" for check, number in ordered)
     has = f"which has {sum(counts.values()) + request.fits} there{tally and f': {tally}'}"
@@ -218,13 +236,13 @@ def _shortfall(request: RequestReasons, title: str, node: NodeReport) -> str:
 
 
 def _checks(device: DeviceReasons) -> set[Check]:
-    return {each.check for each in device.findings}
+    return {finding.check for finding in device.findings}
 
 
 def _near_misses(request: RequestReasons, node: NodeReport, devices: int) -> Iterator[str]:
-    near = (each for each in request.devices if each.findings and not each.foreign)
-    for device in [each for each in near if Check.REQUEST_SELECTOR not in _checks(each)][:devices]:
-        texts = [_finding(each, device.device, node) for each in device.ranked]
+    near = (candidate for candidate in request.devices if candidate.findings and not candidate.foreign)
+    for device in [candidate for candidate in near if Check.REQUEST_SELECTOR not in _checks(candidate)][:devices]:
+        texts = [_finding(finding, device.device, node) for finding in device.ranked]
         yield f"{device.device[2]}: {'; '.join(texts)}"
 
 
@@ -237,7 +255,7 @@ def _finding(finding: Finding, device: DeviceId, node: NodeReport) -> str:
 
 
 def _remedy(remedy: Remedy, *, generated: bool) -> Remedy | None:
-    """Nobody can change a generated claim, and the claims of the other pods are generated too."""
+    """Adapt a remedy to generated claims, or drop it. Nobody can change those, and other pods' are generated too."""
     if not generated or remedy.kind == "repair":
         return remedy
     if remedy.kind == "tolerate":

@@ -1,8 +1,11 @@
-"""Asks each node's chain why a request finds no device there, before anything is guessed about its selectors.
+"""Finds out from a node's NodeReport why a request finds no device there, before its selectors are suspected.
 
-The selectors give the managers and pools that could serve the request: by name, or through an attribute that only some
-managers declare. The node's report gives the first step at which those fail. If no step fails, devices are published,
-and the cause is a later one: the selector, a device in use, or the parameters. Before all these steps comes a
+Each agent reports its *chain*: how far each manager and pool got on the way from an installed plugin, through its
+settings, to published devices.
+
+The selectors show which managers and pools could serve the request: by name, or through an attribute that only some
+managers declare. The chain shows the first step at which those fail. If no step fails, devices are published, and the
+cause is a later one: the selector, a device in use, or the parameters. Checked before all these steps is a
 ClusterConfig that has such devices, and never reached the node.
 """
 
@@ -27,7 +30,7 @@ from dragoman_kit.commands.terminal import node_names
 from dragoman_kit.wording import similar_names
 
 _MAX_GROUPS: Final = 5
-"""A message may name a node's own hardware, so each of thousands of nodes can have another."""
+"""The most causes or notes to show. A message may name a node's own hardware, so it can differ on every node."""
 _CUTOFF: Final = 0.8
 _UNKNOWN: Final = "Unknown"
 _OF_BYSTANDERS: Final = ("NotInstalled", "NotConfigured", _UNKNOWN)
@@ -35,48 +38,55 @@ _OF_BYSTANDERS: Final = ("NotInstalled", "NotConfigured", _UNKNOWN)
 _OF_THE_PLUGIN: Final = ("NotInstalled", "NotLoaded", "Disabled")
 """With these, a device that becomes free is withdrawn, so waiting for it does not help."""
 _OF_THE_SETTINGS: Final = ("SettingsRejected", "NotFound")
-"""So it is with these, if they stop a whole pool or manager."""
+"""The same holds for these reasons, if they stop a whole pool or manager."""
 
 
 @dataclass(slots=True)
 class ChainFindings:
-    """``nodes`` are those that the ``causes`` explain. ``correct`` are names and values that are not misspelt."""
+    """What the nodes' chains reveal about one subject."""
 
     causes: list[Cause] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     nodes: set[str] = field(default_factory=set)
+    """The nodes that the causes explain."""
     correct: set[str] = field(default_factory=set)
+    """Names and values in the selectors that are known not to be misspelt."""
 
 
 class _Failure(NamedTuple):
-    """``need`` is such as ``a device with pool "lan"``."""
+    """What a request needs, and the problem that keeps a node from having it."""
 
     need: str
+    """A phrase such as ``a device with pool "lan"``."""
     problem: Problem
 
 
 def follow_chain(cluster: ClusterState, report: Report, facts: ClusterFacts) -> ChainFindings:
     """Return what the nodes report about the requests for which they have no device."""
-    found = ChainFindings()
+    findings = ChainFindings()
     if report.state is not State.STUCK or report.blocked:
-        return found
+        return findings
+
+    # Group the nodes by what they report. The inner dictionaries are ordered sets of node names.
     failures: dict[_Failure, dict[str, None]] = defaultdict(dict)
     doubts: dict[str, dict[str, None]] = defaultdict(dict)
     for node in report.nodes:
         for search in _searches(cluster, report, node, facts):
             if failure := search.failure():
                 failures[failure][node.node] = None
-                found.nodes.add(node.node)
-            found.correct |= search.correct_names()
+                findings.nodes.add(node.node)
+            findings.correct |= search.correct_names()
             for doubt in search.doubts(is_explained=failure is not None):
                 doubts[doubt][node.node] = None
+
     failures = dict(sorted(failures.items(), key=lambda item: item[0].problem.reason in _OF_BYSTANDERS))
-    found.notes = [f"on {node_names(list(nodes))}, {doubt}" for doubt, nodes in doubts.items()][:_MAX_GROUPS]
-    found.causes = _causes(report, failures, found.nodes)
+    findings.notes = [f"on {node_names(list(nodes))}, {doubt}" for doubt, nodes in doubts.items()][:_MAX_GROUPS]
+    findings.causes = _causes(report, failures, findings.nodes)
+
     left_out = [*list(failures.values())[_MAX_GROUPS:], *list(doubts.values())[_MAX_GROUPS:]]
     if others := sorted({name for nodes in left_out for name in nodes}):
-        found.notes.append(f"further findings on {node_names(others)} are not shown; run dragoman status NODE")
-    return found if found.causes else replace(found, nodes=set())
+        findings.notes.append(f"further findings on {node_names(others)} are not shown; run dragoman status NODE")
+    return findings if findings.causes else replace(findings, nodes=set())
 
 
 def _causes(report: Report, failures: dict[_Failure, dict[str, None]], explained: Collection[str]) -> list[Cause]:
@@ -84,6 +94,7 @@ def _causes(report: Report, failures: dict[_Failure, dict[str, None]], explained
     has_error = any(node.fatal for node in report.nodes)
     if has_error and any(node.reasons for node in unexplained):
         return []  # some node has such devices, and the selector's error keeps the pod from it
+
     causes: list[Cause] = []
     for failure in list(failures)[:_MAX_GROUPS]:
         nodes, advice = list(failures[failure]), failure.problem.advice
@@ -102,6 +113,7 @@ def _selects_nothing(node: NodeReport) -> bool:
 
 
 def _searches(cluster: ClusterState, report: Report, node: NodeReport, facts: ClusterFacts) -> Iterator[_Search]:
+    """Yield a search for each request that finds no device of the driver on the node, unless its class is generated."""
     generated = {origin.name for origin in report.origins if origin.kind == "DeviceClass"}
     failing = [request for request in node.reasons.requests if request.error] if node.reasons else []
     for request in failing or node.short:
@@ -115,7 +127,7 @@ def _searches(cluster: ClusterState, report: Report, node: NodeReport, facts: Cl
 
 @dataclass(frozen=True, slots=True)
 class _Search:
-    """One request on one node."""
+    """The search for the reason why one request finds no device on one node."""
 
     request: RequestReasons
     selection: Selection
@@ -125,14 +137,17 @@ class _Search:
     unapplied: Sequence[UnappliedConfig]
 
     def failure(self) -> _Failure | None:
+        """Return the earliest step that fails for the request, if one does."""
         if config := self._rejected_config() or self._unapplied_config():
             return _Failure(self._need(), config.problem)
+
         problem = self._reported() if self.node.chain else self._without_chain()
         if problem is None or problem.reason in _OF_BYSTANDERS:
             # A fragment's entry is not in the node's own settings, and may never reach its manager.
             problem = self._among_problems(ENTRY) or problem
         if problem is None or (self._selects_some and not self._withdraws(problem)):
             return None
+
         if problem.reason != "SettingsRejected" and (misspelt := self._misspelt_name()):
             return misspelt
         return _Failure(self._need(), problem)
@@ -141,10 +156,12 @@ class _Search:
         """Yield what was not checked, and what may be the cause."""
         for config in () if is_explained else self.rejected or ():
             yield f"this may be related: {config.problem.message}"
+
         if self._selects_some:
             if not is_explained and (lost := self._about_wanted_values()):
                 yield f"this may be related: {lost.message}"
             return
+
         if self.node.why_unchecked:
             yield f"plugins and settings are not checked: {self.node.why_unchecked}"
         elif self.rejected is None:
@@ -166,12 +183,14 @@ class _Search:
 
     @property
     def _selects_some(self) -> bool:
+        """Whether some device of the node passes the selectors."""
         return not self.request.error and not self.request.causes.keys() <= SELECTOR_CHECKS
 
     def _rejected_config(self) -> RejectedConfig | None:
-        """Return one that names what is asked for, and what the node does not publish."""
+        """Return a rejected ClusterConfig that names something which is asked for, and which the node lacks."""
         if self._selects_some or not self.rejected:
             return None
+
         pools = {name for attributes in self.node.published.values() for name in attributes.get(POOL, ())}
         missing = {*self.selection.required(POOL)} - pools | {*self._unmatched_values()}
         managers = self._managers()
@@ -180,7 +199,7 @@ class _Search:
         return next((config for config in self.rejected if not missing.isdisjoint(config.words)), None)
 
     def _unapplied_config(self) -> UnappliedConfig | None:
-        """Return one with the pool or the manager's section that the node's settings lack.
+        """Return an unapplied ClusterConfig with the pool or the manager's section that the node's settings lack.
 
         A node that has them may have applied this config, and then finds no device for a reason of its own.
         """
@@ -199,7 +218,7 @@ class _Search:
         return next((config for config in self.unapplied if not unconfigured.isdisjoint(config.sections)), None)
 
     def _withdraws(self, problem: Problem) -> bool:
-        """Return whether the selected devices go once they are free."""
+        """Return whether the problem makes the node withdraw the selected devices once they are free."""
         if self.node.chain and problem.reason in _OF_THE_SETTINGS:
             # When the settings are rejected as a whole, the earlier ones stay in force.
             in_force = msgspec.structs.replace(self.node.chain, stops=())
@@ -213,6 +232,7 @@ class _Search:
         return self.node.chain.first_failure(self._managers(), lost) if self.node.chain and lost else None
 
     def _reported(self) -> Problem | None:
+        """Return the first failure in the node's chain that concerns the request."""
         assert self.node.chain
         first_failure, values = self.node.chain.first_failure, self._unmatched_values()
         # A pool's filter says more about its managers than the attributes do.
@@ -224,7 +244,7 @@ class _Search:
         return first_failure(self._managers() or (() if self.node.published else self._allowed()), values)
 
     def _of_empty_pool(self) -> Problem | None:
-        """A node with very many pools lists none in its chain."""
+        """Look among the node's problems for the pool, because a node with very many pools lists none in its chain."""
         return self._among_problems(POOL) if self.node.chain and self.node.chain.pools is None else None
 
     def _among_problems(self, attribute: str) -> Problem | None:
@@ -232,9 +252,10 @@ class _Search:
         return problems[0] if problems and all(problems) else None
 
     def _without_chain(self) -> Problem | None:
-        """Say no more than the node's problems and its slices show."""
+        """Return what the problems and slices of a node show, if it reports no chain."""
         if problem := self._among_problems(MANAGER) or self._among_problems(POOL):
             return problem
+
         managers = self._managers()
         is_narrowed = self.selection.required(MANAGER) or self._missing_attributes()
         if not is_narrowed or not managers or self.node.published.keys() & managers:
@@ -243,6 +264,7 @@ class _Search:
         return Problem(reason=_UNKNOWN, message=message, advice="run dragoman plugins and dragoman devices there")
 
     def _allowed(self) -> list[str]:
+        """Return the types of the known managers that the selectors do not rule out."""
         known = self.selection.required(MANAGER) or self.cluster.attributes
         return [type_ for type_ in known if self.selection.allows({MANAGER: type_})]
 
@@ -277,6 +299,7 @@ class _Search:
         return unmatched
 
     def _need(self) -> str:
+        """Describe what the request needs, as in ``a device with pool "lan"``."""
         for attribute in (ENTRY, POOL, MANAGER):
             if names := self.selection.required(attribute):
                 return _device_with(attribute, names)
@@ -285,7 +308,10 @@ class _Search:
         return f"a device of class {self.request.device_class}"
 
     def _misspelt_name(self) -> _Failure | None:
-        """Installing or configuring something does not help if no node knows a name, and one knows a similar one."""
+        """Return a failure if no node knows the manager or pool, but one knows a similar name.
+
+        Advice to install or configure something would not help then.
+        """
         for attribute, noun in ((MANAGER, "device manager"), (POOL, "pool")):
             names, known = self.selection.required(attribute), self.cluster.names[attribute]
             if (

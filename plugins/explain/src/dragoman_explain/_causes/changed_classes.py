@@ -28,6 +28,7 @@ def with_changed_classes(cluster: ClusterState, report: Report, check: CheckPara
     """Add the classes that have changed under a stuck subject. One that no longer refuses it is the main cause."""
     if report.state is not State.STUCK:
         return report
+
     corrections, other_changes = [], []
     for claim in report.claims:
         for name, keys in _changed_classes(cluster, claim, driver):
@@ -38,6 +39,7 @@ def with_changed_classes(cluster: ClusterState, report: Report, check: CheckPara
             else:
                 advice = f"{_reallocate(claim)}: until then the node retries the old parameters"
                 other_changes.append(Cause(text=change, advice=f"if that change is the fix, {advice}"))
+
     report = replace(report, causes=[*report.causes, *dict.fromkeys([*corrections, *other_changes])])
     if corrections and not report.main_cause:
         return replace(report, text=f"stuck because {corrections[0].text}", main_cause=corrections[0])
@@ -61,11 +63,13 @@ def _is_refusal_lifted(
     """Return whether the node refuses the claim for an error that a new allocation would not have."""
     if claim.status.allocation is None or _is_prepared(claim, driver):
         return False
+
     managers = managers_by_request(cluster, claim.status.allocation)
     allocated, classes = to_json(claim), [to_json(device_class) for device_class in cluster.classes]
     old_errors = check(allocated, classes, driver=driver, managers=managers).errors
     if not old_errors or check(allocated | {"status": {}}, classes, driver=driver, managers=managers).errors:
         return False
+
     # The node may have other plugins than this command, so its own verdict counts where it has given one.
     failures = [reason for reason in report.blocked if isinstance(reason, NodeFailure)]
     messages = [error.message for error in old_errors]
@@ -73,8 +77,10 @@ def _is_refusal_lifted(
 
 
 def _changed_classes(cluster: ClusterState, claim: ResourceClaim, driver: str) -> Iterator[tuple[str, list[str]]]:
+    """Yield the name of each changed class of the claim, with the parameter keys that differ."""
     if claim.status.allocation is None:
         return
+
     requests = dict(part for whole in claim.spec.devices.requests or () for part in parts(whole))
     configs = to_json(claim.status.allocation.devices).get("config") or ()
     for result in claim.status.allocation.devices.results or ():
@@ -93,10 +99,11 @@ def changed_parameters(
     is_prepared: bool = True,
 ) -> list[str]:
     """Return the keys in which the class now differs from the ``allocated`` configuration."""
-    found = next((each for each in cluster.classes if each.metadata.name == device_class), None)
-    if found is None:
+    class_ = next((candidate for candidate in cluster.classes if candidate.metadata.name == device_class), None)
+    if class_ is None:
         return []
-    current = [{"source": "FromClass", **to_json(each)} for each in found.spec.config or ()]
+
+    current = [{"source": "FromClass", **to_json(entry)} for entry in class_.spec.config or ()]
     old, new = _class_parameters(allocated, result), _class_parameters(current, result)
     if old is None or new is None:
         return []
@@ -105,9 +112,9 @@ def changed_parameters(
 
 
 def _class_parameters(config: Sequence[JsonObject], result: DeviceResult) -> JsonObject | None:
-    """Return None if they are malformed: no API server has validated an object from a file."""
+    """Return the class's merged parameters, or None if they are malformed, as they can be in a file."""
     try:
-        of_class, _ = select_parameters(config, result.driver, result.request)
+        layers, _ = select_parameters(config, result.driver, result.request)
     except KeyError:
         return None
-    return merge_parameters(of_class) if all(isinstance(each, dict) for each in of_class) else None
+    return merge_parameters(layers) if all(isinstance(layer, dict) for layer in layers) else None

@@ -1,4 +1,4 @@
-"""The ClusterConfigs that have not reached their nodes. No node can report those."""
+"""Finds the ClusterConfigs that have not reached their nodes, from their status. No NodeReport can mention those."""
 
 from __future__ import annotations
 
@@ -17,16 +17,17 @@ _ADVICE: Final = {
     "Invalid": "correct it; dragoman config check FILE tests it",
     "Conflicting": "let only one ClusterConfig select each node, or add the devices with a ConfigFragment",
 }
-"""By the reason of the condition ``Applied``."""
+"""Advice, by the reason of the condition ``Applied``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RejectedConfig:
-    """``words`` are all keys and values of its settings, which are invalid and so cannot be decoded."""
+    """A ClusterConfig that is invalid, or conflicts with an older one."""
 
     problem: Problem
     selector: LabelSelector
     words: Collection[str]
+    """All keys and values of its settings, which may be invalid and so cannot be decoded."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,7 +42,7 @@ class UnappliedConfig:
 
 
 def unapplied(configs: Iterable[JsonObject]) -> Iterator[UnappliedConfig]:
-    """Yield all but those that every selected node has applied. It counts as unapplied to select no node."""
+    """Yield the configs that some selected node has not applied, and those that select no node."""
     for body in configs:
         if problem := _why_unapplied(body):
             settings = object_at(body, "spec", "spec")
@@ -75,7 +76,7 @@ def _problem(body: JsonObject, cause: str, advice: str) -> Problem:
 
 
 def rejected(configs: Iterable[JsonObject]) -> Iterator[RejectedConfig]:
-    """Yield those that are invalid, or conflict with an older one."""
+    """Yield the configs that are invalid, or conflict with an older one."""
     for body in configs:
         for condition in objects_at(body, "status", "conditions"):
             if condition.get("type") == "Applied" and (advice := _ADVICE.get(text_at(condition, "reason"))):

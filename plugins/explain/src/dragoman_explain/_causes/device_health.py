@@ -1,4 +1,7 @@
-"""Says why Dragoman's devices are unhealthy, which their taint does not. Tolerating it would only hide the cause."""
+"""Adds to a report why Dragoman's devices are unhealthy, which their taint does not show but the NodeReport does.
+
+It also replaces the advice to tolerate that taint, which would only hide the cause.
+"""
 
 from __future__ import annotations
 
@@ -20,18 +23,27 @@ from dragoman_kit.commands.terminal import node_names
 def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
     """Add why the nearest devices are unhealthy, as a cause where that is all that keeps a request from a node."""
     key = f"{driver}/unhealthy"
-    tainted = {node.node: [each for one in node.short for each in _tainted(one, key)] for node in report.nodes}
+    tainted = {
+        node.node: [device for short_request in node.short for device in _tainted(short_request, key)]
+        for node in report.nodes
+    }
     if not any(tainted.values()):
         return report
-    known = dict(unhealthy_devices(objects, driver))
-    nodes = [_repaired(node, tainted[node.node], known, key) for node in report.nodes]
+
+    problem_by_device = dict(unhealthy_devices(objects, driver))
+    nodes = [_repaired(node, tainted[node.node], problem_by_device, key) for node in report.nodes]
+
+    # Nodes with the same class, reason and advice share one cause.
     groups: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
     for node in nodes:
         for request in node.short:
             if _only_unhealthy(request, key):
-                found = [known[each] for each in _tainted(request, key) if each in known]
-                why = "; ".join(dict.fromkeys(each.message for each in found))
-                groups[request.device_class, why, _advice(found)].append(node.node)
+                problems = [
+                    problem_by_device[device] for device in _tainted(request, key) if device in problem_by_device
+                ]
+                why = "; ".join(dict.fromkeys(problem.message for problem in problems))
+                groups[request.device_class, why, _advice(problems)].append(node.node)
+
     causes = [
         Cause(
             text=f"{class_title(report, name)} has no healthy device on {node_names(names)}{why and f': {why}'}",
@@ -44,15 +56,15 @@ def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
 
 
 def _tainted(request: RequestReasons, key: str) -> Iterator[DeviceId]:
-    """Yield the unhealthy ones of the devices that the request asks for."""
+    """Yield the devices that the request asks for, and that have the taint ``key``."""
     for device in request.devices:
-        keys = {each.data["taint"].get("key") for each in device.findings if each.check is Check.TAINT}
-        if key in keys and UNWANTED.isdisjoint(each.check for each in device.findings):
+        keys = {finding.data["taint"].get("key") for finding in device.findings if finding.check is Check.TAINT}
+        if key in keys and UNWANTED.isdisjoint(finding.check for finding in device.findings):
             yield device.device
 
 
 def _only_unhealthy(request: RequestReasons, key: str) -> bool:
-    wanted = [each for each in request.devices if UNWANTED.isdisjoint(one.check for one in each.findings)]
+    wanted = [device for device in request.devices if UNWANTED.isdisjoint(finding.check for finding in device.findings)]
     only_taints = request.causes.keys() - UNWANTED == {Check.TAINT} and not request.fits
     return only_taints and len(wanted) == len(list(_tainted(request, key))) > 0
 
@@ -63,7 +75,7 @@ def node_causes(objects: ObjectReader, driver: str) -> list[NodeCauses]:
         reports = objects.list(NODE_REPORTS)
     except DragomanError:
         return []  # the answer is useful without them
-    return [node for each in reports or () if (node := NodeCauses.of(each, driver))]
+    return [node for report in reports or () if (node := NodeCauses.of(report, driver))]
 
 
 def unhealthy_devices(objects: ObjectReader, driver: str) -> Iterator[tuple[DeviceId, Problem]]:
@@ -74,18 +86,22 @@ def unhealthy_devices(objects: ObjectReader, driver: str) -> Iterator[tuple[Devi
 
 
 def _repaired(node: NodeReport, tainted: Sequence[DeviceId], known: Mapping[DeviceId, Problem], key: str) -> NodeReport:
+    """Return the node's report with its devices' problems, and with a repair as the remedy instead of a toleration."""
     if not tainted or node.reasons is None:
         return node
-    unhealthy = {each: known[each].message if each in known else "" for each in tainted}
+
+    unhealthy = {device: known[device].message if device in known else "" for device in tainted}
     first = tainted[0]
     advice = _advice([known[first]] if first in known else [])
     repair = Remedy(kind="repair", text=advice, data={"device": "/".join(first)})
-    remedies = [repair if each.data.get("toleration", {}).get("key") == key else each for each in node.reasons.remedies]
+    remedies = [
+        repair if remedy.data.get("toleration", {}).get("key") == key else remedy for remedy in node.reasons.remedies
+    ]
     return replace(node, unhealthy=unhealthy, reasons=replace(node.reasons, remedies=remedies))
 
 
 def _advice(causes: Sequence[Problem]) -> str:
     if not causes:
         return "repair the unhealthy device; dragoman status --cluster shows the cause"
-    reported = dict.fromkeys(each.advice for each in causes if each.advice)
+    reported = dict.fromkeys(cause.advice for cause in causes if cause.advice)
     return "; ".join(reported) or "repair that on the node; the device then recovers by itself"

@@ -1,4 +1,4 @@
-"""A node that is down comes first in an answer, because all else that is known of it is out of date."""
+"""Makes a node that is down the main cause of a report, because all else that is known of that node is out of date."""
 
 from __future__ import annotations
 
@@ -17,8 +17,9 @@ def with_down_node(cluster: ClusterState, report: Report) -> Report:
         return _on_down_node(cluster, report, node)
     if report.state is not State.STUCK:
         return report
-    of_plugins = [cause for cause in report.causes if cause.reason == NODE_DOWN]
-    if cause := of_plugins[0] if of_plugins else _awaited_node(report):
+
+    plugin_causes = [cause for cause in report.causes if cause.reason == NODE_DOWN]
+    if cause := plugin_causes[0] if plugin_causes else _awaited_node(report):
         return _stuck(replace(report, causes=[other for other in report.causes if other is not cause]), cause)
     return report
 
@@ -27,6 +28,7 @@ def _on_down_node(cluster: ClusterState, report: Report, node: NodeState) -> Rep
     pod = cluster.details(report.key)
     if pod.status.phase in FINISHED:
         return report
+
     cause = Cause(text=f"its node {node.name} is {node.summary}", advice=node.advice, reason=NODE_DOWN)
     if pod.metadata.deletion_timestamp:
         return _stuck(replace(report, causes=()), cause, "cannot end")
@@ -41,6 +43,7 @@ def _awaited_node(report: Report) -> Cause | None:
     node = next((tried.down for tried in report.nodes if tried.down), None)
     if node is None or report.blocked:
         return None
+
     where = f"node {node.name}, which is {node.summary}"
     for held in report.held:
         if held.allocation.node_selector is not None:
@@ -50,7 +53,10 @@ def _awaited_node(report: Report) -> Cause | None:
 
 
 def _stuck(report: Report, cause: Cause, verdict: str = "stuck") -> Report:
-    """An agent's error is left out: it knows nothing of the node, and would advise changing the address or range."""
+    """Return the report as stuck for this cause.
+
+    An agent's error is left out: it knows nothing of the node, and would advise changing the address or range.
+    """
     return replace(
         report,
         state=State.STUCK,

@@ -1,4 +1,4 @@
-"""Adds what plugins know about a subject to its report."""
+"""Adds causes to a subject's report: first from the plugins' explainer functions, then from this package's modules."""
 
 from __future__ import annotations
 
@@ -38,9 +38,10 @@ class Explainers:
     def extend(self, cluster: ClusterState, report: Report) -> Report:
         """Return the report with the plugins' records. An explainer that fails leaves a note."""
         try:
-            claims = [_claim(cluster, each) for each in report.claims]
+            claims = [_claim(cluster, claim) for claim in report.claims]
         except RecursionError:
             return report  # parameters nested so deeply that no driver takes them
+
         body = cluster.store.objects[report.key].body
         request = ExplainSubject(
             subject=body,
@@ -53,21 +54,23 @@ class Explainers:
             unmatched=_unmatched(report),
             is_sandbox=cluster.is_sandbox,
         )
-        found: list[Cause | Origin | Fact] = []
+
+        records: list[Cause | Origin | Fact] = []
         notes = list(report.notes)
         for function in self.functions:
             try:
-                found += list(function(request))
+                records += list(function(request))
             except Exception as error:  # noqa: BLE001 - the answer is useful without a plugin's part
                 package = str(getattr(function, "__module__", "a plugin")).partition(".")[0]
                 notes.append(f"{package} could not add what it knows: {described(error)}")
         report = replace(
             report,
             notes=notes,
-            causes=[*(each for each in found if isinstance(each, Cause)), *report.causes],
-            origins=[each for each in found if isinstance(each, Origin)],
-            facts=[each for each in found if isinstance(each, Fact)],
+            causes=[*(record for record in records if isinstance(record, Cause)), *report.causes],
+            origins=[record for record in records if isinstance(record, Origin)],
+            facts=[record for record in records if isinstance(record, Fact)],
         )
+
         report = with_health(report, self.objects, self.driver)
         chain = follow_chain(cluster, report, self.facts)
         guesses = self.misspellings.find(report, explained=chain.nodes, correct=chain.correct)
@@ -78,7 +81,10 @@ class Explainers:
 
 
 def _claim(cluster: ClusterState, claim: ResourceClaim) -> JsonObject:
-    """The allocator's objects lack what drivers report about devices, which has the same form in every version."""
+    """Return a claim as v1 JSON, with ``status.devices`` from the store.
+
+    The allocator's objects lack what drivers report about devices, which has the same form in every version.
+    """
     body = to_json(claim) | {"apiVersion": f"{GROUP}/v1", "kind": "ResourceClaim"}
     if claim.status.devices:
         stored = cluster.store.objects[Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name)]
@@ -87,6 +93,7 @@ def _claim(cluster: ClusterState, claim: ResourceClaim) -> JsonObject:
 
 
 def _workload(pod: JsonObject) -> str:
+    """Return the kind and name of the pod's workload, such as ``Deployment web``, or ""."""
     match pod["metadata"]:
         case {
             "ownerReferences": [{"kind": "ReplicaSet", "name": str(name)}, *_],
@@ -99,10 +106,11 @@ def _workload(pod: JsonObject) -> str:
 
 
 def _unmatched(report: Report) -> dict[str, list[str]]:
-    found: defaultdict[str, dict[str, None]] = defaultdict(dict)
+    """Return the nodes on which a class has no device at all, by the name of the class."""
+    nodes_by_class: defaultdict[str, dict[str, None]] = defaultdict(dict)
     for node in report.nodes if report.state is State.STUCK else ():
         for request in node.reasons.requests if node.reasons and node.state is State.STUCK else ():
             # Devices of the class are listed before the others.
             if request.missing and all(device.foreign for device in request.devices):
-                found[request.device_class][node.node] = None
-    return {name: list(nodes) for name, nodes in found.items()}
+                nodes_by_class[request.device_class][node.node] = None
+    return {name: list(nodes) for name, nodes in nodes_by_class.items()}

@@ -31,9 +31,10 @@ class Misspelling(Cause):
 
 
 class _Name(NamedTuple):
-    """``section`` is ``attributes`` or ``capacity``."""
+    """The qualified name of an attribute or a capacity."""
 
     section: str
+    """``attributes`` or ``capacity``."""
     domain: str
     identifier: str
 
@@ -59,7 +60,10 @@ class _Published:
 
 
 class Misspellings:
-    """Compares with the devices of all nodes: what only one node lacks is not misspelt."""
+    """Finds misspelt names and values by comparison with the devices of all nodes.
+
+    What only one node lacks is not misspelt.
+    """
 
     def __init__(self, cluster: ClusterState, facts: ClusterFacts) -> None:
         self._facts = facts
@@ -69,32 +73,36 @@ class Misspellings:
     def find(self, report: Report, explained: Collection[str], correct: Collection[str]) -> list[Cause]:
         """Return the causes for a subject that fits on no node.
 
-        On the ``explained`` nodes, an earlier step fails. ``correct`` names and values are known to exist.
+        The ``explained`` nodes are skipped, because an earlier step fails there. The names and values in ``correct``
+        are known to exist.
         """
         nodes = [node for node in report.nodes if node.node not in explained]
         if report.state is State.FITS or report.blocked or not nodes:
             return []
-        node = next((each for each in nodes if each.fatal), nodes[0])
-        generated = {each.name for each in report.origins if each.kind == "DeviceClass"}
-        found: list[Cause] = []
+
+        node = next((candidate for candidate in nodes if candidate.fatal), nodes[0])
+        generated = {origin.name for origin in report.origins if origin.kind == "DeviceClass"}
+        causes: list[Cause] = []
         for rejection in _decisive_rejections(node):
             if rejection.device_class not in generated:
                 for read in reads(rejection.program):
                     if not any(value in correct for value in read.expected):
-                        found += self._of_selector(rejection, read, _values_in_class(report, rejection), correct)
+                        causes += self._of_selector(rejection, read, _values_in_class(report, rejection), correct)
+
         for request in node.short:
             if not request.fits and request.device_class not in generated:
-                found += self._of_request(request)
-        return list(dict.fromkeys(found))
+                causes += self._of_request(request)
+        return list(dict.fromkeys(causes))
 
     def _of_selector(
         self, rejection: Rejection, read: Read, in_class: Collection[str], correct: Collection[str]
     ) -> Iterator[Cause]:
+        """Check one thing that a selector reads: the driver, an attribute or a capacity."""
         match read.path:
             case ["driver"]:
-                drivers = {each.spec.driver for each in self._slices}
+                drivers = {slice_.spec.driver for slice_ in self._slices}
                 # A driver that is unlike all others is not installed, or publishes nothing.
-                near = [each for each in read.expected if similar_names(each, drivers, cutoff=_DRIVER_CUTOFF)]
+                near = [driver for driver in read.expected if similar_names(driver, drivers, cutoff=_DRIVER_CUTOFF)]
                 yield from _unknown_values(rejection, "driver", near, drivers)
             case [section, domain, identifier] if section in _NOUNS:
                 name, published = _Name(section, domain, identifier), self._published({*rejection.drivers, domain})
@@ -114,7 +122,7 @@ class Misspellings:
     def _of_request(self, request: RequestReasons) -> Iterator[Cause]:
         """Check the names in constraints and capacity requests that the nearest device lacks."""
         for device in request.devices[:1]:
-            if SELECTOR_CHECKS.isdisjoint(each.check for each in device.findings):
+            if SELECTOR_CHECKS.isdisjoint(other.check for other in device.findings):
                 for finding in device.findings:
                     yield from self._of_finding(request.request, finding, driver=device.device[0])
 
@@ -128,8 +136,9 @@ class Misspellings:
                     f"(did you mean {meant}?)",
                     advice=f"use a name that the devices of all its requests have {_RECREATE}",
                 )
+
         for key in finding.data.get("missing", ()):
-            keys = {name: each.key for name, each in self._of_driver(driver).items() if name.section == "capacity"}
+            keys = {name: entry.key for name, entry in self._of_driver(driver).items() if name.section == "capacity"}
             # Before Kubernetes 1.38, a request must spell it as the slice does, with or without the domain.
             if key not in keys.values() and (meant := _nearest(_Name.of("capacity", key, driver), keys)):
                 yield Misspelling(
@@ -141,52 +150,55 @@ class Misspellings:
     def _published(self, drivers: Iterable[str]) -> dict[_Name, _Published]:
         merged: dict[_Name, _Published] = {}
         for driver in sorted(drivers):
-            for name, each in self._of_driver(driver).items():
-                merged.setdefault(name, _Published(each.key, set())).values.update(each.values)
+            for name, entry in self._of_driver(driver).items():
+                merged.setdefault(name, _Published(entry.key, set())).values.update(entry.values)
         return merged
 
     def _of_driver(self, driver: str) -> dict[_Name, _Published]:
+        """Return the attributes and capacities that one driver's devices have."""
         if driver not in self._by_driver:
-            found = self._by_driver[driver] = {}
-            specs = [each.spec for each in self._slices if each.spec.driver == driver]
-            for device in (each for spec in specs for each in spec.devices or ()):
+            published = self._by_driver[driver] = {}
+            specs = [slice_.spec for slice_ in self._slices if slice_.spec.driver == driver]
+            for device in (listed for spec in specs for listed in spec.devices or ()):
                 for key, attribute in (device.attributes or {}).items():
-                    entry = found.setdefault(_Name.of("attributes", key, driver), _Published(key, set()))
+                    entry = published.setdefault(_Name.of("attributes", key, driver), _Published(key, set()))
                     entry.values.update(_values(attribute))
                 for key in device.capacity or ():
-                    found[_Name.of("capacity", key, driver)] = _Published(key, set())
+                    published[_Name.of("capacity", key, driver)] = _Published(key, set())
         return self._by_driver[driver]
 
 
 def _values(attribute: Attribute) -> list[str | int]:
-    scalars = [each for each in (attribute.string, attribute.int_, attribute.bool_) if each is not None]
+    scalars = [value for value in (attribute.string, attribute.int_, attribute.bool_) if value is not None]
     return [*scalars, *(attribute.strings or ()), *(attribute.ints or ())]
 
 
 def _decisive_rejections(node: NodeReport) -> list[Rejection]:
-    """Return those that fail, or that leave a request no device. Otherwise it may only have to wait for one."""
-    if errors := [each for each in node.rejections if each.error]:
+    """Return the rejections that are errors, or that leave a request no device that it could wait for."""
+    if errors := [rejection for rejection in node.rejections if rejection.error]:
         return errors
-    if any(each.fits or each.causes.keys() - SELECTOR_CHECKS for each in node.short):
+    if any(request.fits or request.causes.keys() - SELECTOR_CHECKS for request in node.short):
         return []
-    short = {(each.claim, each.request) for each in node.short}
-    return [each for each in node.rejections if node.doubtful or (each.claim, each.request) in short]
+    short = {(request.claim, request.request) for request in node.short}
+    return [
+        rejection for rejection in node.rejections if node.doubtful or (rejection.claim, rejection.request) in short
+    ]
 
 
 def _values_in_class(report: Report, rejection: Rejection) -> set[str]:
     """Return the literals that a request's own selector has read on any node. It sees only devices of its class."""
-    found: set[str] = set()
+    literals: set[str] = set()
     for node in () if rejection.device_class else report.nodes:
-        for each in node.rejections:
-            if (each.claim, each.selector, each.part) == (rejection.claim, rejection.selector, rejection.part):
-                found.update(*each.values.values())
-    return found
+        for other in node.rejections:
+            if (other.claim, other.selector, other.part) == (rejection.claim, rejection.selector, rejection.part):
+                literals.update(*other.values.values())
+    return literals
 
 
 def _nearest(name: _Name, known: Collection[_Name]) -> _Name | None:
     """Return the name with the most similar identifier, if possible in the same section and domain."""
-    similar = similar_names(name.identifier, sorted({each.identifier for each in known}), cutoff=_CUTOFF)
-    namesakes = sorted(each for each in known if each.identifier in similar[:1])
+    similar = similar_names(name.identifier, sorted({other.identifier for other in known}), cutoff=_CUTOFF)
+    namesakes = sorted(other for other in known if other.identifier in similar[:1])
     return min(namesakes, key=lambda each: (each.section != name.section, each.domain != name.domain), default=None)
 
 
@@ -197,6 +209,7 @@ def _unknown_name(rejection: Rejection, name: _Name, meant: _Name) -> Cause:
         written, hint = str(name), str(meant)
     else:
         written, hint = name.identifier, meant.identifier
+
     fails = f", and fails with '{rejection.error}'" if rejection.error else ""
     return Misspelling(
         text=f"{_owner(rejection)} reads the {_NOUNS[name.section]} {written}, which no device of "
@@ -212,11 +225,13 @@ def _unknown_values(
     known: Collection[str | int],
     in_class: Collection[str] = (),
 ) -> Iterator[Cause]:
-    if not known or any(each in known for each in expected):
+    """Yield a cause for each expected value, unless a device has one of them."""
+    if not known or any(wanted in known for wanted in expected):
         return
-    candidates = [each for each in known if _literal(each) in in_class] or known
+
+    candidates = [candidate for candidate in known if _literal(candidate) in in_class] or known
     owners = "they" if len(candidates) == len(known) else "those of its class"
-    literals = {str(each): _literal(each) for each in candidates}
+    literals = {str(candidate): _literal(candidate) for candidate in candidates}
     for value in expected:
         if similar := similar_names(value, sorted(literals), cutoff=_CUTOFF):
             hint = f"did you mean {literals[similar[0]]}?"

@@ -1,4 +1,7 @@
-"""What is known of each node's managers and pools: from its NodeReport, its slices, and the plugins installed here."""
+"""Collects what is known of each node's managers and pools, for ``chain`` and ``misspellings``.
+
+The sources are the node's NodeReport, its slices, ClusterConfigs, and the plugins that are installed with this command.
+"""
 
 from __future__ import annotations
 
@@ -32,15 +35,16 @@ ENTRY: Final = entries.ATTRIBUTE
 
 @dataclass(slots=True, kw_only=True)
 class NodeFacts:
-    """``published`` has the values in its slices, by manager and attribute.
-
-    ``absent`` is why no device has a value, by attribute and value. Agents of 0.1.3 report it too.
-    """
+    """What one node reports and publishes."""
 
     chain: NodeChain | None = None
+    """How far each manager and pool got towards publishing devices."""
     why_unchecked: str = ""
+    """Why there is no chain."""
     absent: Mapping[tuple[str, str], Problem] = field(default_factory=dict)
+    """Why no device has a value, by attribute and value. Agents of 0.1.3 report this too."""
     published: dict[str, dict[str, set[object]]] = field(default_factory=dict)
+    """The values in the node's slices, by manager and attribute."""
 
     @property
     def lost_values(self) -> set[str]:
@@ -50,7 +54,7 @@ class NodeFacts:
 
 
 class ClusterFacts:
-    """Reads the reports once, and only when a subject needs them."""
+    """The facts of all nodes. It reads the NodeReports once, and only when a subject needs them."""
 
     def __init__(
         self, cluster: ClusterState, objects: ObjectReader, driver: str, installed: Sequence[DeviceManager]
@@ -65,14 +69,14 @@ class ClusterFacts:
         return self._nodes[name]
 
     def rejected_configs(self, node: str) -> list[RejectedConfig] | None:
-        """Return those that were meant for a node, or None if they cannot be listed."""
+        """Return the rejected ClusterConfigs that were meant for a node, or None if they cannot be listed."""
         if self._rejected is None:
             return None
         labels = self._cluster.node(node).metadata.labels or {}
         return [config for config in self._rejected if config.selector.matches(labels)]
 
     def unapplied_configs(self, node: str) -> list[UnappliedConfig]:
-        """Return those that may be meant for a node."""
+        """Return the unapplied ClusterConfigs that may be meant for a node."""
         labels = self._cluster.node(node).metadata.labels or {}
         return [config for config in self._unapplied if config.selector.matches(labels)]
 
@@ -102,9 +106,10 @@ class ClusterFacts:
     @cached_property
     def attributes(self) -> Mapping[str, Collection[str] | None]:
         """Every manager that is known anywhere, with the attributes that any of its versions declares."""
-        declared: dict[str, Collection[str] | None] = {each.type: each.attributes for each in self._installed}
-        reported = {(each.type, each.attributes) for chain in self._chains for each in chain.managers}
+        declared: dict[str, Collection[str] | None] = {manager.type: manager.attributes for manager in self._installed}
+        reported = {(manager.type, manager.attributes) for chain in self._chains for manager in chain.managers}
         reported |= {(type_, None) for node in self._nodes.values() for type_ in node.published if type_}
+
         for type_, attributes in reported:
             known = declared.setdefault(type_, None)
             if attributes is not None:
@@ -133,14 +138,15 @@ class ClusterFacts:
         for body in reports:
             if causes := NodeCauses.of(body, self.driver):
                 nodes[causes.name] = self._of_report(body, causes)
-        for part in self._cluster.slices:
-            if part.spec.driver == self.driver and part.spec.node_name:
-                for device in part.spec.devices or ():
-                    self._add(device, nodes[part.spec.node_name])
+
+        for slice_ in self._cluster.slices:
+            if slice_.spec.driver == self.driver and slice_.spec.node_name:
+                for device in slice_.spec.devices or ():
+                    self._add(device, nodes[slice_.spec.node_name])
         return nodes
 
     def _reports(self) -> tuple[Sequence[JsonObject], str]:
-        """Return them, and why a node may have none. Files have what their author chose, which needs no remark."""
+        """Return the NodeReports, and why a node may have none. Files hold what their author chose: no reason then."""
         try:
             reports = self._objects.list(NODE_REPORTS)
         except DragomanError as error:
@@ -153,13 +159,14 @@ class ClusterFacts:
         if not self._cluster.store.from_files and has_expired(body, self._cluster):
             caveat = clock_caveat(body, self._cluster)
             return NodeFacts(why_unchecked=f"the agent does not report{caveat}; see dragoman status --cluster")
+
         chain = NodeChain.of(body["status"])
         why = "" if chain else "the agent or the NodeReport CRD is older than 0.1.4; see dragoman status --cluster"
-        of_entries = {(ENTRY, name): cause for name, cause in causes.withheld.items()}
-        return NodeFacts(chain=chain, why_unchecked=why, absent={**causes.absent, **of_entries})
+        withheld = {(ENTRY, name): cause for name, cause in causes.withheld.items()}
+        return NodeFacts(chain=chain, why_unchecked=why, absent={**causes.absent, **withheld})
 
     def _add(self, device: Device, node: NodeFacts) -> None:
         values = attribute_values(device, self.driver)
-        of_manager = node.published.setdefault(str(values.get(MANAGER, "")), {})
+        manager_values = node.published.setdefault(str(values.get(MANAGER, "")), {})
         for name, value in values.items():
-            of_manager.setdefault(name, set()).add(value)
+            manager_values.setdefault(name, set()).add(value)

@@ -1,4 +1,7 @@
-"""The subjects on the command line. A workload in a file stands for the pods that it would create."""
+"""Turns the command line's arguments into subjects: the pods, claims and templates to explain.
+
+An argument names an object or a file. A workload in a file stands for the pods that it would create.
+"""
 
 from __future__ import annotations
 
@@ -29,27 +32,30 @@ _TEMPLATE: Final = "ResourceClaimTemplate"
 
 @dataclass(slots=True)
 class Asked:
-    """The subjects by key. ``new`` has the manifests of those from files, and ``beside`` the files' other objects.
-
-    Each group in ``apart`` takes no devices from the other subjects. ``partial`` has the place of each pod whose
-    template may be partial.
-    """
+    """The subjects that the user asks about."""
 
     namespace: str
     keys: list[Key] = field(default_factory=list)
     new: dict[Key, Manifest] = field(default_factory=dict)
+    """The manifests of the subjects that come from files."""
     beside: list[Manifest] = field(default_factory=list)
+    """The other objects in those files."""
     apart: list[list[Key]] = field(default_factory=list)
+    """Groups of pods that do not compete for devices with the other subjects."""
     partial: dict[Key, str] = field(default_factory=dict)
+    """For each pod whose template may be incomplete, the place of that template."""
     _in_files: set[Key | None] = field(default_factory=set)
 
     @classmethod
     def of(cls, subjects: Sequence[str], namespace: str) -> Asked:
-        """Read the subjects; ``namespace`` is that of those that name none. Raises ``DragomanError``."""
+        """Read the subjects. ``namespace`` is the default for those that name none. Raises ``DragomanError``."""
         files = {
             text: list(manifest_files.read([Path(text)], namespace)) for text in subjects if object_names.is_file(text)
         }
-        asked = cls(namespace, _in_files={key_of(each, namespace) for found in files.values() for each in found})
+        asked = cls(
+            namespace,
+            _in_files={key_of(manifest, namespace) for manifests in files.values() for manifest in manifests},
+        )
         for text in dict.fromkeys(subjects):
             asked.keys += asked._add_file(text, files[text]) if text in files else [object_names.parse(text, namespace)]
         return asked
@@ -58,10 +64,12 @@ class Asked:
         subjects = [key for manifest in found for key in self._add(manifest)]
         if not subjects:
             raise Unusable(f"{name} has no claim, template or pod to explain: give a cluster's manifests with -f")
+
         # A template is a subject only if the file has no pod or claim.
         others = [key for key in subjects if key.kind != _TEMPLATE]
         if all(key in self.partial for key in others):
             return subjects
+
         used = {template for key in others for template in _claim_templates(key, self.new[key].body)}
         if unused := [object_names.short(key) for key in subjects if key.kind == _TEMPLATE and key not in used]:
             note(f"{name}: not tried, because no pod in it uses them: {some(unused)}")
@@ -72,21 +80,24 @@ class Asked:
         if key is not None and key.kind in object_names.SUBJECTS:
             self.new[key] = manifest
             return [key]
+
         templates = pod_templates(manifest.body, include_missing=True) if key is None else []
-        if all(each.partial for each in templates):
+        if all(template.partial for template in templates):
             self.beside.append(manifest)  # a plugin may read its kind
-        return [pod for each in templates for pod in self._add_pods(manifest, each)]
+        return [pod for template in templates for pod in self._add_pods(manifest, template)]
 
     def _add_pods(self, workload: Manifest, template: PodTemplate) -> list[Key]:
         if template.faults:
             raise Unusable(f"{workload.source}: {template.faults[0]}")
         if (count := template.count) > _MAX_REPLICAS:
             raise Unusable(f"{workload.source}: the number of pods must be between 0 and {_MAX_REPLICAS}, not {count}")
+
         place = f"{template.spec_path} of {title(workload.body)}"
         pod = _pod(workload.body, template)
         if reason := _why_not_tried(template, pod):
             note(f"{workload.source}: {place} is not tried: {reason}")
             return []
+
         keys = list(itertools.islice(self._free_keys(workload.body, template.role), count))
         for key in keys:
             metadata = pod["metadata"] | {"name": key.name, "namespace": key.namespace}
@@ -98,7 +109,7 @@ class Asked:
         return keys
 
     def _free_keys(self, workload: JsonObject, role: str) -> Iterator[Key]:
-        """Workloads of different kinds may share a name, and none of their pods must replace another subject."""
+        """Yield unused keys for a workload's pods. Workloads of different kinds may share a name."""
         metadata = object_at(workload, "metadata")
         name = str(metadata.get("name") or workload["kind"].lower()) + (f"-{role}" if role else "")
         for number in itertools.count():
@@ -112,8 +123,8 @@ def _pod(workload: JsonObject, template: PodTemplate) -> JsonObject:
     body = completed(template.body) if template.partial else template.body
     metadata = {}
     for key in ("labels", "annotations"):
-        given = object_at(body, "metadata", key)
-        metadata[key] = {name: value for name, value in given.items() if isinstance(value, str)}
+        entries = object_at(body, "metadata", key)
+        metadata[key] = {name: value for name, value in entries.items() if isinstance(value, str)}
     if isinstance(queue := object_at(workload, "metadata", "labels").get(QUEUE_LABEL), str):
         metadata["labels"][QUEUE_LABEL] = queue
     return {**body, "apiVersion": "v1", "kind": "Pod", "metadata": metadata}

@@ -1,4 +1,7 @@
-"""The objects that explainers read. Most subjects need none beyond the store, so a cluster is asked on demand."""
+"""Supplies Kubernetes objects to explainers, the functions with which plugins add causes to a report.
+
+Most subjects need nothing beyond the store, so the cluster is asked only on demand.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,10 @@ from dragoman_hookspecs import JsonObject, ObjectKind, ObjectReader
 
 
 class Objects:
-    """Implements ``ObjectReader``. ``namespace`` is that of objects in files that name none."""
+    """An ``ObjectReader`` that combines the store with the cluster, and caches each list.
+
+    ``namespace`` is the default for objects in files that name none.
+    """
 
     def __init__(self, store: Store, cluster: Callable[[], ObjectReader], namespace: str) -> None:
         self._store = store
@@ -29,29 +35,33 @@ class Objects:
         return any(kind.kind == body["kind"] for kind, _ in self._read)
 
     def _merged(self, kind: ObjectKind, namespace: str) -> Sequence[JsonObject] | None:
-        store, given = self._store, self._given(kind, namespace)
+        """Return the cluster's objects of a kind, replaced or supplemented by those in the store."""
+        store, stored = self._store, self._given(kind, namespace)
         is_listed = store.listed.get((kind.kind, "")) or store.listed.get((kind.kind, namespace))
         if store.from_files:
-            found: Sequence[JsonObject] | None = () if given else None
+            fetched: Sequence[JsonObject] | None = () if stored else None
         elif is_listed and not self._is_partial(kind, namespace):
-            found = ()
+            fetched = ()
         else:
-            found = self._cluster().list(kind, namespace)
-        if found is None or not given:
-            return found
-        merged = {(each["metadata"].get("namespace"), each["metadata"]["name"]): each for each in (*found, *given)}
-        return [each for (own, _), each in merged.items() if namespace in ("", own)]
+            fetched = self._cluster().list(kind, namespace)
+        if fetched is None or not stored:
+            return fetched
+
+        merged = {(obj["metadata"].get("namespace"), obj["metadata"]["name"]): obj for obj in (*fetched, *stored)}
+        return [obj for (own_namespace, _), obj in merged.items() if namespace in ("", own_namespace)]
 
     def _is_partial(self, kind: ObjectKind, namespace: str) -> bool:
         has_all_pods = kind.kind == "Pod" and self._store.knows_pod(Key("Pod", namespace, ""))
         return kind.kind in self._store.partial and not has_all_pods
 
     def _given(self, kind: ObjectKind, namespace: str) -> Sequence[JsonObject]:
+        """Return the store's objects of a kind, each with its namespace filled in."""
         group = kind.api_version.rpartition("/")[0]
-        stored = [each for _, each in self._store.of_kind(kind.kind)] if kind.kind in PLURALS else []
+        stored = [manifest for _, manifest in self._store.of_kind(kind.kind)] if kind.kind in PLURALS else []
         if self._is_partial(kind, namespace):
             stored = [manifest for manifest in stored if manifest.source != CLUSTER]
-        found = []
+
+        objects = []
         for manifest in (*stored, *self._store.others):
             match manifest.body:
                 case {"apiVersion": version, "kind": kind.kind, "metadata": {"name": str()} as metadata} if (
@@ -59,5 +69,5 @@ class Objects:
                 ):
                     own = {"namespace": str(metadata.get("namespace") or self._namespace)} if kind.namespaced else {}
                     plain = {key: value for key, value in metadata.items() if key != "namespace"}
-                    found.append({**manifest.body, "metadata": plain | own})
-        return found
+                    objects.append({**manifest.body, "metadata": plain | own})
+        return objects

@@ -1,4 +1,7 @@
-"""Why Kueue holds a pod or a job back, according to the Workload object that it keeps for it."""
+"""Explains why Kueue, the job queueing system, holds back a pod or a job.
+
+The reason is in the conditions of the Workload object that Kueue keeps for each of them.
+"""
 
 from __future__ import annotations
 
@@ -49,12 +52,14 @@ class _Status(Struct):
 
 
 class _Workload(Struct):
+    """The parts of a Kueue Workload that show whether it is admitted."""
+
     metadata: Metadata = Metadata()
     spec: _Spec = _Spec()
     status: _Status = _Status()
 
     def condition(self, kind: str) -> Condition:
-        return next((each for each in self.status.conditions if each.type == kind), Condition())
+        return next((condition for condition in self.status.conditions if condition.type == kind), Condition())
 
     @property
     def waits(self) -> bool:
@@ -62,12 +67,12 @@ class _Workload(Struct):
 
     @property
     def had_refused_claims(self) -> bool:
-        """Kueue leaves this condition once the claims pass, and then does not retry when quota becomes free."""
+        """Whether Kueue once refused the claims. It keeps this condition, and does not retry when quota is freed."""
         return self.condition("Requeued").reason == "Inadmissible"
 
     @property
     def has_refused_claims(self) -> bool:
-        """A missing or stopped queue is inadmissible too, but only in the condition QuotaReserved."""
+        """Whether Kueue refuses the claims now. A missing or stopped queue is inadmissible only in QuotaReserved."""
         is_inadmissible = self.condition("QuotaReserved").reason in ("Inadmissible", "Misconfigured")
         return is_inadmissible and self.had_refused_claims
 
@@ -77,8 +82,10 @@ class _Workload(Struct):
         if not self.spec.active:
             return f"{start}: its Workload {self.metadata.name} is deactivated"
         if quota.status == "True":
-            checks = [f"{each.name} is {each.state}" for each in self.status.admission_checks if each.state != "Ready"]
-            return f"{start}: it has its quota" + "".join(f", but admission check {each}" for each in checks)
+            checks = [
+                f"{check.name} is {check.state}" for check in self.status.admission_checks if check.state != "Ready"
+            ]
+            return f"{start}: it has its quota" + "".join(f", but admission check {check}" for check in checks)
         return f"{start}: {' '.join(quota.message.split()) or 'its Workload gives no reason yet'}"
 
 
@@ -86,6 +93,7 @@ def with_queue(cluster: ClusterState, report: Report, objects: ObjectReader) -> 
     """Add why a pod is gated, or for a queued pod in a file, what Kueue will ask of its claims."""
     if report.key.kind != "Pod":
         return report
+
     pod, details = cluster.pods[report.key], cluster.details(report.key)
     needs = _needs(pod, report.claims)
     if any(gate.name == _GATE for gate in details.spec.scheduling_gates):
@@ -97,13 +105,13 @@ def with_queue(cluster: ClusterState, report: Report, objects: ObjectReader) -> 
 
 def suspended_jobs(store: Store) -> dict[Key, str]:
     """Return why each job with claims is held back. Such a job has no pods yet."""
-    found = {}
-    for workload in _decoded(each.body for each in store.others if is_workload(each.body)):
-        if workload.waits and any(each.template.spec.resource_claims for each in workload.spec.pod_sets):
+    reasons = {}
+    for workload in _decoded(manifest.body for manifest in store.others if is_workload(manifest.body)):
+        if workload.waits and any(pod_set.template.spec.resource_claims for pod_set in workload.spec.pod_sets):
             for owner in workload.metadata.owner_references or ():
                 if owner.kind != "Pod":
-                    found[Key(owner.kind, workload.metadata.namespace, owner.name)] = workload.why
-    return found
+                    reasons[Key(owner.kind, workload.metadata.namespace, owner.name)] = workload.why
+    return reasons
 
 
 def is_workload(body: JsonObject) -> bool:
@@ -119,16 +127,18 @@ def _decoded(bodies: Iterable[JsonObject]) -> Iterator[_Workload]:
 
 
 def _why_gated(pod: PodDetails, needs: str, objects: ObjectReader) -> Cause:
+    """Return why a pod still has Kueue's scheduling gate. ``needs`` is what Kueue requires of its claims."""
     namespace = pod.metadata.namespace
     try:
         listed = objects.list(WORKLOADS, namespace)
     except DragomanError:
         listed = None
     if listed is None:
-        look = f"see kubectl -n {namespace} describe workloads.kueue.x-k8s.io"
+        hint = f"see kubectl -n {namespace} describe workloads.kueue.x-k8s.io"
         text = "Kueue has not admitted it, and its Workload, which has the reason, is not available"
-        return Cause(text=text, advice=f"{look}; {needs}" if needs else look)
-    workload = next((each for each in _decoded(listed) if _is_of(each, pod)), None)
+        return Cause(text=text, advice=f"{hint}; {needs}" if needs else hint)
+
+    workload = next((candidate for candidate in _decoded(listed) if _is_of(candidate, pod)), None)
     if workload is None:
         advice = "check that Kueue runs, and that all pods of its group exist"
         return Cause(text="Kueue has gated it, and no Workload was found for it", advice=advice)
@@ -138,6 +148,7 @@ def _why_gated(pod: PodDetails, needs: str, objects: ObjectReader) -> Cause:
         return Cause(text=workload.why, advice=needs)
     if not workload.spec.active or workload.condition("QuotaReserved").status == "True":
         return Cause(text=workload.why)
+
     advice = "check that the queue is active, and that its ClusterQueue has free quota for each resource"
     if needs:
         advice += ", also those of deviceClassMappings"
@@ -150,22 +161,23 @@ def _is_of(workload: _Workload, pod: PodDetails) -> bool:
     marks = (pod.metadata.annotations or {}) | (pod.metadata.labels or {})
     if workload.metadata.name in map(marks.get, _WORKLOAD_NAMES):
         return True
-    owners = [each for each in workload.metadata.owner_references or () if each.kind == "Pod"]
-    return any(each.name == pod.metadata.name and pod.metadata.uid in ("", each.uid) for each in owners)
+    owners = [owner for owner in workload.metadata.owner_references or () if owner.kind == "Pod"]
+    return any(owner.name == pod.metadata.name and pod.metadata.uid in ("", owner.uid) for owner in owners)
 
 
 def _needs(pod: Pod, claims: Sequence[ResourceClaim]) -> str:
     """Return what Kueue asks of a pod's claims, or "" if it has none."""
     entries = pod.spec.resource_claims or ()
     requests = [request for claim in claims for request in claim.spec.devices.requests or ()]
-    if any(each.resource_claim_name for each in entries):
+    if any(entry.resource_claim_name for entry in entries):
         return "Kueue always refuses resourceClaimName, so use a ResourceClaimTemplate"
-    if any(each.first_available for each in requests):
+    if any(request.first_available for request in requests):
         return "Kueue always refuses firstAvailable, which a Multus bond of VFs has too, so write a claim with exactly"
-    if any(each.exactly and each.exactly.allocation_mode == "All" for each in requests):
+    if any(request.exactly and request.exactly.allocation_mode == "All" for request in requests):
         return "Kueue always refuses allocationMode: All, so ask for a count"
     if len(claims) < len(entries):
         return "Kueue needs the templates of its claims, so check that they exist"
+
     classes = sorted({part.device_class_name for request in requests for _, part in parts(request)})
     needs = (
         f"Kueue needs {', '.join(classes)} under resources.deviceClassMappings in its configuration, a quota for the "

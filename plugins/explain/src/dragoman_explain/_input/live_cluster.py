@@ -1,4 +1,7 @@
-"""Objects of a cluster, in whatever version of resource.k8s.io it serves, as far as the user may read them."""
+"""Reads objects from a cluster's API server into the store, in whatever version of resource.k8s.io it serves.
+
+A kind that the user may not list is no error: the store records it, and the answer says what is unknown.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +59,7 @@ class Live:
 
     @classmethod
     def of(cls, cluster: Cluster) -> Live:
-        """Check that the cluster has DRA."""
+        """Return a reader for the cluster. Raises ``Unusable`` if the cluster has no DRA."""
         reader = CompactReader(cluster)
         if not reader.serves(kinds.RESOURCE_CLAIMS):
             versions = ", ".join(kinds.DRA_VERSIONS)
@@ -68,13 +71,13 @@ class Live:
         return release_of(self.cluster.get("/version"))
 
     def slices(self) -> Store:
-        """Read the slices, which show feature gates that decide what else is needed."""
+        """Return a new store with all slices. They reveal feature gates, which decide what else must be read."""
         store = Store()
         self.add_all(store, "ResourceSlice")
         return store
 
     def complete(self, store: Store, namespaces: Collection[str], *, everywhere: bool) -> None:
-        """Add the rest that matters to subjects in these namespaces, or ``everywhere`` if the user may."""
+        """Add all else that matters to subjects in these namespaces, or ``everywhere`` if the user may list that."""
         self.add_rules(store, namespaces)
         self.add_all(store, "Node")
         self._list_in(store, "ResourceClaim", namespaces, everywhere=True)
@@ -87,7 +90,7 @@ class Live:
         store.pod_namespaces = self._list_in(store, "Pod", namespaces, everywhere=everywhere)
 
     def add_rules(self, store: Store, namespaces: Iterable[str]) -> None:
-        """Add what administrators have set up. It does not grow with nodes or pods."""
+        """Add the classes, taint rules, priority classes and namespaces. These do not grow with nodes or pods."""
         for kind in ("DeviceClass", "DeviceTaintRule"):
             self.add_all(store, kind)
         self.add_all(store, "PriorityClass", optional=True)
@@ -132,6 +135,7 @@ class Live:
         store.partial.add("ResourceClaim")
         if (claims := self._read(store, "ResourceClaim")) is None:
             claims = [claim for name in namespaces for claim in self._read(store, "ResourceClaim", name) or ()]
+
         for claim in claims:
             metadata, status = claim["metadata"], object_at(claim, "status")
             key = Key("ResourceClaim", metadata["namespace"], metadata["name"])
@@ -173,20 +177,20 @@ class Live:
                 self._get(store, key)
             if key not in store.objects:
                 with suppress(ApiRefused):  # it is only a hint, and a tenant may not list other namespaces
-                    found = self.reader.require(_kind(key.kind), fields={"metadata.name": key.name})
-                    store.namesakes |= {Key(key.kind, each["metadata"]["namespace"], key.name) for each in found}
+                    objects = self.reader.require(_kind(key.kind), fields={"metadata.name": key.name})
+                    store.namesakes |= {Key(key.kind, obj["metadata"]["namespace"], key.name) for obj in objects}
 
     def list_queued(self, store: Store, namespace: str) -> None:
         """Add Kueue's Workloads of one namespace or all, which explain the jobs that have no pods yet."""
         with suppress(ApiRefused):  # the answer about pods and claims does not depend on them
-            store.others += [Manifest(CLUSTER, each) for each in self.reader.require(kueue.WORKLOADS, namespace)]
+            store.others += [Manifest(CLUSTER, body) for body in self.reader.require(kueue.WORKLOADS, namespace)]
 
     def _list_in(self, store: Store, kind: str, namespaces: Collection[str], *, everywhere: bool) -> set[str] | None:
-        """Return the namespaces that were listed; None for all."""
+        """Add a kind from the whole cluster or from these namespaces. Return those that were listed; None for all."""
         optional = kind == "Event"
         if everywhere and self.add_all(store, kind, optional=optional):
             return None
-        return {each for each in namespaces if self.add_all(store, kind, each, optional=optional)}
+        return {namespace for namespace in namespaces if self.add_all(store, kind, namespace, optional=optional)}
 
     def add_all(self, store: Store, kind: str, namespace: str = "", *, optional: bool = False) -> bool:
         """Add a collection, and return whether it could be read. An ``optional`` one need not be served."""
@@ -200,12 +204,12 @@ class Live:
         """Return the objects whose field ``path`` has one of the values, or None if they cannot be read."""
         store.partial.add(kind)
         selections = [{path: value} for value in sorted(values)] if len(values) <= _MAX_BY_NAME else [{}]
-        found: list[JsonObject] = []
+        selected: list[JsonObject] = []
         for fields in selections:
             if (bodies := self._read(store, kind, namespace, fields=fields, optional=True)) is None:
                 return None
-            found += (body for body in bodies if text_at(body, *path.split(".")) in values)
-        return found
+            selected += (body for body in bodies if text_at(body, *path.split(".")) in values)
+        return selected
 
     def _read(
         self,
@@ -216,9 +220,10 @@ class Live:
         fields: Mapping[str, str] | None = None,
         optional: bool = False,
     ) -> Sequence[JsonObject] | None:
+        """List a kind, and record in the store whether that is allowed. Return None if it cannot be listed."""
         selector = {**(_OF_PODS if kind == "Event" else {}), **(fields or {})}
         try:
-            found = self.reader.require(_kind(kind), namespace, fields=selector)
+            bodies = self.reader.require(_kind(kind), namespace, fields=selector)
         except Forbidden:
             store.listed[kind, namespace] = False
             return None
@@ -226,8 +231,9 @@ class Live:
             if not optional or refused.status != HTTPStatus.NOT_FOUND:
                 raise
             return None
+
         store.listed[kind, namespace] = True
-        return found
+        return bodies
 
     def _add(self, store: Store, bodies: Iterable[JsonObject]) -> None:
         for body in bodies:
@@ -243,6 +249,7 @@ class Live:
 
 
 def _by_collection(keys: Iterable[Key]) -> dict[tuple[str, str], set[str]]:
+    """Group names by kind and namespace."""
     names = defaultdict(set)
     for key in sorted(keys):
         names[key.kind, key.namespace].add(key.name)

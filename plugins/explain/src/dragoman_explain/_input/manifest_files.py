@@ -1,4 +1,4 @@
-"""Objects from the files on the command line."""
+"""Reads Kubernetes objects into the store from the files on the command line."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ def read(paths: Sequence[Path], namespace: str) -> Iterator[Manifest]:
 
 def fill(store: Store, paths: Sequence[Path], namespace: str) -> set[Key]:
     """Add the objects in files and return their keys. Raises ``DragomanError`` if there are none."""
-    added, seen = set(), set()
+    added, kinds_seen = set(), set()
     for manifest in read(paths, namespace):
         key = store.add(manifest, namespace)
-        seen.add(str(manifest.body["kind"]))
+        kinds_seen.add(str(manifest.body["kind"]))
         if key is not None:
             added.add(key)
     if paths and not added:
-        raise manifests.none_of(paths, sorted(KINDS), seen)
+        raise manifests.none_of(paths, sorted(KINDS), kinds_seen)
     return added

@@ -1,4 +1,4 @@
-"""Reads outwards from pods and claims that exist, so that the cost of an answer depends on its subjects.
+"""Reads only the part of a cluster that some named pods and claims depend on, so that large clusters stay cheap.
 
 First come the subjects, their claims, the other pods of those claims, and the pods' events. If all have their devices,
 their nodes complete the answer. Only a subject that the scheduler has yet to place needs all nodes, slices and claims.
@@ -21,22 +21,28 @@ _CLAIM, _TEMPLATE = "ResourceClaim", "ResourceClaimTemplate"
 
 
 def read(live: Live, subjects: Sequence[Key]) -> Store | None:
-    """Return None if a subject or claim is missing or hidden: to say why takes a wider search."""
+    """Return a store with what these subjects need.
+
+    Return None if a subject or a claim is missing or hidden, because explaining that takes a wider search.
+    """
     store = Store()
     if not _add_subjects(live, store, subjects):
         return None
+
     namespaces = sorted({key.namespace for key in subjects})
     live.add_named(store, (claim for key, pod in store.of_kind("Pod") for claim in _claims_of(key, pod.body)))
     live.add_rules(store, namespaces)
     pods = {key: pod.body for key, pod in store.of_kind("Pod") if text_at(pod.body, "status", "phase") not in FINISHED}
     if not all(_has_its_claims(store, key, pod) for key, pod in pods.items()):
         return None
+
     # All of the namespace, because the answer suggests a similar name for a missing template.
     for namespace in sorted({key.namespace for key, pod in pods.items() if _awaited_templates(key, pod)}):
         live.add_all(store, _TEMPLATE, namespace)
     claims = [key for key, _ in store.of_kind(_CLAIM)]
     live.add_named(store, store.pods_holding(claims))
     live.add_events(store, [key for key, _ in store.of_kind("Pod")])
+
     if _is_placed(store, pods):
         _add_own_nodes(live, store)
         return store
@@ -89,7 +95,7 @@ def _asks_for_class(store: Store, pod: JsonObject) -> bool:
         for part in ("limits", "requests")
         for name in object_at(container, "resources", part)
     }
-    provided = {text_at(found.body, "spec", "extendedResourceName") for _, found in store.of_kind("DeviceClass")}
+    provided = {text_at(class_.body, "spec", "extendedResourceName") for _, class_ in store.of_kind("DeviceClass")}
     return any(name in provided or name.startswith(IMPLICIT) for name in wanted)
 
 
@@ -109,6 +115,7 @@ def _is_placed(store: Store, pods: Mapping[Key, JsonObject]) -> bool:
 
 
 def _add_own_nodes(live: Live, store: Store) -> None:
+    """Add the pods' nodes with their slices, and the pools of the allocated devices that are elsewhere."""
     nodes = {text_at(pod.body, "spec", "nodeName") for _, pod in store.of_kind("Pod")} - {""}
     store.own_nodes = nodes
     live.add_named(store, {Key("Node", "", name) for name in nodes})
@@ -116,6 +123,7 @@ def _add_own_nodes(live: Live, store: Store) -> None:
         live.add_slices_of(store, node)
     if not nodes:
         live.add_all(store, "Node")  # the advice for an unused claim differs on a sandbox's node
+
     elsewhere = _pools_elsewhere(store, nodes)
     for driver in sorted({driver for driver, _ in elsewhere}):
         live.add_pools(store, driver, {pool for owner, pool in elsewhere if owner == driver})
@@ -129,7 +137,7 @@ def _pools_elsewhere(store: Store, nodes: Collection[str]) -> set[tuple[str, str
         for _, claim in store.of_kind(_CLAIM)
         for result in objects_at(claim.body, "status", "allocation", "devices", "results")
     }
-    for _, local in store.of_kind("ResourceSlice"):
-        pools.discard((text_at(local.body, "spec", "driver"), text_at(local.body, "spec", "pool", "name")))
-    # A pool with the name of the node has been withdrawn.
+    for _, slice_ in store.of_kind("ResourceSlice"):
+        pools.discard((text_at(slice_.body, "spec", "driver"), text_at(slice_.body, "spec", "pool", "name")))
+    # A missing pool that is named after one of these nodes is not elsewhere: it has been withdrawn.
     return {(driver, pool) for driver, pool in pools if pool not in nodes}

@@ -1,4 +1,4 @@
-"""The objects near the subjects, for the checks that compare a pod on a node with other pods.
+"""Supplies a bounded part of the cluster to the checks that compare a running pod with other pods.
 
 The API server can select claims neither by class nor by address. So a small cluster is read whole. In a large one, the
 comparison covers the pod's namespace if that is small, and the first nodes. The answer then says what was left out.
@@ -23,7 +23,10 @@ _COUNTING_PAGE: Final = 20
 
 
 class Nearby:
-    """Implements ``ObjectReader``. It leaves out only what the store does. Methods raise ``DragomanError``."""
+    """An ``ObjectReader`` that leaves out distant objects, but only if the store was read for single nodes.
+
+    ``everything`` is the reader without such limits. Methods raise ``DragomanError``.
+    """
 
     def __init__(
         self, store: Store, everything: ObjectReader, cluster: Callable[[], CompactReader], driver: str
@@ -41,6 +44,7 @@ class Nearby:
             return None if store.lacks_events else self._stored(kind, namespace)
         if store.own_nodes is None or (store.refused(kind.kind) and not namespace):
             return self._everything.list(kind, namespace)
+
         readers: dict[ObjectKind, Callable[[], Sequence[JsonObject] | None]] = {
             RESOURCE_SLICES: lambda: self._stored(kind),
             RESOURCE_CLAIMS: lambda: self._claims(namespace),
@@ -52,15 +56,16 @@ class Nearby:
         return readers[kind]() if kind in readers else self._everything.list(kind, namespace)
 
     def slices_of(self, nodes: Collection[str], suspects: Iterable[str]) -> Sequence[JsonObject] | None:
-        """Return the slices of the subjects' nodes and of ``nodes``. In a large cluster, ``suspects`` replace those."""
-        own, own_nodes = self.list(RESOURCE_SLICES), self._store.own_nodes
-        if own is None or own_nodes is None:
-            return own
-        found = [*own]
+        """Return the slices of the subjects' nodes and of ``nodes``, or in a large cluster of ``suspects`` instead."""
+        own_slices, own_nodes = self.list(RESOURCE_SLICES), self._store.own_nodes
+        if own_slices is None or own_nodes is None:
+            return own_slices
+
+        slices = [*own_slices]
         for node in sorted(set(suspects if self._is_large else nodes) - own_nodes):
             fields = {"spec.driver": self._driver, "spec.nodeName": node}
-            found += self._cluster().list(RESOURCE_SLICES, fields=fields) or ()
-        return found
+            slices += self._cluster().list(RESOURCE_SLICES, fields=fields) or ()
+        return slices
 
     def omissions(self, namespace: str) -> Sequence[str]:
         """Return a note if a pod of this namespace is not compared with all that the user may list."""
@@ -89,6 +94,7 @@ class Nearby:
         return self._is_crowded[namespace]
 
     def _first(self, kind: ObjectKind, count: int, namespace: str = "") -> tuple[Sequence[JsonObject], int | None]:
+        """Return the first objects of a kind, and how many exist if the server reports that."""
         try:
             return self._cluster().first(kind, count, namespace)
         except Forbidden:
@@ -110,4 +116,4 @@ class Nearby:
         return None if None in lists else [report for reports in lists for report in reports or ()]
 
     def _stored(self, kind: ObjectKind, namespace: str = "") -> Sequence[JsonObject]:
-        return [found.body for key, found in self._store.of_kind(kind.kind) if namespace in ("", key.namespace)]
+        return [manifest.body for key, manifest in self._store.of_kind(kind.kind) if namespace in ("", key.namespace)]

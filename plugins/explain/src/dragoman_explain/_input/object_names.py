@@ -1,4 +1,4 @@
-"""Object names on the command line: ``claim/NAME``, ``claim NAME``, ``pod/NAMESPACE/NAME`` or a file."""
+"""Parses object names on the command line: ``claim/NAME``, ``claim NAME``, ``pod/NAMESPACE/NAME`` or a file."""
 
 from __future__ import annotations
 
@@ -54,6 +54,7 @@ def check_subject(text: str) -> None:
     """Raise ``Misused`` unless the text names a file, or an object that can be explained."""
     if is_file(text):
         return
+
     word, _, name = text.partition("/")
     kind = _kind(word)
     if kind == "Node":
@@ -83,7 +84,7 @@ def short(key: Key) -> str:
 
 
 def _kind(word: str) -> str | None:
-    """Accept a group and version too, as in the output of ``kubectl get -o name``."""
+    """Return the kind that a word names. A version and group may follow, as in ``kubectl get -o name``."""
     return _KINDS.get(_GROUP.sub("", word.lower()))
 
 

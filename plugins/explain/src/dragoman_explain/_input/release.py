@@ -1,4 +1,7 @@
-"""Choose the Kubernetes release and feature gates, from the server, a dump or the options."""
+"""Chooses the Kubernetes release and feature gates whose scheduling rules ``explain`` applies.
+
+They come from the options, from the API server, or from what the objects of a dump reveal.
+"""
 
 from __future__ import annotations
 
@@ -28,21 +31,22 @@ def features(release: str | None, gates: str | None, implied: Collection[str] = 
     Raises ``Misused``.
     """
     try:
-        known = Features.of(None, release)
+        defaults = Features.of(None, release)
         changes = dict.fromkeys(implied, True) | _changes(gates)
         Features.of(changes)  # refuses gates that are not known
     except InvalidInput as error:
         raise Misused(str(error)) from error
-    on = {gate for gate, value in changes.items() if value}
-    return Features((known.gates | on) - (changes.keys() - on), known.rules)
+
+    enabled = {gate for gate, value in changes.items() if value}
+    return Features((defaults.gates | enabled) - (changes.keys() - enabled), defaults.rules)
 
 
 def implied_gates(store: Store) -> set[str]:
     """Return the gates that stored slices show to be on: the API server drops the fields of a gate that is off."""
     fields: set[str] = set()
-    for _, each in store.of_kind("ResourceSlice"):
-        stored = each.source == CLUSTER or "resourceVersion" in each.body["metadata"]
-        match each.body:
+    for _, slice_ in store.of_kind("ResourceSlice"):
+        stored = slice_.source == CLUSTER or "resourceVersion" in slice_.body["metadata"]
+        match slice_.body:
             case {"spec": {"devices": list(devices)}} if stored:
                 fields.update(*map(_fields, devices))
     return {gate for field, gate in _GATED_FIELDS.items() if field in fields}
@@ -52,7 +56,7 @@ def _fields(device: object) -> set[str]:
     """Return the fields of a device and of its attributes."""
     match device:
         case {"attributes": dict(attributes), **others}:
-            return set(map(str, others)).union(*(each for each in attributes.values() if isinstance(each, dict)))
+            return set(map(str, others)).union(*(value for value in attributes.values() if isinstance(value, dict)))
         case dict():
             return set(device)
     return set()
@@ -65,11 +69,11 @@ def implied_release(store: Store) -> str:
 
 def release_of(version: Mapping[str, object]) -> str:
     """Return the supported release that is closest to a server's ``/version``. Raises ``Unusable``."""
-    if (found := server_version(version)) is None:
+    if (numbers := server_version(version)) is None:
         raise Unusable("the API server does not report its version: give --release")
-    if (release := known_release(found)) is None:
+    if (release := known_release(numbers)) is None:
         known = f"its rules are known from {RELEASES[0]} on"
-        raise Unusable(f"the cluster has Kubernetes {found[0]}.{found[1]}; {known}: give --release")
+        raise Unusable(f"the cluster has Kubernetes {numbers[0]}.{numbers[1]}; {known}: give --release")
     return release
 
 
@@ -78,8 +82,8 @@ def _changes(gates: str | None) -> dict[str, bool]:
     for part in (gates or "").split(","):
         if not part.strip():
             continue
-        found = _GATE.fullmatch(part.strip())
-        if found is None:
+        match = _GATE.fullmatch(part.strip())
+        if match is None:
             raise Misused(f"--features: {part.strip()!r} is not GATE=true or GATE=false")
-        changes[found[1]] = found[2].lower() == "true"
+        changes[match[1]] = match[2].lower() == "true"
     return changes

@@ -1,4 +1,4 @@
-"""Stores the large parts that objects have in common only once, such as the attributes of equal devices."""
+"""Saves memory in large clusters by keeping equal parts of objects only once, such as the attributes of devices."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dragoman_kit.json_access import object_at, objects_at
 
 
 class SharedParts:
-    """Nothing may change an object after ``share``."""
+    """Interns the repetitive parts of objects. Nothing may change an object after ``share``."""
 
     def __init__(self) -> None:
         self._by_json: dict[bytes, object] = {}

@@ -1,4 +1,4 @@
-"""The pods of a workload that is named on the command line.
+"""Finds the pods of a workload, such as a Deployment, that is named on the command line.
 
 They are found by their owners and labels, so a dump need not hold the workload, and a tenant need not read it.
 """
@@ -15,15 +15,15 @@ from dragoman_hookspecs import JsonObject
 
 def as_pods(store: Store, keys: Iterable[Key]) -> list[Key]:
     """Replace each workload with its pods. Raises ``Unusable`` for one that has none."""
-    found = []
+    expanded = []
     for key in keys:
         if key.kind not in ALL_WORKLOADS:
-            found.append(key)
+            expanded.append(key)
         elif pods := pods_of(store, key):
-            found += pods
+            expanded += pods
         else:
             raise Unusable(_why_no_pods(store, key))
-    return list(dict.fromkeys(found))
+    return list(dict.fromkeys(expanded))
 
 
 def pods_of(store: Store, workload: Key) -> list[Key]:
@@ -39,11 +39,13 @@ def owns(workload: Key, pod: JsonObject) -> bool:
 
 
 def _owners(metadata: JsonObject) -> Iterator[tuple[str, str]]:
+    """Yield the kind and name of each workload that controls a pod, directly or not."""
     match metadata.get("labels"):
         case {"jobset.sigs.k8s.io/jobset-name": str(name)}:
             yield "JobSet", name
         case {"leaderworkerset.sigs.k8s.io/name": str(name)}:
             yield "LeaderWorkerSet", name
+
     references = metadata.get("ownerReferences")
     for owner in references if isinstance(references, list) else ():
         match owner:
@@ -66,14 +68,16 @@ def _why_no_pods(store: Store, key: Key) -> str:
         return f"{key} has no pods: {why}"
     if key in store.objects:
         return f"{key} has no pods: {_reason(store, key)}"
+
     owners = {
         Key(kind, pod.namespace, name)
-        for pod, each in store.of_kind("Pod")
-        for kind, name in _owners(each.body["metadata"])
+        for pod, manifest in store.of_kind("Pod")
+        for kind, name in _owners(manifest.body["metadata"])
         if kind == key.kind
     }
-    if key in store.absent or any(each.name == key.name for each in owners):
+    if key in store.absent or any(owner.name == key.name for owner in owners):
         return store.missing(key, owners)
+
     named = f"{key}{store.suggestion(key, owners)}"
     if store.from_files:
         return f"no pod in the files belongs to {named}: to try a manifest, give its file as the subject, without -f"

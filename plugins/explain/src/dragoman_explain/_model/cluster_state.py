@@ -1,4 +1,4 @@
-"""The cluster's state, decoded from a store for the allocator."""
+"""The cluster as the scheduler sees it: the store's JSON objects, decoded into the allocator's types and indexed."""
 
 from __future__ import annotations
 
@@ -52,9 +52,7 @@ class _Named(Struct):
 
 @dataclass(frozen=True)
 class ClusterState:
-    """What the scheduler sees. ``admin`` tells for each known namespace whether it allows admin access,
-    ``extended`` which classes provide extended resources of pods. ``planned`` maps the claims that were
-    allocated only in this run to the report of the subject that took them."""
+    """The decoded objects, and the allocator that works on them."""
 
     store: Store
     features: Features
@@ -67,16 +65,20 @@ class ClusterState:
     pods: Mapping[Key, Pod]
     nodes: list[Node]
     admin: Mapping[str, bool]
+    """Whether each known namespace allows admin access."""
     extended: ExtendedClasses
+    """The classes that provide extended resources to pods."""
     planned: dict[str, Report] = field(default_factory=dict)
+    """For each claim that was allocated only in this run, the report of the subject that took it."""
 
     @classmethod
     def of(cls, store: Store, features: Features, now: datetime) -> ClusterState:
-        """Read the objects. Raises ``Unusable``, naming the manifest."""
+        """Decode the store's objects. Raises ``Unusable``, naming the manifest."""
         slices = list(_read(store, ResourceSlice).values())
         rules = list(_read(store, DeviceTaintRule).values())
         claims, classes = _read(store, ResourceClaim), list(_read(store, DeviceClass).values())
         _check_times(slices, rules, claims)
+
         return cls(
             store=store,
             features=features,
@@ -89,15 +91,15 @@ class ClusterState:
             pods={key: complete(pod) for key, pod in _read(store, Pod).items()},
             nodes=list(_read(store, Node).values()) or _nodes_of(slices),
             admin={
-                key.name: (each.metadata.labels or {}).get(ADMIN_LABEL) == "true"
-                for key, each in _read(store, _Named, "Namespace").items()
+                key.name: (namespace.metadata.labels or {}).get(ADMIN_LABEL) == "true"
+                for key, namespace in _read(store, _Named, "Namespace").items()
             },
             extended=ExtendedClasses(classes if features.on("DRAExtendedResource") else ()),
         )
 
     @cached_property
     def is_sandbox(self) -> bool:
-        """As ``Store.is_sandbox``, which looks at every object."""
+        """``Store.is_sandbox``, cached because that looks at every object."""
         return self.store.is_sandbox
 
     @cached_property
@@ -131,8 +133,8 @@ class ClusterState:
     def priorities(self) -> Mapping[str, int]:
         """Values of priority classes by name; the empty name has the global default."""
         classes = _read(self.store, PriorityClass)
-        default = min((each.value for each in classes.values() if each.global_default), default=0)
-        return {"": default} | {key.name: each.value for key, each in classes.items()}
+        default = min((class_.value for class_ in classes.values() if class_.global_default), default=0)
+        return {"": default} | {key.name: class_.value for key, class_ in classes.items()}
 
     def claim(self, name: str) -> ResourceClaim:
         """Return the claim ``namespace/name``."""
@@ -149,23 +151,25 @@ class ClusterState:
         return state if state and state.is_down else None
 
     def details(self, pod: Key) -> PodDetails:
-        """Return more of a pod. Raises ``Unusable``."""
+        """Return the parts of a pod that the allocator does not read. Raises ``Unusable``."""
         return _decode(self.store, pod, PodDetails, uid="")
 
     def events_of(self, pod: PodDetails) -> list[Event]:
         """Return the events of a pod, oldest first, without those of an earlier pod of that name."""
-        uid, named = pod.metadata.uid, self._events.get(Key("Pod", pod.metadata.namespace, pod.metadata.name), ())
-        own = [each for each in named if not uid or each.subject.uid in ("", uid)]
-        return sorted(own, key=lambda each: each.last_seen)
+        uid, events = pod.metadata.uid, self._events.get(Key("Pod", pod.metadata.namespace, pod.metadata.name), ())
+        own_events = [event for event in events if not uid or event.subject.uid in ("", uid)]
+        return sorted(own_events, key=lambda each: each.last_seen)
 
     def slices_of(self, result: DeviceResult) -> list[ResourceSlice]:
         """Return the slices that publish a device."""
         pool = self._pools.get((result.driver, result.pool), ())
-        return [part for part in pool if any(each.name == result.device for each in part.spec.devices or ())]
+        return [slice_ for slice_ in pool if any(device.name == result.device for device in slice_.spec.devices or ())]
 
     def consumers(self, claim: ResourceClaim) -> list[tuple[ConsumerReference, ConsumerState | None]]:
         """Return a claim's reservations, each with the state of its pod if that is known."""
-        return [(each, self._state(claim.metadata.namespace, each)) for each in claim.status.reserved_for or ()]
+        return [
+            (consumer, self._state(claim.metadata.namespace, consumer)) for consumer in claim.status.reserved_for or ()
+        ]
 
     def _state(self, namespace: str, consumer: ConsumerReference) -> ConsumerState | None:
         key = Key("Pod", namespace, consumer.name)
@@ -179,12 +183,12 @@ class ClusterState:
 
     @cached_property
     def _pools(self) -> Mapping[tuple[str, str], list[ResourceSlice]]:
-        return _grouped(((each.spec.driver, each.spec.pool.name), each) for each in self.slices)
+        return _grouped(((slice_.spec.driver, slice_.spec.pool.name), slice_) for slice_ in self.slices)
 
     @cached_property
     def _events(self) -> Mapping[Key, list[Event]]:
         events = _read(self.store, Event).items()
-        return _grouped((Key(each.subject.kind, key.namespace, each.subject.name), each) for key, each in events)
+        return _grouped((Key(event.subject.kind, key.namespace, event.subject.name), event) for key, event in events)
 
 
 def _grouped(pairs: Iterable[tuple[_K, _T]]) -> defaultdict[_K, list[_T]]:
@@ -211,14 +215,15 @@ def _decode(store: Store, key: Key, kind: type[_T], *, uid: str) -> _T:
 
 def _nodes_of(slices: Iterable[ResourceSlice]) -> list[Node]:
     """Derive nodes from the slices when no Node is given, or a placeholder if the slices name none."""
-    names = {part.spec.node_name for part in slices}
-    names |= {device.node_name for part in slices for device in part.spec.devices or ()}
+    names = {slice_.spec.node_name for slice_ in slices}
+    names |= {device.node_name for slice_ in slices for device in slice_.spec.devices or ()}
     return [Node(metadata=Metadata(name=name)) for name in sorted(filter(None, names)) or ["any-node"]]
 
 
 def _check_times(
     slices: Iterable[ResourceSlice], rules: Iterable[DeviceTaintRule], claims: Mapping[Key, ResourceClaim]
 ) -> None:
+    """Raise ``Unusable`` for a timestamp that is malformed or has no time zone."""
     for where, text in _times(slices, rules, claims):
         try:
             aware = datetime.fromisoformat(text).tzinfo is not None
@@ -231,11 +236,12 @@ def _check_times(
 def _times(
     slices: Iterable[ResourceSlice], rules: Iterable[DeviceTaintRule], claims: Mapping[Key, ResourceClaim]
 ) -> Iterator[tuple[str, str]]:
-    for part in slices:
-        for device in part.spec.devices or ():
+    """Yield the place and the text of each timestamp of a taint or an allocation."""
+    for slice_ in slices:
+        for device in slice_.spec.devices or ():
             for taint in device.taints or ():
                 if taint.time_added is not None:
-                    yield f"ResourceSlice {part.metadata.name}, device {device.name}", taint.time_added
+                    yield f"ResourceSlice {slice_.metadata.name}, device {device.name}", taint.time_added
     for rule in rules:
         if rule.spec.taint.time_added is not None:
             yield f"DeviceTaintRule {rule.metadata.name}", rule.spec.taint.time_added

@@ -1,4 +1,4 @@
-"""Whether a NodeReport still holds."""
+"""Decides whether a NodeReport, the object in which an agent reports its node's state, is still current."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from dragoman_kit.json_access import object_at
 
 
 def has_expired(report: JsonObject, cluster: ClusterState) -> bool:
-    """Return whether the agent should have renewed it by now, or never has."""
+    """Return whether the agent should have renewed the report by now, or never has."""
     valid_seconds = object_at(report, "status").get("validSeconds")
     return not isinstance(valid_seconds, int) or Heartbeat.of(report, "status").age(cluster.now) > valid_seconds
 

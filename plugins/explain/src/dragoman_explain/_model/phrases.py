@@ -1,4 +1,8 @@
-"""Text that keeps the objects that it mentions, so that a generated one can be called by what the user wrote."""
+"""Strings that remember which objects they mention, so that the output can rename those objects.
+
+A message may mention a generated object, such as a claim that was created from a template. The brief output replaces
+that name with a *title*, which names what the user wrote. A ``Phrase`` allows this without parsing the sentence.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,7 @@ Titles = Mapping[tuple[str, str], str]
 
 @dataclass(frozen=True, slots=True)
 class Mention:
-    """An object in a phrase. ``text`` stands for it unless it has a title."""
+    """A reference to an object within a phrase. It is shown as ``text``, unless the object has a title."""
 
     kind: str
     name: str
@@ -25,7 +29,7 @@ class Mention:
 
 
 class Phrase(str):
-    """The text of its ``parts``. Any other string is a phrase that mentions nothing."""
+    """A string that keeps the ``parts`` that it was joined from. A plain string counts as one without mentions."""
 
     parts: tuple[str | Mention, ...]
 
@@ -47,7 +51,7 @@ def device_mention(driver: str, pool: str, device: str) -> Mention:
 
 
 def joined(separator: str, parts: Iterable[str | Mention]) -> Phrase:
-    """Like ``str.join``."""
+    """Join parts like ``str.join``, but keep their mentions."""
     separated: list[str | Mention] = []
     for part in parts:
         separated += [separator, part]
@@ -55,7 +59,7 @@ def joined(separator: str, parts: Iterable[str | Mention]) -> Phrase:
 
 
 def of_reason(reason: Reason, subject: str | None) -> str:
-    """Like ``Reason.about``: the claim is left out if it is the ``subject``."""
+    """Return a reason as a phrase, like ``Reason.about``. The claim is left out if it is the ``subject``."""
     about: list[str | Mention] = [reason.part] if reason.part else []
     if reason.claim and reason.claim != subject:
         about.insert(0, claim_mention(reason.claim))

@@ -1,4 +1,7 @@
-"""The records of a running pod's links and default routes."""
+"""Records that describe a running pod's network: its links and default routes.
+
+``_running`` fills them in, and ``_output`` renders them.
+"""
 
 from __future__ import annotations
 
@@ -22,31 +25,31 @@ class LinkWarning(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Link:
-    """One device. ``interface`` is empty if its driver reports no link, and ``health`` if nobody reports that.
-
-    ``network`` is the name that the class reports. ``bond`` is the link that it is a member of. ``routes`` is None
-    where they are unknown, and ``learns_routes`` says that there may be more. ``hides_node``: the kernel passes nothing
-    between it and its parent. ``lacks_uplink``: its bridge has no port to the network, and the node is not its router.
-    ``changed`` names the parameters that the class has changed since the allocation.
-    """
+    """One device of a running pod, and how its link is configured."""
 
     claim: str
     request: str
     device: str
     device_class: str
     interface: str = ""
+    """Empty if the driver reports no link."""
     network: str = ""
+    """The network name that the class reports."""
     manager: str = ""
     parent: str = ""
     vlan: int = 0
     bond: str = ""
+    """The link of which this one is a member."""
     addresses: Sequence[str] = ()
     mac: str = ""
     health: str = ""
+    """Empty if nobody reports the device's health."""
     health_message: str = ""
     outages: Sequence[DeviceOutage] = ()
     routes: Sequence[Route] | None = None
+    """None if the routes are unknown."""
     learns_routes: bool = False
+    """Whether the link may have more routes than ``routes``."""
     gateways: Sequence[str] = ()
     vrf: str = ""
     source_routing: bool = False
@@ -56,39 +59,41 @@ class Link:
     keeps_cluster_routes: bool = False
     mode: str = ""
     hides_node: bool = False
+    """Whether the kernel passes nothing between the link and its parent."""
     lacks_uplink: bool = False
+    """Whether its bridge has no port to the network, and the node is not its router."""
     is_in_other_pod: bool = False
     changed: Sequence[str] = ()
+    """The parameters that the class has changed since the allocation."""
     warnings: Sequence[LinkWarning] = ()
 
     @property
     def name(self) -> str:
-        """What the user calls it."""
+        """The link's name in messages: its interface, or else its request."""
         return self.interface or f"request {self.request}"
 
     @property
     def source(self) -> str:
-        """What the user has asked for."""
+        """The network or class that the user has asked for."""
         return f"network {self.network}" if self.network else f"class {self.device_class}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DefaultRoute:
-    """The default route of an IP version. The gateway of the cluster's link is not known.
-
-    ``is_leased``: it exists only if the link's DHCP server names a router, which is not known either.
-    """
+    """A pod's default route for one IP version. The gateway of the cluster's link is not known."""
 
     version: int
     interface: str = CLUSTER_LINK
     gateway: str = ""
     keeps_cluster_routes: bool = True
     is_leased: bool = False
+    """Whether the route exists only if the link's DHCP server names a router, which is not known."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Running:
-    """``default_routes`` is empty if they are not known."""
+    """The network of a running pod."""
 
     links: Sequence[Link]
     default_routes: Sequence[DefaultRoute]
+    """Empty if they are not known."""

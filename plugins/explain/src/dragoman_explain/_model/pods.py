@@ -1,4 +1,4 @@
-"""The parts of pods and events that the allocator library does not read."""
+"""Typed records for the parts of pods, events and priority classes that ``explain`` needs beyond the allocator's."""
 
 from __future__ import annotations
 
@@ -121,7 +121,12 @@ class PodDetails(Struct):
     @property
     def device_health(self) -> list[DeviceHealth]:
         """The health of the devices of all containers."""
-        return [one for each in self.containers for claim in each.allocated_resources_status for one in claim.resources]
+        return [
+            device
+            for container in self.containers
+            for claim in container.allocated_resources_status
+            for device in claim.resources
+        ]
 
     @property
     def is_virtual_machine(self) -> bool:

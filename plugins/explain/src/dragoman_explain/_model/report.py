@@ -1,4 +1,4 @@
-"""The result for one subject, independent of the output format."""
+"""The report on one subject (a pod, claim or template): its state, and why. It is independent of the output format."""
 
 from __future__ import annotations
 
@@ -38,22 +38,25 @@ class Exit(IntEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Rejection:
-    """A ``part`` of a selector that is false, or fails with ``error``, for so many ``devices`` with ``values``.
-
-    ``program`` is the part as a whole expression, ``drivers`` are those of the devices, and ``device_class`` is empty
-    for a request's own selector.
-    """
+    """A part of a CEL selector that rejects some devices."""
 
     claim: str
     request: str
     selector: str
     part: str
+    """The part of the selector that is false, or fails."""
     error: str
+    """Why the part fails. Empty if it is false."""
     devices: int
+    """How many devices it rejects."""
     values: Mapping[str, Sequence[str]]
+    """The values that those devices have."""
     program: str
+    """The part as a complete expression."""
     drivers: frozenset[str]
+    """The drivers of those devices."""
     device_class: str
+    """Empty for a request's own selector."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,37 +67,42 @@ class Misfit:
     assumes_idle: bool
 
     def text(self, describe: Callable[[RequestReasons], str] | None = None) -> str:
-        """Return a clause. ``describe`` returns that for a request that lacks devices."""
+        """Return the reasons as a clause. ``describe`` words the reason of a request that lacks devices."""
         return gist(self.reasons, describe) + (" (even with every device free)" if self.assumes_idle else "")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeReport:
-    """One node: what would be allocated there by claim (``namespace/name``), or why not.
+    """The outcome on one node: what would be allocated there, or why nothing would.
 
-    ``charges``: what claims add to the pod's cpu, memory and huge pages (KEP-5517). ``cause`` is ``text`` without the
-    nearest device, ``details`` are lines about near misses. ``permanent``: freeing devices would not help.
-    ``doubtful``: it is undecided because the user may not read everything. ``short``: the requests that lack devices.
-    ``unhealthy``: why their nearest devices are, or "" if that is unknown.
-    ``down``: the state of a node on which the subject would fit, if it were not down.
+    It is unrelated to the Kubernetes object of the same name.
     """
 
     node: str
     state: State
     text: str
     allocations: Mapping[str, AllocationResult] = field(default_factory=dict)
+    """By claim, as ``namespace/name``."""
     reasons: NodeReasons | None = None
     charges: Sequence[NodeAllocatableClaimStatus] = ()
+    """What the claims add to the pod's cpu, memory and huge pages (KEP-5517)."""
     misfit: Misfit | None = None
     cause: str = ""
+    """``text`` without the device that comes nearest to fitting."""
     details: Sequence[str] = ()
+    """Lines about the devices that nearly fit."""
     notes: Sequence[str] = ()
     permanent: bool = False
+    """Whether freeing devices would not help."""
     rejections: Sequence[Rejection] = ()
     doubtful: bool = False
+    """Whether the state is undecided because the user may not read everything."""
     short: Sequence[RequestReasons] = ()
+    """The requests that lack devices."""
     unhealthy: Mapping[DeviceId, str] = field(default_factory=dict)
+    """Why the nearest devices of those requests are unhealthy, or "" if that is unknown."""
     down: NodeState | None = None
+    """The node's state, if the subject would fit there but the node is down."""
 
     @property
     def fatal(self) -> bool:
@@ -113,41 +121,45 @@ class NodeReport:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Held:
-    """What an allocated claim has. ``nodes``: where it can be used; ``waits``: binding conditions not met yet."""
+    """The devices that an allocated claim holds."""
 
     claim: str
     allocation: AllocationResult
     nodes: str
+    """Where the devices can be used."""
     reserved_for: Sequence[str] = ()
     waits: Sequence[str] = ()
+    """The binding conditions that are not met yet."""
     causes: Sequence[Cause] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Report:
-    """One subject; ``nodes`` are sorted: where it fits, then near misses. ``before``: its state without the changes.
-
-    ``causes``, ``origins`` and ``facts`` are from the plugins' explainers. ``text`` has the ``main_cause``.
-    ``bound_to`` is a pod's node. The template of a ``partial`` pod may be incomplete, so its state is only a warning.
-    """
+    """Everything that is known about one subject."""
 
     key: Key
     state: State
     text: str
+    """The headline. It includes the ``main_cause``."""
     notes: Sequence[str] = ()
     held: Sequence[Held] = ()
     evictions: Sequence[Eviction] = ()
     nodes: Sequence[NodeReport] = ()
+    """First the nodes on which it fits, then those on which it nearly fits."""
     blocked: Sequence[Reason] = ()
     bound_to: str = ""
+    """A pod's node."""
     before: State | None = None
+    """The state without the changes of ``--what-if`` and ``--without``."""
     claims: Sequence[ResourceClaim] = ()
     causes: Sequence[hookspecs.Cause] = ()
+    """From the plugins' explainers, as are ``origins`` and ``facts``."""
     origins: Sequence[hookspecs.Origin] = ()
     facts: Sequence[hookspecs.Fact] = ()
     main_cause: hookspecs.Cause | None = None
     running: Running | None = None
     partial: bool = False
+    """Whether the pod's template may be incomplete, so that its state is only a warning."""
 
     @property
     def is_stuck_on_nodes(self) -> bool:

@@ -1,4 +1,7 @@
-"""A mutable set of JSON objects from a cluster or manifests, before they are decoded."""
+"""The store: the Kubernetes objects that ``explain`` has read from a cluster or from files, as mutable JSON.
+
+It also records what could not be read, so that a hidden object is never reported as missing.
+"""
 
 from __future__ import annotations
 
@@ -63,7 +66,7 @@ class Key:
 
 @dataclass(slots=True)
 class Store:
-    """Objects by key. ``others`` are those of kinds that only plugins read."""
+    """Objects by key, and what is known about how complete they are."""
 
     objects: dict[Key, Manifest] = field(default_factory=dict)
     from_files: bool = False
@@ -81,6 +84,7 @@ class Store:
     absent: set[Key] = field(default_factory=set)
     """Objects that were asked for by name and do not exist."""
     others: list[Manifest] = field(default_factory=list)
+    """Objects of kinds that only plugins read."""
     namesakes: set[Key] = field(default_factory=set)
     """Objects of other namespaces that have the kind and name of a missing subject."""
 
@@ -129,7 +133,7 @@ class Store:
     def missing(self, key: Key, also: Collection[Key] = ()) -> str:
         """Return the error for a missing subject. ``also`` are objects that exist but were not read."""
         known = (*self.objects, *self.namesakes, *also)
-        match sorted({each.namespace for each in known if (each.kind, each.name) == (key.kind, key.name)}):
+        match sorted({other.namespace for other in known if (other.kind, other.name) == (key.kind, key.name)}):
             case []:
                 return f"{key} does not exist{self.suggestion(key, also)}: give its namespace with -n, or a file"
             case [namespace]:
@@ -142,20 +146,22 @@ class Store:
         """Return `` (did you mean …?)`` if a missing object exists in another namespace, kind or spelling."""
         if key in self.objects:
             return ""
+
         related = [
-            each
-            for each in (*self.objects, *also)
-            if each.kind.removesuffix("Template") == key.kind.removesuffix("Template")
-            and (each.name == key.name or each.namespace == key.namespace)
+            other
+            for other in (*self.objects, *also)
+            if other.kind.removesuffix("Template") == key.kind.removesuffix("Template")
+            and (other.name == key.name or other.namespace == key.namespace)
         ]
+
         # Two swapped letters are a large part of a short name.
-        swapped = (each.name for each in related if sorted(each.name) == sorted(key.name))
-        name = closest(key.name, (each.name for each in related), 0.8) or closest(key.name, swapped, 0.5)
-        return next((f" (did you mean {each}?)" for each in related if each.name == name), "")
+        swapped = (other.name for other in related if sorted(other.name) == sorted(key.name))
+        name = closest(key.name, (other.name for other in related), 0.8) or closest(key.name, swapped, 0.5)
+        return next((f" (did you mean {other}?)" for other in related if other.name == name), "")
 
     def of_kind(self, kind: str) -> Iterator[tuple[Key, Manifest]]:
         """Return the objects of a kind."""
-        return ((key, each) for key, each in self.objects.items() if key.kind == kind)
+        return ((key, manifest) for key, manifest in self.objects.items() if key.kind == kind)
 
     def pods_holding(self, claims: Collection[Key]) -> set[Key]:
         """Return the pods that these claims are reserved for."""
@@ -179,6 +185,7 @@ class Store:
         if key not in self.objects:
             why = f"you may not read {key}" if self.hides(key) else f"{key} does not exist"
             raise Unusable(f"{why}, so it cannot be left out")
+
         self.absent = self.absent | {key}
         uid = _metadata(self.objects.pop(key).body).get("uid")
         if key.kind == "Pod" and uid:
@@ -186,10 +193,12 @@ class Store:
                 self._release(claim, manifest, uid)
 
     def _release(self, key: Key, manifest: Manifest, uid: str) -> None:
+        """Delete a claim that the pod with this UID owns, or else remove the pod's reservation."""
         owners = _metadata(manifest.body).get("ownerReferences")
         if any(owner.get("uid") == uid for owner in objects_at(owners)):
             del self.objects[key]
             return
+
         status = manifest.body.get("status")
         reserved = objects_at(status, "reservedFor")
         rest = [consumer for consumer in reserved if consumer.get("uid") != uid]
@@ -205,14 +214,16 @@ def key_of(manifest: Manifest, namespace: str) -> Key | None:
     kind = manifest.body["kind"]
     if kind not in _BY_GROUP.get(manifest.body["apiVersion"].rpartition("/")[0], ()):
         return None
+
     metadata = _metadata(manifest.body)
-    name, own = metadata.get("name") or metadata.get("generateName"), metadata.get("namespace") or namespace
-    if not isinstance(name, str) or not isinstance(own, str):
+    name, own_namespace = metadata.get("name") or metadata.get("generateName"), metadata.get("namespace") or namespace
+    if not isinstance(name, str) or not isinstance(own_namespace, str):
         raise Unusable(f"{manifest.source}: the {kind} has no metadata.name")
-    return Key(kind, own if kind in NAMESPACED else "", name)
+    return Key(kind, own_namespace if kind in NAMESPACED else "", name)
 
 
 def _placed(body: JsonObject, key: Key) -> JsonObject:
+    """Return a copy of the object with the key's name and namespace."""
     metadata = {**_metadata(body), "name": key.name}
     return {**body, "metadata": {**metadata, "namespace": key.namespace} if key.namespace else metadata}
 

@@ -1,4 +1,4 @@
-"""Compares a link's subnets and gateways with those of a new link."""
+"""Compares the subnets and gateways of a running pod's link with those that a new link would get."""
 
 from __future__ import annotations
 
@@ -29,28 +29,35 @@ def of_parameters(old: JsonObject, new: JsonObject) -> Iterator[Change]:
 
 
 def of_pool(link: PodLink, spec: JsonObject) -> Iterator[Change]:
-    """Compare each assigned address with its own range, because a pool may have several subnets and routers."""
+    """Yield the changes of an AddressPool's subnets and gateways since the link got its addresses.
+
+    Each address is compared with its own range, because a pool may have several subnets and routers.
+    """
     for address in map(ip_interface, link.assignment.addresses):
         ranges = [entry for entry in spec["ranges"] if _subnet(entry).version == address.version]
-        own = [entry for entry in ranges if _assigns(entry, address.ip)]
-        own = own or [entry for entry in ranges if address.ip in _subnet(entry)] or ranges
+        own_ranges = [entry for entry in ranges if _assigns(entry, address.ip)]
+        own_ranges = own_ranges or [entry for entry in ranges if address.ip in _subnet(entry)] or ranges
+
         wider = [subnet for subnet in map(_subnet, ranges) if _is_wider(subnet, address.network)]
-        if address.network not in map(_subnet, own):
-            yield from compare(_PREFIX, [address.network], map(_subnet, own))
+        if address.network not in map(_subnet, own_ranges):
+            yield from compare(_PREFIX, [address.network], map(_subnet, own_ranges))
         elif wider:
             yield Change(_PREFIX, str(address.network), str(wider[0]), f"give their range the subnet {wider[0]} too")
+
         if link.assignment.records_gateways:
-            had, offered = _gateways(link, address.version), [_range_gateways(spec, entry) for entry in own]
-            if offered and had not in offered:
-                yield from compare(_GATEWAY, had, offered[0])
+            gateways, offered = _gateways(link, address.version), [_range_gateways(spec, entry) for entry in own_ranges]
+            if offered and gateways not in offered:
+                yield from compare(_GATEWAY, gateways, offered[0])
 
 
 class NewestLinks:
-    """What a DHCP server or a CNI plugin assigns today shows only in the newest links of the network."""
+    """An index of a network's newest links, which alone show what a DHCP server or a CNI plugin assigns today."""
 
     def __init__(self, links: Iterable[PodLink]) -> None:
         self._on_node: dict[tuple[object, ...], PodLink] = {}
+        """The newest link by address source, node and subnet."""
         self._by_length: defaultdict[int, dict[tuple[tuple[str, ...], _Subnet], PodLink]] = defaultdict(dict)
+        """The newest link by prefix length, and then by address source and subnet."""
         for link in sorted(links, key=lambda link: link.created):
             with contextlib.suppress(*MALFORMED):
                 source = _sources(link.parameters)
@@ -59,7 +66,10 @@ class NewestLinks:
                     self._by_length[subnet.prefixlen][source, subnet] = link
 
     def changes(self, link: PodLink) -> Iterator[Change]:
-        """Nodes may have subnets and gateways of their own. So only a subnet that overlaps counts as a change."""
+        """Yield how newer links differ from this one.
+
+        Nodes may have subnets and gateways of their own, so only a subnet that overlaps counts as a change.
+        """
         source = _sources(link.parameters)
         for subnet in _assigned_subnets(link):
             since = self._by_length[subnet.prefixlen][source, subnet].created

@@ -1,4 +1,4 @@
-"""Compares a link's parent, VLAN and MTU with those of a new link on the same node."""
+"""Compares the parent, VLAN and MTU of a running pod's link with those that a new link would get on the same node."""
 
 from __future__ import annotations
 
@@ -32,18 +32,21 @@ class Selection(NamedTuple):
 def offers(
     selections: Collection[Selection], slices: Sequence[JsonObject], driver: str
 ) -> dict[Selection, list[Offer]]:
-    """Return the offer of its own device if a selection still accepts that, or else those of the node's others.
+    """Return the offers that a new claim would get for each selection.
 
-    It goes through the slices at most twice, and keeps none of them.
+    That is the offer of the old device if the selectors still accept it, and otherwise those of the node's other
+    devices. The slices are iterated at most twice, and none is kept.
     """
     search = _Search(slices, driver)
-    found = search.offers(selections, only_own=True)
-    if moved := [selection for selection in selections if selection not in found]:
-        found |= search.offers(moved, only_own=False)
-    return found
+    by_selection = search.offers(selections, only_own=True)
+    if moved := [selection for selection in selections if selection not in by_selection]:
+        by_selection |= search.offers(moved, only_own=False)
+    return by_selection
 
 
 class _Search:
+    """Evaluates selectors on one driver's devices, and caches the results."""
+
     def __init__(self, slices: Sequence[JsonObject], driver: str) -> None:
         self._slices = slices
         self._driver = driver
@@ -54,12 +57,13 @@ class _Search:
         wanted = defaultdict(list)
         for selection in selections:
             wanted[selection.node, selection.device if only_own else ""].append(selection)
-        found: dict[Selection, list[Offer]] = {}
+
+        by_selection: dict[Selection, list[Offer]] = {}
         for node, device in self._devices():
             for selection in wanted.get((node, text_at(device, "name") if only_own else ""), ()):
                 if offer := self._offer(selection.selectors, msgspec.json.encode(device)):
-                    found.setdefault(selection, []).append(offer)
-        return found
+                    by_selection.setdefault(selection, []).append(offer)
+        return by_selection
 
     def _devices(self) -> Iterator[tuple[str, JsonObject]]:
         for body in self._slices:
@@ -91,6 +95,7 @@ def _changes(link: PodLink, old: Offer, new: Offer, parameters: JsonObject) -> I
     # A parent such as bond0.100 is the usual way to choose a VLAN under Multus.
     if old.parent != new.parent and _lower_link(old, old_vlan) == _lower_link(new, new_vlan):
         new, new_vlan = old, old_vlan  # the same link through another device, whose parentMtu is that of another link
+
     if old.parent and new.parent:
         yield from compare("parent", [old.parent], [new.parent])
     yield from compare("VLAN", [old_vlan or "none"], [new_vlan or "none"])
@@ -103,12 +108,14 @@ def _lower_link(offer: Offer, vlan: int) -> str:
 
 
 def _mtu_change(link: PodLink, old: Offer, new: Offer, chosen: int) -> Iterator[Change]:
-    had_chosen = number(link.parameters, "mtu")
-    had, gets = had_chosen or old.default_mtu or old.parent_mtu, chosen or new.default_mtu or new.parent_mtu
-    if gets and not had:
-        had = link.unpublished_mtu
-    if not had_chosen and new.parent_mtu and new.parent == old.parent:
+    """Yield the change of the MTU. ``chosen`` is the one in today's parameters, or 0."""
+    old_chosen = number(link.parameters, "mtu")
+    old_mtu, new_mtu = old_chosen or old.default_mtu or old.parent_mtu, chosen or new.default_mtu or new.parent_mtu
+    if new_mtu and not old_mtu:
+        old_mtu = link.unpublished_mtu
+    if not old_chosen and new.parent_mtu and new.parent == old.parent:
         # The kernel lowers every link with its parent, but raises only ipvlan links.
-        had = new.parent_mtu if link.manager == "ipvlan" else min(had, new.parent_mtu)
-    if had or chosen:
-        yield from compare("MTU", [had or "of the device"], [gets or "that of the device"])
+        old_mtu = new.parent_mtu if link.manager == "ipvlan" else min(old_mtu, new.parent_mtu)
+
+    if old_mtu or chosen:
+        yield from compare("MTU", [old_mtu or "of the device"], [new_mtu or "that of the device"])

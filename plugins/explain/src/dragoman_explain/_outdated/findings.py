@@ -1,4 +1,4 @@
-"""What ``status`` and ``explain`` say about outdated pods."""
+"""Words the messages of ``status`` and ``explain`` about outdated pods, whose network changed after they started."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _PODS_SHOWN: Final = 20
 
 
 def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
-    """Yield a problem for each group of pods that a network has left behind."""
+    """Yield a problem for each group of pods that keep a network's old settings."""
     survey = Survey(request.objects, request.driver, lambda *_: request.nearby.list(RESOURCE_SLICES))
     for cause in _causes(survey.of_node(request.node)):
         yield Problem(reason="PodsOutdated", message=cause.text, advice=cause.advice)
@@ -25,7 +25,7 @@ def problems(request: ExplainStatus) -> Iterator[Problem | Cause]:
 
 
 def of_pod(survey: Survey, pod: str, links: Sequence[Link]) -> list[Cause]:
-    """Return the causes for the networks of ``namespace/name``. A new pod suffers as much as the old ones."""
+    """Return a cause for each changed network of the pod ``namespace/name``, even if the pod itself is new."""
     outdated: dict[PodLink, Sequence[Change]] = {}
     for link in links:
         if link.manager:
@@ -51,6 +51,7 @@ def _causes(outdated: Outdated, subject: str = "") -> Iterator[Cause]:
     groups: defaultdict[tuple[str, Sequence[Change]], dict[str, None]] = defaultdict(dict)
     for link in sorted(outdated, key=lambda link: (link.pod != subject, link.pod)):
         groups[link.network, outdated[link]][link.pod] = None
+
     for (network, changes), pods in groups.items():
         steps = [change.first for change in changes if change.first]
         steps.append(f"recreate {'pod' if len(pods) == 1 else 'the pods'} {some(list(pods), _PODS_SHOWN)}")

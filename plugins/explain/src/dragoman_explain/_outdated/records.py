@@ -1,4 +1,4 @@
-"""A link in a pod, and how it differs from a new one."""
+"""Records for the search for outdated pods: a pod's link as its claim's status shows it, and how a new one differs."""
 
 from __future__ import annotations
 
@@ -16,12 +16,13 @@ _COMPARED: Final = ("addresses", "addressFrom", "dhcp", "routes", "vlan", "mtu")
 
 
 class Change(NamedTuple):
-    """One setting with both values, as users read them. ``first`` is what to correct before recreating the pod."""
+    """A setting that a new pod would get with another value. The values are texts for the user."""
 
     setting: str
     old: str
     new: str
     first: str = ""
+    """What to correct before the pod is recreated."""
 
     def __str__(self) -> str:
         return f"{self.setting} {self.old} (new pods get {self.new})"
@@ -35,7 +36,7 @@ def compare(setting: str, old: Iterable[object], new: Iterable[object]) -> Itera
 
 
 class Offer(NamedTuple):
-    """What a device gives a claim that chooses nothing. A number is 0 if the device does not publish it."""
+    """The settings that a device gives to a claim without parameters. A number is 0 if it is not published."""
 
     parent: str = ""
     vlan: int = 0
@@ -56,37 +57,38 @@ class Assignment(NamedTuple):
     addresses: Sequence[str] = ()
     gateways: Sequence[str] = ()
     records_gateways: bool = False
-    """The first releases did not."""
+    """Whether the status has ``gateways``. The first releases did not record them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
 class PodLink:
-    """A device that is attached to ``pod``, which is ``namespace/name``. It keeps little of its claim.
-
-    ``network`` is what the user has asked for. ``created`` is the claim's timestamp. ``selectors`` are its request's.
-    ``offer`` is the device as it was prepared, or None if the agent has cut that from the status.
-    """
+    """A device that is attached to a pod, with only those parts of its claim that the comparison needs."""
 
     pod: str
+    """As ``namespace/name``."""
     node: str
     network: str
+    """The network or class that the user has asked for."""
     created: str
+    """The claim's creation timestamp."""
     device: str
     device_class: str
     request: str
     selectors: tuple[str, ...]
+    """The request's own selectors."""
     parameters: JsonObject
     claim_parameters: Sequence[JsonObject]
     ips: Sequence[str]
     assignment: Assignment
     offer: Offer | None
+    """The device as it was prepared, or None if the agent has cut that from the status."""
     manager: str
     is_link: bool
     unpublished_mtu: int
 
 
 def pod_links(claim: JsonObject, driver: str) -> Iterator[PodLink]:
-    """Yield the driver's devices of a claim that a pod has now. Raises one of ``MALFORMED``, after the others."""
+    """Yield a claim's attached devices of the driver. Raises one of ``MALFORMED``, after the readable ones."""
     entries = [entry for entry in objects_at(claim, "status", "devices") if entry["driver"] == driver]
     devices = reported_devices(claim, driver)
     for device in devices:
@@ -95,6 +97,7 @@ def pod_links(claim: JsonObject, driver: str) -> Iterator[PodLink]:
             # An agent names the pool of its ResourceSlices after the node.
             node = next(entry["pool"] for entry in entries if entry.get("data") is device.data)
             yield _link(claim, device, status, f"{claim['metadata']['namespace']}/{status.attachment.pod_name}", node)
+
     attached = [entry["data"] for entry in entries if object_at(entry, "data").get("attachment")]
     if any(all(data is not device.data for device in devices) for data in attached):
         raise ValueError("an attached device has unreadable status data")
@@ -138,14 +141,14 @@ def _compared(parameters: JsonObject) -> JsonObject:
 
 def requests_of(claim: JsonObject) -> dict[str, JsonObject]:
     """Return the requests and subrequests by the names that results use."""
-    found: dict[str, JsonObject] = {}
+    requests: dict[str, JsonObject] = {}
     for request in objects_at(claim, "spec", "devices", "requests"):
         name = text_at(request, "name")
         if alternatives := objects_at(request, "firstAvailable"):
-            found |= {f"{name}/{text_at(alternative, 'name')}": alternative for alternative in alternatives}
+            requests |= {f"{name}/{text_at(alternative, 'name')}": alternative for alternative in alternatives}
         else:
-            found[name] = object_at(request, "exactly") or request  # v1beta1 has no "exactly"
-    return found
+            requests[name] = object_at(request, "exactly") or request  # v1beta1 has no "exactly"
+    return requests
 
 
 def selectors_of(owner: JsonObject) -> tuple[str, ...]:

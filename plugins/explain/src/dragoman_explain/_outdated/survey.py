@@ -14,20 +14,23 @@ from dragoman_kit.commands.kinds import ADDRESS_POOLS, DEVICE_CLASSES, RESOURCE_
 from dragoman_kit.json_access import object_at
 
 Outdated = Mapping[PodLink, Sequence[Change]]
+"""The changes for each outdated link."""
 ReadSlices = Callable[[Collection[str], Iterable[str]], Sequence[JsonObject] | None]
-"""Takes the nodes of the links, and those where a link seems outdated, which only its slices can confirm."""
+"""Reads slices. It takes the nodes of all links, and the nodes on which a link seems outdated so far."""
 
 
 class Survey:
-    """Reads a kind only once a link needs it, and compares each class once. Methods raise ``DragomanError``.
+    """Finds the outdated links of a node or a class. Methods raise ``DragomanError``.
 
-    It covers ``namespaces`` if the user may not list all claims. ``unread`` has the other kinds that it lacked.
-    ``malformed`` has the claims that it could not read, as ``namespace/name``.
+    It reads a kind only once a link needs it, and compares each class once. If the user may not list all claims, it
+    covers only ``namespaces``.
     """
 
     def __init__(self, objects: ObjectReader, driver: str, slices: ReadSlices, namespaces: Iterable[str] = ()) -> None:
         self.unread: list[ObjectKind] = []
+        """The kinds other than claims that it needed and could not list."""
         self.malformed: set[str] = set()
+        """The claims that it could not parse, as ``namespace/name``."""
         self._objects = objects
         self._slices = slices
         self._driver = driver
@@ -59,6 +62,7 @@ class Survey:
         for link in links:
             by_class[link.device_class].append(link)
         newest = {name: addressing.NewestLinks(members) for name, members in by_class.items()}
+
         wanted = [link for link in links if node in ("", link.node)]
         offers = self._offers(wanted)
         outdated = {}
@@ -68,15 +72,18 @@ class Survey:
         return outdated
 
     def _offers(self, links: Iterable[PodLink]) -> dict[PodLink, Sequence[Offer]]:
+        """Return the devices that a new claim would be offered in place of each link."""
         selections = {}
         for link in links:
             if device_class := self._classes.get(link.device_class):
                 selectors = (*selectors_of(object_at(device_class, "spec")), *link.selectors)
                 selections[link] = devices.Selection(link.node, link.device, selectors)
+
         suspects = (link.node for link in selections if self._has_other_parameters(link))
         slices = self._slices({link.node for link in selections}, suspects) if selections else ()
         if slices is None and RESOURCE_SLICES not in self.unread:
             self.unread.append(RESOURCE_SLICES)
+
         offers = devices.offers(set(selections.values()), slices or (), self._driver)
         return {link: offers.get(selection, ()) for link, selection in selections.items()}
 
@@ -99,9 +106,10 @@ class Survey:
                 yield from devices.changes(link, offers, new)
 
     def _parameters(self, link: PodLink, device_class: JsonObject) -> JsonObject:
+        """Return the parameters that the link's claim would get with the class as it is today."""
         config = [{"source": "FromClass", **entry} for entry in device_class["spec"].get("config") or ()]
-        of_class, _ = select_parameters(config, self._driver, link.request)
-        return merge_parameters([*of_class, *link.claim_parameters])
+        class_parameters, _ = select_parameters(config, self._driver, link.request)
+        return merge_parameters([*class_parameters, *link.claim_parameters])
 
     @cached_property
     def _claims(self) -> Sequence[JsonObject]:
@@ -118,9 +126,9 @@ class Survey:
         return {body["metadata"]["name"]: body for body in self._list(ADDRESS_POOLS)}
 
     def _list(self, kind: ObjectKind) -> Iterable[JsonObject]:
-        if (found := self._objects.list(kind)) is None:
+        if (objects := self._objects.list(kind)) is None:
             self.unread.append(kind)
-        return found or ()
+        return objects or ()
 
 
 def _requests_class(claim: JsonObject, name: str) -> bool:

@@ -1,4 +1,4 @@
-"""A running pod's links, in words and as JSON."""
+"""Renders a running pod's links and default routes, as text and as JSON."""
 
 from __future__ import annotations
 
@@ -15,12 +15,14 @@ def lines(running: Running | None, facts: Sequence[Fact]) -> Iterator[str]:
     for link in running.links:
         yield f"{link.name}: {_origin(link)}"
         yield from (f"  {line}" for line in _details(link))
-        yield from (f"  {each.text}" for each in facts if each.interface and each.interface == link.interface)
+        yield from (f"  {fact.text}" for fact in facts if fact.interface and fact.interface == link.interface)
+
     for route in running.default_routes:
         family = f"IPv{route.version} " if len(running.default_routes) > 1 or route.version == 6 else ""
         yield f"configured {family}default route: {_default_route(route)}"
+
     shown = {link.interface for link in running.links if link.interface}
-    yield from (f"{each.interface or 'note'}: {each.text}" for each in facts if each.interface not in shown)
+    yield from (f"{fact.interface or 'note'}: {fact.text}" for fact in facts if fact.interface not in shown)
 
 
 def _origin(link: Link) -> str:
@@ -37,8 +39,9 @@ def _details(link: Link) -> Iterator[str]:
     yield f"health: {link.health or 'not reported'}" + (f", {link.health_message}" if link.health_message else "")
     for outage in link.outages:
         yield f"down {outage.period}" + (f": {outage.cause}" if outage.cause else "")
+
     if link.routes is not None and not link.bond:
-        reached = [_route(each) for each in link.routes]
+        reached = [_route(route) for route in link.routes]
         reached += ["what its DHCP server, address provider or node adds"] if link.learns_routes else []
         yield f"configured routes{f' in VRF {link.vrf}' if link.vrf else ''}: {'; '.join(reached) or 'none'}"
         if link.hides_node and link.addresses:
@@ -69,9 +72,14 @@ def to_json(running: Running) -> JsonObject:
     """Return the members ``links`` and ``defaultRoutes``."""
     routes = [
         _filled(
-            {"ipVersion": each.version, "interface": each.interface, "gateway": each.gateway, "leased": each.is_leased}
+            {
+                "ipVersion": route.version,
+                "interface": route.interface,
+                "gateway": route.gateway,
+                "leased": route.is_leased,
+            }
         )
-        for each in running.default_routes
+        for route in running.default_routes
     ]
     return {"links": list(map(_link_json, running.links)), "defaultRoutes": routes}
 
@@ -79,10 +87,12 @@ def to_json(running: Running) -> JsonObject:
 def _link_json(link: Link) -> JsonObject:
     plain = ("interface", "network", "claim", "request", "device", "manager", "parent", "vlan", "bond", "vrf", "mac")
     routes = [
-        _filled({key: getattr(each, key) for key in ("destination", "gateway", "metric", "table")})
-        for each in link.routes or ()
+        _filled({key: getattr(route, key) for key in ("destination", "gateway", "metric", "table")})
+        for route in link.routes or ()
     ]
-    outages = [_filled({"began": each.began, "ended": each.ended, "cause": each.cause}) for each in link.outages]
+    outages = [
+        _filled({"began": outage.began, "ended": outage.ended, "cause": outage.cause}) for outage in link.outages
+    ]
     return _filled(
         {key: getattr(link, key) for key in plain}
         | {"deviceClass": link.device_class, "addresses": list(link.addresses), "routes": routes}

@@ -1,4 +1,4 @@
-"""Machine-readable output."""
+"""Renders reports as JSON or YAML, for programs. Optional members are left out when they are empty."""
 
 from __future__ import annotations
 
@@ -50,20 +50,20 @@ def _report(report: Report) -> JsonObject:
     key = report.key
     members: JsonObject = {"kind": key.kind, "namespace": key.namespace, "name": key.name}
     members |= {"state": report.state.value, "text": str(report.text)}
-    more: JsonObject = {
+    optional: JsonObject = {
         "before": report.before.value if report.before is not None else None,
         "partial": report.partial,
-        "blockedBy": [_reason(each) for each in report.blocked],
-        "causes": [_filled(asdict(each)) for each in report.causes],
+        "blockedBy": [_reason(reason) for reason in report.blocked],
+        "causes": [_filled(asdict(cause)) for cause in report.causes],
         "origins": [{"kind": origin.kind, "name": origin.name, "text": origin.text} for origin in report.origins],
-        "facts": [_filled(asdict(each)) for each in report.facts],
+        "facts": [_filled(asdict(fact)) for fact in report.facts],
         "notes": list(map(str, report.notes)),
-        "allocated": [_held(each) for each in report.held],
-        "evictions": [_eviction(each) for each in report.evictions],
-        "nodes": [_node(each) for each in report.nodes],
+        "allocated": [_held(held) for held in report.held],
+        "evictions": [_eviction(eviction) for eviction in report.evictions],
+        "nodes": [_node(node) for node in report.nodes],
         **(link_table.to_json(report.running) if report.running else {}),
     }
-    return members | _filled(more)
+    return members | _filled(optional)
 
 
 def _reason(reason: Reason) -> JsonObject:
@@ -71,17 +71,17 @@ def _reason(reason: Reason) -> JsonObject:
 
 
 def _held(held: Held) -> JsonObject:
-    more: JsonObject = {
+    optional: JsonObject = {
         "reservedFor": list(held.reserved_for),
         "waitsFor": list(held.waits),
-        "taints": [_cause(each) for each in held.causes],
+        "taints": [_cause(cause) for cause in held.causes],
     }
-    return {"claim": held.claim, "allocation": to_json(held.allocation)} | _filled(more)
+    return {"claim": held.claim, "allocation": to_json(held.allocation)} | _filled(optional)
 
 
 def _eviction(eviction: Eviction) -> JsonObject:
     at = None if eviction.at is None else eviction.at.isoformat()
-    causes = [_cause(each) for each in eviction.causes]
+    causes = [_cause(cause) for cause in eviction.causes]
     return {"namespace": eviction.namespace, "name": eviction.name, "at": at, "causes": causes}
 
 
@@ -99,15 +99,15 @@ def _cause(cause: Cause) -> JsonObject:
 
 def _node(node: NodeReport) -> JsonObject:
     stuck = node.reasons is not None and node.reasons.results is None
-    more: JsonObject = {
+    optional: JsonObject = {
         "permanent": node.permanent,
         "notes": list(map(str, node.notes)),
-        "selectors": [_rejection(each) for each in node.rejections],
-        "allocations": {name: to_json(each) for name, each in node.allocations.items()},
-        "nodeAllocatableResourceClaimStatuses": [to_json(each) for each in node.charges],
+        "selectors": [_rejection(rejection) for rejection in node.rejections],
+        "allocations": {name: to_json(allocation) for name, allocation in node.allocations.items()},
+        "nodeAllocatableResourceClaimStatuses": [to_json(charge) for charge in node.charges],
         "reasons": reasons.to_json(node.reasons) if node.reasons is not None and stuck else None,
     }
-    return {"node": node.node, "state": node.state.value, "text": str(node.text)} | _filled(more)
+    return {"node": node.node, "state": node.state.value, "text": str(node.text)} | _filled(optional)
 
 
 def _rejection(found: Rejection) -> JsonObject:

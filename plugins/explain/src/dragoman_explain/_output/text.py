@@ -1,4 +1,4 @@
-"""Human-readable output."""
+"""Renders reports as text, for people. Subjects or nodes with the same answer are shown once."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def render(answer: Answer, *, nodes: int, devices: int = 3, details: bool = Fals
 
     ``details`` adds generated objects and the devices of other classes.
     """
-    reports = answer.reports if details else [simplified(each, devices) for each in answer.reports]
+    reports = answer.reports if details else [simplified(report, devices) for report in answer.reports]
     sections = ["\n".join(map(printable, lines)) for lines in _sections(reports, nodes)]
     if not answer.unreadable:
         return "\n\n".join(sections) or "nothing waits for devices"
@@ -39,8 +39,9 @@ def _sections(reports: Sequence[Report], nodes: int) -> Iterator[list[str]]:
     for report in reports:
         key = report.key
         groups.setdefault((key.kind, key.namespace, tuple(_report(report, nodes))), []).append(key)
+
     for (_, _, (headline, *details)), (first, *same) in groups.items():
-        others = [f"  the same for {', '.join(each.name for each in same)}"] if same else []
+        others = [f"  the same for {', '.join(replica.name for replica in same)}"] if same else []
         yield [f"{short(first)}: {headline}", *details, *others]
 
 
@@ -67,8 +68,11 @@ def _evictions(report: Report) -> Iterator[str]:
 def _nodes(report: Report, shown: int) -> Iterator[str]:
     """Describe the first ``shown`` groups of equal nodes in detail, and summarize the others."""
     if fatal := next((node for node in report.nodes if node.fatal), None):
-        yield from (f"  on node {fatal.node}, {_rejection(each)}" for each in fatal.rejections if each.error)
+        yield from (
+            f"  on node {fatal.node}, {_rejection(rejection)}" for rejection in fatal.rejections if rejection.error
+        )
         return
+
     groups = list(_grouped(report.nodes, lambda node: "\n".join(_node(node))).values())
     for group in groups[:shown]:
         yield from _equal_nodes(report, group)
@@ -81,6 +85,7 @@ def _equal_nodes(report: Report, group: Sequence[NodeReport]) -> Iterator[str]:
     if len(report.nodes) == 1 and report.is_stuck_on_nodes:
         yield from (f"  {line}" for line in details[1:])  # the report's first line has the node and the reason
         return
+
     yield f"  node {first.node}: {headline}"
     yield from (f"    {line}" for line in details)
     if same:
@@ -96,7 +101,7 @@ def _causes(report: Report) -> Iterator[str]:
     main = report.main_cause
     if main and main.advice:
         yield f"  would help: {main.advice}"
-    for cause in (each for each in report.causes if each is not main):
+    for cause in (other for other in report.causes if other is not main):
         yield f"  {'also' if report.state is State.STUCK else 'warning'}: {cause.text}"
         if cause.advice and not (main and cause.advice == main.advice):
             yield f"    would help: {cause.advice}"
@@ -125,17 +130,20 @@ def _node(node: NodeReport) -> Iterator[str]:
     yield from map(_rejection, node.rejections)
     yield from node.details
     for charge in node.charges:
-        amounts = [f"{each.name} {each.quantity}" for each in charge.mapping or ()]
-        amounts += [f"{each.name} overhead {each.per_pod or each.per_container}" for each in charge.overhead or ()]
+        amounts = [f"{resource.name} {resource.quantity}" for resource in charge.mapping or ()]
+        amounts += [
+            f"{resource.name} overhead {resource.per_pod or resource.per_container}"
+            for resource in charge.overhead or ()
+        ]
         yield f"claim {charge.resource_claim_name} adds {', '.join(amounts) or 'nothing'} to the pod"
     yield from (f"note: {note}" for note in node.notes)
-    yield from (f"would help: {each.text}" for each in (node.reasons.remedies if node.reasons else ()))
+    yield from (f"would help: {remedy.text}" for remedy in (node.reasons.remedies if node.reasons else ()))
 
 
 def _rejection(found: Rejection) -> str:
     outcome = f"fails ({found.error})" if found.error else "is false"
     devices = "1 device" if found.devices == 1 else f"{found.devices} devices"
-    values = "; ".join(f"{name} = {some(each, _VALUES)}" for name, each in found.values.items())
+    values = "; ".join(f"{name} = {some(texts, _VALUES)}" for name, texts in found.values.items())
     return f"in {found.selector}, {found.part} {outcome} for {devices}" + (f" with {values}" if values else "")
 
 

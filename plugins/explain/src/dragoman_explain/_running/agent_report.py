@@ -1,4 +1,4 @@
-"""What the agent of a pod's node knows to be wrong with the pod's network.
+"""Finds what the agent of a pod's node knows to be wrong with the pod's network.
 
 The NodeReport has the node's current problems, whose facts name the claims, pods or addresses that they concern. Events
 add what the agent checks only once. The reasons named here are the agent's own. A plugin's problem needs no entry: it
@@ -34,6 +34,8 @@ _LASTING_NOTES: Final = ("StartedWithoutDevice", "DeviceNotRecorded", "VariableO
 
 
 class _Subjects(msgspec.Struct, frozen=True):
+    """The claim, pods and addresses that a problem concerns."""
+
     claim_uid: str = msgspec.field(default="", name="claimUID")
     pod_uids: frozenset[str] = msgspec.field(default=frozenset(), name="podUIDs")
     addresses: frozenset[str] = frozenset()
@@ -48,11 +50,12 @@ class _Problem(msgspec.Struct, frozen=True):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AgentReport:
-    """The ``problems`` of a node, or why they are unknown. ``has_expired``: its agent no longer renews the report."""
+    """The problems in one node's NodeReport, or why they are unknown."""
 
     problems: Sequence[_Problem] = ()
     why_unknown: str = ""
     has_expired: bool = False
+    """Whether the agent no longer renews the report."""
     clock_caveat: str = ""
 
     @classmethod
@@ -62,6 +65,7 @@ class AgentReport:
             reports = objects.list(NODE_REPORTS)
         except DragomanError as error:
             return cls(why_unknown=str(error))
+
         body, problems = _report_of(reports or (), node, driver)
         if cluster.store.from_files:
             return cls(problems=problems)
@@ -91,33 +95,37 @@ class AgentReport:
 
 @dataclass(slots=True)
 class NodeFindings:
-    """``causes`` are about the pod. ``notes`` say what may be, and what could not be checked."""
+    """What a node reports about one pod."""
 
     causes: list[Cause] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
+    """What may concern the pod, and what could not be checked."""
 
 
 def node_findings(cluster: ClusterState, report: Report, links: list[Link], agent: AgentReport) -> NodeFindings:
-    """Collect them from the claims' status, the NodeReport and the pod's events."""
-    found, shown = NodeFindings(), _shown_reasons(report, links)
+    """Collect the node's findings from the claims' status, the NodeReport and the pod's events."""
+    findings, shown = NodeFindings(), _shown_reasons(report, links)
     for link in links:
         for warning in link.warnings:
-            found.causes.append(Cause(text=f"on {link.name}, {warning.message}", advice=warning.advice))
+            findings.causes.append(Cause(text=f"on {link.name}, {warning.message}", advice=warning.advice))
+
     pod = cluster.details(report.key)
     warnings = [event for event in cluster.events_of(pod) if event.type == "Warning"]
     events = {event.reason: event.text for event in warnings if event.reason not in shown}
+
     unattributed = set()
     for problem in agent.problems:
         if problem.reason in shown:
             continue
         if _concerns(problem.subjects, pod.metadata.uid, report, links):
-            found.causes.append(Cause(text=problem.message, advice=problem.advice))
+            findings.causes.append(Cause(text=problem.message, advice=problem.advice))
             events.pop(problem.reason, None)
         elif problem.subjects == _Subjects():
             unattributed.add(problem.reason)
-    _add_events(found, events, unattributed, report.bound_to)
-    found.notes += agent.notes
-    return found
+
+    _add_events(findings, events, unattributed, report.bound_to)
+    findings.notes += agent.notes
+    return findings
 
 
 def _shown_reasons(report: Report, links: list[Link]) -> set[str]:
@@ -145,8 +153,8 @@ def _add_events(found: NodeFindings, events: dict[str, str], unattributed: set[s
 
 
 def _concerns(subjects: _Subjects, pod_uid: str, report: Report, links: list[Link]) -> bool:
-    claims = {each.metadata.uid for each in report.claims if each.metadata.uid}
-    addresses = {each.partition("/")[0] for link in links for each in link.addresses}
+    claims = {claim.metadata.uid for claim in report.claims if claim.metadata.uid}
+    addresses = {address.partition("/")[0] for link in links for address in link.addresses}
     return pod_uid in subjects.pod_uids or subjects.claim_uid in claims or bool(addresses & subjects.addresses)
 
 

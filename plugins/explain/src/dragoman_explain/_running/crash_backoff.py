@@ -1,4 +1,4 @@
-"""A crash back-off that a late device has caused, and not the container.
+"""Detects a container's crash back-off that was caused by a late device, and not by the container.
 
 If a container has run before, as after a reboot, the kubelet doubles its back-off at each attempt to create it. That
 includes the attempts which are refused because the pod's devices are not attached yet. The back-off is reset only
@@ -69,7 +69,10 @@ def _has_ended_unseen(container: ContainerStatus) -> bool:
 
 
 def _has_not_run_since(container: ContainerStatus, refusal: Event, events: Sequence[Event]) -> bool:
-    """The kubelet drops events when a pod has many, so the container's own status is asked too."""
+    """Return whether the container has not run since the refusal.
+
+    The kubelet drops events when a pod has many, so the container's own status is checked too.
+    """
     last_run = container.last_state.terminated
     # The API server writes UTC, so the times sort as text.
     if last_run and (last_run.finished_at or "") > refusal.last_seen:

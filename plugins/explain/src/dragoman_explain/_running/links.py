@@ -1,4 +1,4 @@
-"""The devices of a running pod, from what any DRA driver reports, and from Dragoman's own status data."""
+"""Reconstructs a running pod's links from its claims: from what any DRA driver reports, and Dragoman's status data."""
 
 from __future__ import annotations
 
@@ -33,9 +33,13 @@ def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driv
     stored = cluster.store.objects.get(Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name))
     if stored is None or claim.status.allocation is None:
         return
-    classes = {name: part.device_class_name for each in claim.spec.devices.requests or () for name, part in parts(each)}
+
+    classes = {
+        name: part.device_class_name for request in claim.spec.devices.requests or () for name, part in parts(request)
+    }
     configs = to_json(claim.status.allocation.devices).get("config") or ()
     reported = reported_devices(stored.body, driver)
+
     for result in claim.status.allocation.devices.results or ():
         link = Link(
             claim=claim.metadata.name,
@@ -43,10 +47,11 @@ def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driv
             device=f"{result.driver}/{result.pool}/{result.device}",
             device_class=classes.get(result.request) or "",
         )
-        own = [each for each in reported if (each.request, each.name) == (result.request, result.device)]
+        own = [device for device in reported if (device.request, device.name) == (result.request, result.device)]
         if own and result.driver == driver and _is_in_other_pod(own[0], claim, pod):
             yield replace(link, is_in_other_pod=True)
             continue
+
         link = _with_health(_with_network_data(link, stored.body, result), cluster, pod, claim, result, driver)
         if own and result.driver == driver:
             link = _with_own_data(link, own[0], reported)
@@ -65,6 +70,7 @@ def _is_in_other_pod(device: ReportedDevice, claim: ResourceClaim, pod: PodDetai
 
 
 def _with_network_data(link: Link, claim: JsonObject, result: DeviceResult) -> Link:
+    """Add the interface, addresses and MAC from the standard ``networkData`` of the claim's status."""
     wanted = [result.driver, result.pool, result.device, result.share_id]
     for entry in claim["status"].get("devices") or ():
         if [entry.get(key) for key in ("driver", "pool", "device", "shareID")] == wanted:
@@ -80,20 +86,22 @@ def _with_network_data(link: Link, claim: JsonObject, result: DeviceResult) -> L
 
 
 def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Link:
+    """Add what Dragoman's own status data and parameters show. ``of_claim`` are all devices of the claim."""
     parameters, data = device.parameters, device.status
-    bonds = (each for each in of_claim if each.status.has_member(device.request))
+    bonds = (other for other in of_claim if other.status.has_member(device.request))
     if not link.addresses and parameters.get("inherit") and not parameters.get("dhcp"):
         # A rail may have only addresses from router advertisements, which are not in the network data.
         link = replace(link, addresses=data.autoconfigured or ())
+
     return replace(
         link,
         network=device.report_as,
         manager=data.manager,
         parent=data.parent or data.host_link or "",
         vlan=data.vlan(parameters),
-        bond=next((each.interface for each in bonds), ""),
+        bond=next((bond.interface for bond in bonds), ""),
         routes=device.routes if data.is_link and link.interface else None,
-        warnings=[LinkWarning(each.reason, each.message, each.advice) for each in device.status.warnings],
+        warnings=[LinkWarning(warning.reason, warning.message, warning.advice) for warning in device.status.warnings],
         learns_routes=device.learns_routes,
         gateways=list(data.addresses.gateways) if data.addresses else [],
         vrf=str(object_at(parameters, "vrf").get("name") or ""),
@@ -111,16 +119,19 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
 def _with_health(
     link: Link, cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, result: DeviceResult, driver: str
 ) -> Link:
-    """The kubelet has the cause. Where it reports no health, Dragoman's taint shows at least the state."""
-    reported = next((each for each in pod.device_health if _is_about(each, claim, result)), DeviceHealth())
+    """Add the device's health. The kubelet has the cause; without it, Dragoman's taint shows at least the state."""
+    reported = next((health for health in pod.device_health if _is_about(health, claim, result)), DeviceHealth())
     if reported.health == "Unhealthy":
         return replace(link, health=UNHEALTHY, health_message=reported.message)
     if any(
-        taint.key == f"{result.driver}/unhealthy" for each in _published(cluster, result) for taint in each.taints or ()
+        taint.key == f"{result.driver}/unhealthy"
+        for device in _published(cluster, result)
+        for taint in device.taints or ()
     ):
         return replace(link, health=UNHEALTHY)
     if failure := _failure(claim, result):  # One pod's share can fail while the device is healthy.
         return replace(link, health=UNHEALTHY, health_message=failure.message)
+
     if reported.health == "Unknown":
         return replace(link, health=UNKNOWN, health_message=reported.message or "its driver does not report")
     is_untainted = result.driver == driver and cluster.features.on("DRADeviceTaints") and _published(cluster, result)
@@ -136,7 +147,10 @@ def _failure(claim: ResourceClaim, result: DeviceResult) -> Condition | None:
 
 
 def _is_about(health: DeviceHealth, claim: ResourceClaim, result: DeviceResult) -> bool:
-    """The ID is the device's first CDI name if it has one. Drivers usually build that from the claim and the device."""
+    """Return whether a health entry is about this device.
+
+    Its ID is the device's first CDI name if it has one. Drivers usually build that from the claim and the device.
+    """
     if health.resource_id == f"{result.driver}/{result.pool}/{result.device}":
         return True
     pattern = rf"{re.escape(claim.metadata.uid)}\W(.*\W)?{re.escape(result.device)}(\.|$)"
@@ -144,12 +158,15 @@ def _is_about(health: DeviceHealth, claim: ResourceClaim, result: DeviceResult) 
 
 
 def _lacks_uplink(cluster: ClusterState, result: DeviceResult) -> bool:
-    """The slice is current, while the claim has the attributes from when the device was prepared."""
-    found = (object_at(to_json(each), "attributes", "hasUplink") for each in _published(cluster, result))
-    return any(each.get("bool") is False for each in found)
+    """Read ``hasUplink`` from the slice, because the claim has the attributes from when the device was prepared."""
+    attributes = (object_at(to_json(device), "attributes", "hasUplink") for device in _published(cluster, result))
+    return any(attribute.get("bool") is False for attribute in attributes)
 
 
 def _published(cluster: ClusterState, result: DeviceResult) -> list[Device]:
     return [
-        each for part in cluster.slices_of(result) for each in part.spec.devices or () if each.name == result.device
+        device
+        for slice_ in cluster.slices_of(result)
+        for device in slice_.spec.devices or ()
+        if device.name == result.device
     ]

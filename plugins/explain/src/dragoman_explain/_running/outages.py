@@ -1,4 +1,4 @@
-"""When the devices of a running pod were down, according to its events."""
+"""Reads from a running pod's events when its devices were down."""
 
 from __future__ import annotations
 

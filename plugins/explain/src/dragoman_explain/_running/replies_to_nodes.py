@@ -22,12 +22,13 @@ def diverted_replies(
         return
     if any(link.keeps_cluster_routes for link in links):
         return  # One is enough: it gives the cluster's link source routing.
-    versions = {each.version for each in parsed(pod.ips)} or {4}
-    nodes = [each.ip for each in parsed(list(_node_addresses(objects, pod))) if each.version in versions]
+
+    versions = {address.version for address in parsed(pod.ips)} or {4}
+    nodes = [address.ip for address in parsed(list(_node_addresses(objects, pod))) if address.version in versions]
     for link in links:
         for route in _specific_routes(link):
             subnet = route.network
-            if node := next((each for each in nodes if each in subnet), None):
+            if node := next((ip for ip in nodes if ip in subnet), None):
                 yield Cause(
                     text=f"its replies to the nodes in {subnet}, such as {node}, leave by {link.interface}, so "
                     "NodePorts, ClusterIPs and the API server's proxy may time out from other nodes",
@@ -37,19 +38,19 @@ def diverted_replies(
 
 
 def _node_addresses(objects: ObjectReader, pod: PodDetails) -> Iterator[str]:
-    """A tenant may not list nodes, but the pod has the addresses of its own."""
+    """Yield the nodes' addresses. A tenant may not list nodes, but the pod has the addresses of its own node."""
     for node in objects.list(NODES) or ():
         match node:
             case {"status": {"addresses": list(addresses)}}:
-                for each in addresses:
-                    match each:
+                for entry in addresses:
+                    match entry:
                         case {"type": "InternalIP", "address": str(address)}:
                             yield address
-    yield from (each.ip for each in pod.status.host_ips)
+    yield from (host_ip.ip for host_ip in pod.status.host_ips)
 
 
 def _specific_routes(link: Link) -> list[Route]:
-    """A default route, or half of one, has a finding of its own."""
+    """Return the link's routes in the main table. A default route, or half of one, has a finding of its own."""
     if link.vrf or link.bond or link.confines_routes or link.interface == CLUSTER_LINK:
         return []
     return [route for route in link.routes or () if route.network.prefixlen > 1 and not route.table]

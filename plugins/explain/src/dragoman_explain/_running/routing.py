@@ -1,4 +1,4 @@
-"""Where a running pod's packets go, and the usual reasons why they do not arrive."""
+"""Derives a running pod's default routes from its links, and finds the usual mistakes in its routing."""
 
 from __future__ import annotations
 
@@ -20,34 +20,38 @@ def default_routes(links: Sequence[Link], pod_ips: Sequence[str]) -> list[Defaul
     """Return the default route of each IP version that has one. Return none if another driver may have moved it."""
     if any(link.routes is None and link.addresses and link.interface != CLUSTER_LINK for link in links):
         return []
-    of_cluster = {each.version for each in parsed(pod_ips)} or {4}
-    on_cluster_link = set() if any(link.removes_default_route for link in links) else of_cluster
-    found = []
+
+    cluster_versions = {address.version for address in parsed(pod_ips)} or {4}
+    on_cluster_link = set() if any(link.removes_default_route for link in links) else cluster_versions
+
+    defaults = []
     for version, limit in _CLUSTER_METRICS.items():
         offers = [(link, route) for link in links for route in _defaults(link) if route.network.version == version]
-        offers = [each for each in offers if version not in on_cluster_link or (each[1].metric or 0) <= limit]
-        keeps = any(link.keeps_cluster_routes for link in links) or version not in of_cluster
+        offers = [offer for offer in offers if version not in on_cluster_link or (offer[1].metric or 0) <= limit]
+        keeps = any(link.keeps_cluster_routes for link in links) or version not in cluster_versions
         if version == 4 and (leased := _leased_default(links, has_rival=bool(offers))):
-            found.append(
+            defaults.append(
                 DefaultRoute(version=4, interface=leased.interface, keeps_cluster_routes=keeps, is_leased=True)
             )
         elif offers:
             link, route = min(offers, key=lambda each: each[1].metric or 0)
             via = route.gateway or ""
-            found.append(
+            defaults.append(
                 DefaultRoute(version=version, interface=link.interface, gateway=via, keeps_cluster_routes=keeps)
             )
         elif version in on_cluster_link:
-            found.append(DefaultRoute(version=version))
-    return found
+            defaults.append(DefaultRoute(version=version))
+    return defaults
 
 
 def _leased_default(links: Sequence[Link], *, has_rival: bool) -> Link | None:
+    """Return the link whose DHCP lease provides the default route. ``has_rival``: another link configures one."""
     by_rank = {link.dhcp_default_route: link for link in links if link.addresses and not link.vrf}
     return by_rank.get("preferred") or (None if has_rival else by_rank.get("fallback"))
 
 
 def _defaults(link: Link) -> Iterator[Route]:
+    """Yield the link's default routes in the main table."""
     for route in () if link.vrf else link.routes or ():
         in_own_table = link.confines_routes if route.metric else link.source_routing and not link.keeps_cluster_routes
         if not (route.network.prefixlen or route.table or in_own_table):
@@ -55,7 +59,10 @@ def _defaults(link: Link) -> Iterator[Route]:
 
 
 def routing_warnings(links: Sequence[Link], pod_ips: Sequence[str], generated: Collection[str]) -> Iterator[Cause]:
-    """Yield the mistakes in routing. The plugin behind a ``generated`` class names those whose fix it has to spell."""
+    """Yield the mistakes in routing.
+
+    Some are left out for the ``generated`` classes, because the plugin behind such a class words its own fix.
+    """
     configured = [link for link in links if link.routes is not None and not link.bond]
     for link in configured:
         yield from _lone_addresses(link)
@@ -64,8 +71,9 @@ def routing_warnings(links: Sequence[Link], pod_ips: Sequence[str], generated: C
         if link.device_class not in generated:
             yield from _idle_gateways(link)
     yield from _shared_subnets(configured)
+
     for route in default_routes(links, pod_ips):
-        owner = next((each for each in configured if each.interface == route.interface), None)
+        owner = next((candidate for candidate in configured if candidate.interface == route.interface), None)
         if owner and not route.keeps_cluster_routes and owner.device_class not in generated:
             yield Cause(
                 text=f"the default route over {owner.interface} also takes its traffic to Services and cluster DNS",
@@ -111,7 +119,7 @@ def _cluster_overlap(link: Link, pod_ips: Sequence[str]) -> Iterator[Cause]:
 def _idle_gateways(link: Link) -> Iterator[Cause]:
     used = {route.gateway for route in link.routes or ()}
     for gateway in () if link.source_routing or link.learns_routes else parsed(link.gateways):
-        if not any(each and ip_address(each).version == gateway.version for each in used):
+        if not any(hop and ip_address(hop).version == gateway.version for hop in used):
             yield Cause(
                 text=f"no route uses the gateway {gateway.ip} of {link.interface}, so the link reaches only its subnet",
                 advice=f"add routes to the networks behind the gateway, or set sourceRouting: true, {_RECREATE}",
@@ -122,7 +130,9 @@ def takes_first_address(link: Link) -> bool:
     """Return whether a link has the address that routers usually have, and knows of no other gateway."""
     if link.gateways or link.learns_routes or any(route.gateway for route in link.routes or ()):
         return False
-    return any(each.network.num_addresses > 4 and each.ip == each.network[1] for each in parsed(link.addresses))
+    return any(
+        address.network.num_addresses > 4 and address.ip == address.network[1] for address in parsed(link.addresses)
+    )
 
 
 def _shared_subnets(links: Sequence[Link]) -> Iterator[Cause]:
@@ -131,6 +141,7 @@ def _shared_subnets(links: Sequence[Link]) -> Iterator[Cause]:
         for address in parsed(link.addresses):
             if address.network.num_addresses > 1 and not address.is_link_local:
                 users.setdefault((link.vrf, str(address.network)), {})[link.interface] = None
+
     for (_, subnet), (*others, last) in users.items():
         if others:
             yield Cause(
@@ -142,6 +153,6 @@ def _shared_subnets(links: Sequence[Link]) -> Iterator[Cause]:
 
 def parsed(addresses: Sequence[str]) -> Iterator[IPv4Interface | IPv6Interface]:
     """Yield the addresses that are valid."""
-    for each in addresses:
+    for address in addresses:
         with contextlib.suppress(ValueError):
-            yield ip_interface(each)
+            yield ip_interface(address)

@@ -1,4 +1,4 @@
-"""The answer for a pod that has been deleted and still exists.
+"""Explains why a pod that has been deleted still exists.
 
 The kubelet stops its containers, and then has each driver release the claims that no other pod uses. Until that
 succeeds it leaves the pod's status as it was and writes no event, so only the agent's report shows the cause.
@@ -26,6 +26,7 @@ def as_terminating(cluster: ClusterState, report: Report, agent: AgentReport) ->
     notes = [*report.notes, *agent.notes]
     if finalizers := list_at(cluster.store.objects[report.key].body, "metadata", "finalizers"):
         notes.append(f"it stays until its finalizers are removed: {some(list(map(str, finalizers)))}")
+
     if not causes:
         text = f"terminating on node {node}, with a grace period until {pod.metadata.deletion_timestamp}"
     elif report.blocked and not agent.has_expired and not _is_overdue(cluster, pod):
@@ -33,6 +34,7 @@ def as_terminating(cluster: ClusterState, report: Report, agent: AgentReport) ->
         text = f"terminating on node {node}, but its node reports a failure of {causes[0].text}"
     else:
         text = f"cannot end on node {node}, because {causes[0].text}"
+
     report = replace(report, text=text, notes=notes, causes=causes, blocked=(), nodes=(), facts=())
     if causes:
         return replace(report, state=State.STUCK, main_cause=causes[0])

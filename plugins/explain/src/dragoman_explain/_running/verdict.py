@@ -1,4 +1,4 @@
-"""The answer for a pod that runs: its links, its default route, and what may keep its traffic from arriving."""
+"""Completes the report of a pod that is on a node: its links, its default route, and what may block its traffic."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ def extend(cluster: ClusterState, report: Report, objects: Nearby, driver: str, 
     """Add what became of a pod on its node, after the explainers. Return any other report as it is."""
     if report.key.kind != "Pod" or not report.bound_to:
         return report
+
     pod = cluster.details(report.key)
     if pod.metadata.deletion_timestamp:
         return as_terminating(cluster, report, _agent_report(cluster, report, objects, driver))
@@ -57,25 +58,28 @@ def _held_back(report: Report, agent: AgentReport) -> Report:
 
 
 def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str, survey: Survey) -> Report:
+    """Return the report of a pod in the phase Running, with its links and its causes, the gravest first."""
     pod, agent = cluster.details(report.key), _agent_report(cluster, report, objects, driver)
     # The phase stays Running after a reboot, and while the claims of a finished job cannot be released.
     if pod.has_no_running_container and report.state is State.ALLOCATED and agent.failures_of(report.claims):
         return _held_back(report, agent)
+
     links = [
         _without_stale_health(link, report, agent, driver) for link in links_of(cluster, pod, report.claims, driver)
     ]
     # The links that Multus, or a driver whose claims are unknown, has added may have the default route.
     is_known = any(link.routes is not None for link in links) and report.state is not State.UNDECIDED
     running = Running(links=links, default_routes=routing.default_routes(links, pod.ips) if is_known else ())
-    of_node = node_findings(cluster, report, links, agent)
-    report = replace(report, running=running, notes=[*report.notes, *of_node.notes])
+    from_node = node_findings(cluster, report, links, agent)
+    report = replace(report, running=running, notes=[*report.notes, *from_node.notes])
     if report.state is not State.ALLOCATED:
-        return replace(report, causes=[*report.causes, *of_node.causes])
+        return replace(report, causes=[*report.causes, *from_node.causes])
+
     generated = {origin.name: origin for origin in report.origins if origin.kind == "DeviceClass"}
     causes = [
         *_in_other_pods(links),
         *_unhealthy(links, report.bound_to, objects, driver),
-        *of_node.causes,
+        *from_node.causes,
         *outdated.of_pod(survey, f"{report.key.namespace}/{report.key.name}", links),
         *_changed_classes(links),
         *diverted_replies(objects, pod, links, generated),
@@ -83,11 +87,13 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
         *report.causes,
         *(() if pod.is_virtual_machine else _without_address(links, generated)),
     ]
+
     notes = [*report.notes, *outdated.malformed(survey)]
     if not cluster.store.from_files:
         notes += outdated.unchecked(survey)
     if any(link.manager for link in links):
         notes += objects.omissions(report.key.namespace)
+
     distinct = {cause.text: cause for cause in causes}
     report = _with_headline(replace(report, notes=notes, causes=list(distinct.values())), pod)
     return with_crash_backoff(cluster, report, driver) if any(link.manager for link in links) else report
@@ -146,8 +152,8 @@ def _changed_classes(links: Sequence[Link]) -> Iterator[Cause]:
 
 
 def _without_address(links: Sequence[Link], generated: Collection[str]) -> Iterator[Cause]:
-    """The plugin behind a ``generated`` class knows how to give it addresses."""
-    for link in (each for each in links if each.learns_routes or each.device_class not in generated):
+    """Yield a cause for each link without an address. The plugin behind a ``generated`` class words its own."""
+    for link in (other for other in links if other.learns_routes or other.device_class not in generated):
         if link.routes is not None and not (link.addresses or link.bond):
             yield Cause(
                 text=f"{link.interface} has no IP address from {link.source}",

@@ -23,7 +23,7 @@ def held(cluster: ClusterState, subject: Subject) -> list[Held]:
             claim=f"{claim.metadata.namespace}/{claim.metadata.name}",
             allocation=claim.status.allocation,
             nodes=selector_text(claim.status.allocation.node_selector),
-            reserved_for=[f"{each.resource}/{each.name}" for each in claim.status.reserved_for or ()],
+            reserved_for=[f"{consumer.resource}/{consumer.name}" for consumer in claim.status.reserved_for or ()],
             waits=list(_waits(claim)),
             causes=causes(claim, cluster.taints),
         )
@@ -34,7 +34,7 @@ def held(cluster: ClusterState, subject: Subject) -> list[Held]:
 
 def evicted(cluster: ClusterState, subject: Subject) -> Sequence[Eviction]:
     """Return the known pods that taints on the subject's devices evict (KEP-5055)."""
-    names = {each.name for claim in subject.claims for each in claim.status.reserved_for or ()}
+    names = {consumer.name for claim in subject.claims for consumer in claim.status.reserved_for or ()}
     pods = [pod for name in names if (pod := cluster.pods.get(Key("Pod", subject.key.namespace, name)))]
     running = [pod for pod in pods if pod.status.phase not in FINISHED]
     return evictions(running, Claims(subject.claims), cluster.taints) if running else ()
@@ -52,6 +52,7 @@ def unpublished(cluster: ClusterState, claim: ResourceClaim) -> Iterator[str]:
 
 
 def _waits(claim: ResourceClaim) -> Iterator[str]:
+    """Yield what the claim's binding conditions still wait for."""
     for result in (claim.status.allocation.devices.results if claim.status.allocation else None) or ():
         met = _met(claim, result)
         for condition in result.binding_conditions or ():

@@ -1,4 +1,4 @@
-"""Format node selectors and allocated devices."""
+"""Words node selectors and allocated devices for a report, and why a selector rules out a node."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Why the kubelet cannot use a claim for a pod that already has a node."""
+"""Finds why the kubelet cannot use a claim for a pod that already has a node."""
 
 from __future__ import annotations
 
@@ -22,11 +22,12 @@ def obstacles(cluster: ClusterState, pod: PodDetails, node: str, claim: Resource
     """Yield what is wrong with the claim's allocation and reservation for a pod on ``node``."""
     name, allocation = claim_name(claim), claim.status.allocation
     if allocation is None:
-        scheduled = any(each.reason == "Scheduled" for each in cluster.events_of(pod))
+        scheduled = any(event.reason == "Scheduled" for event in cluster.events_of(pod))
         lost = "it lost its allocation after the pod was scheduled; recreate the pod"
         doubt = "" if not cluster.store.lacks_events or cluster.store.from_files else "it has lost its allocation, or "
         yield Reason(lost if scheduled else f"it is not allocated: {doubt}{BYPASSED}", name)
         return
+
     if where := _elsewhere(cluster, claim, allocation, node):
         yield Reason(f"its devices are on {where}, but the pod is on node {node}; recreate it without nodeName", name)
     if name not in cluster.planned and (text := _unreserved(pod, claim)):
@@ -34,10 +35,11 @@ def obstacles(cluster: ClusterState, pod: PodDetails, node: str, claim: Resource
 
 
 def _elsewhere(cluster: ClusterState, claim: ResourceClaim, allocation: AllocationResult, name: str) -> str:
+    """Return where the claim's devices are, or "" if the node ``name`` can use them or that is unknown."""
     node, selector = cluster.node(name), allocation.node_selector
     if selector is None:
         homes = {
-            each.spec.node_name for result in allocation.devices.results or () for each in cluster.slices_of(result)
+            slice_.spec.node_name for result in allocation.devices.results or () for slice_ in cluster.slices_of(result)
         }
         return "" if not homes or homes & {name, None, ""} else f"node {min(filter(None, homes))}"
     if node.metadata.labels is None and any(term.match_expressions for term in selector.node_selector_terms):
@@ -46,13 +48,19 @@ def _elsewhere(cluster: ClusterState, claim: ResourceClaim, allocation: Allocati
 
 
 def _unreserved(pod: PodDetails, claim: ResourceClaim) -> str:
-    """The kubelet's rule, ``resourceclaim.IsReservedForPod``. A pod without a UID is not created yet."""
+    """Return why the claim is not reserved for the pod, or "" if it is.
+
+    This is the kubelet's rule, ``resourceclaim.IsReservedForPod``. A pod without a UID is not created yet.
+    """
     consumers, uid = claim.status.reserved_for or (), pod.metadata.uid
     group = "podgroups", pod.spec.scheduling_group.pod_group_name
-    if not uid or any(each.uid == uid or (each.resource, each.name) == group for each in consumers):
+    if not uid or any(consumer.uid == uid or (consumer.resource, consumer.name) == group for consumer in consumers):
         return ""
+
     advice = "if that lasts, check kube-controller-manager and recreate the pod"
-    for each in consumers:
-        if (each.resource, each.name) == ("pods", pod.metadata.name):
-            return f"it is reserved for an earlier pod of that name (UID {each.uid}), not this one ({uid}); {advice}"
+    for consumer in consumers:
+        if (consumer.resource, consumer.name) == ("pods", pod.metadata.name):
+            return (
+                f"it is reserved for an earlier pod of that name (UID {consumer.uid}), not this one ({uid}); {advice}"
+            )
     return f"it is not reserved for this pod, so the kubelet will not prepare it; {advice}"

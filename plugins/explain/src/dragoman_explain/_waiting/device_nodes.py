@@ -1,4 +1,4 @@
-"""Finds the device nodes that no container of a pod gets or would get."""
+"""Warns about device nodes, such as ``/dev/vfio/N``, that a pod's claims provide but none of its containers gets."""
 
 from __future__ import annotations
 
@@ -17,18 +17,24 @@ from dragoman_kit import device_nodes
 def unused_nodes(
     cluster: ClusterState, subject: Subject, nodes: Sequence[NodeReport], driver: str, managers: Sequence[DeviceManager]
 ) -> Cause | None:
-    """``nodes`` are those that were tried, the best first. The agent's event covers the devices of any manager."""
+    """Return the cause for device nodes that no container gets, if there are any.
+
+    ``nodes`` are the cluster nodes that were tried, the best first. For a manager that is not installed with this
+    command, the agent's event is the only source.
+    """
     if subject.pod is None or subject.ended:
         return None
-    entries, found = subject.pod.spec.resource_claims or (), list[device_nodes.RequestNodes]()
+
+    entries, expected = subject.pod.spec.resource_claims or (), list[device_nodes.RequestNodes]()
     for claim in subject.claims:
         if allocation := claim.status.allocation or (nodes[0].allocations.get(claim_name(claim)) if nodes else None):
-            names = [each.name for each in entries if each.resource_claim_name == claim.metadata.name]
-            found += _expected(cluster, allocation, names, driver, managers)
-    if problem := device_nodes.unused(cluster.store.objects[subject.key].body.get("spec") or {}, found):
+            names = [entry.name for entry in entries if entry.resource_claim_name == claim.metadata.name]
+            expected += _expected(cluster, allocation, names, driver, managers)
+    if problem := device_nodes.unused(cluster.store.objects[subject.key].body.get("spec") or {}, expected):
         return Cause(text=problem.message, advice=problem.advice)
+
     events = cluster.events_of(cluster.details(subject.key)) if subject.node else ()
-    return next((Cause(text=each.text) for each in events if each.reason == device_nodes.UNUSED), None)
+    return next((Cause(text=event.text) for event in events if event.reason == device_nodes.UNUSED), None)
 
 
 def _expected(
@@ -38,15 +44,17 @@ def _expected(
     driver: str,
     managers: Sequence[DeviceManager],
 ) -> Iterator[device_nodes.RequestNodes]:
+    """Yield the device nodes of each allocated request. ``names`` are the claim's names in the pod."""
     configs = [
         {
-            "source": each.source,
-            "requests": each.requests,
+            "source": config.source,
+            "requests": config.requests,
             "opaque": {"driver": driver, "parameters": opaque.parameters},
         }
-        for each in allocation.devices.config or ()
-        if (opaque := each.opaque) and opaque.driver == driver and isinstance(opaque.parameters, dict)
+        for config in allocation.devices.config or ()
+        if (opaque := config.opaque) and opaque.driver == driver and isinstance(opaque.parameters, dict)
     ]
+
     for result in allocation.devices.results or ():
         if result.driver == driver and not result.admin_access:
             of_class, of_claim = select_parameters(configs, driver, result.request)

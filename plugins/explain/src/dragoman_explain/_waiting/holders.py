@@ -1,4 +1,4 @@
-"""Claims that hold devices: whether their pods still exist, and how to get the devices back."""
+"""Describes the claims that hold the devices which a subject needs: whether their pods exist, and how to free them."""
 
 from __future__ import annotations
 
@@ -35,6 +35,7 @@ def notes(cluster: ClusterState, claim: ResourceClaim) -> Iterator[str]:
             claim_mention(name), f" is not allocated yet, but {short(cluster.planned[name].key)} is scheduled first"
         )
         return
+
     if when := claim.metadata.deletion_timestamp:
         yield Phrase(claim_mention(name), f" was deleted at {when}, but keeps its devices until it is deallocated")
     for consumer, state in cluster.consumers(claim):
@@ -47,11 +48,15 @@ def advice(cluster: ClusterState, remedy: Remedy) -> Remedy:
     """Return a remedy of the allocator as the step that has this effect in a cluster."""
     if remedy.kind != "release":
         return replace(remedy, text=f"{remedy.text} (recreate the claim or template: its spec is immutable)")
+
     name = remedy.data["claim"]
     if name in cluster.planned:
         return replace(remedy, text=f"leave out {short(cluster.planned[name].key)}, which is scheduled first")
+
     claim = cluster.claim(name)
-    users = [f"{each.resource}/{each.name}" for each, state in cluster.consumers(claim) if state in _STILL_USING]
+    users = [
+        f"{consumer.resource}/{consumer.name}" for consumer, state in cluster.consumers(claim) if state in _STILL_USING
+    ]
     if users:
         step, command = f"stop what uses claim {name}", _delete(cluster, claim.metadata.namespace, users)
         data = {**remedy.data, "command": command, "users": users}
@@ -62,16 +67,21 @@ def advice(cluster: ClusterState, remedy: Remedy) -> Remedy:
 
 
 def _release_unused(cluster: ClusterState, claim: ResourceClaim) -> tuple[str, str]:
-    """The scheduler counts a device as used while ``status.allocation`` names it, whatever the node has released."""
+    """Return the advice and the command that free a claim which no pod uses.
+
+    The scheduler counts a device as used while ``status.allocation`` names it, whatever the node has released.
+    """
     name, consumers = claim_name(claim), cluster.consumers(claim)
     # Files may simply lack a running pod, and deallocating its claim would give its device to a second pod.
     maybe_running = (ConsumerState.GONE,) if cluster.store.from_files else ()
     unused = f"delete claim {name}, which no pod uses"
     if cluster.is_sandbox:  # it has no patch command
         return unused, _delete(cluster, claim.metadata.namespace, [f"resourceclaim/{claim.metadata.name}"])
+
     kubectl = ["kubectl", "-n", claim.metadata.namespace]
     if not consumers and not claim.metadata.deletion_timestamp:
         return unused, shlex.join([*kubectl, "delete", "resourceclaim", claim.metadata.name])
+
     unsure = any(state in maybe_running for _, state in consumers)
     first = "delete its pods if they still exist; otherwise " if unsure else ""
     patch = ["patch", "resourceclaim", claim.metadata.name, "--subresource=status", "--type=merge", "-p", _DEALLOCATE]
@@ -82,7 +92,7 @@ def _release_unused(cluster: ClusterState, claim: ResourceClaim) -> tuple[str, s
 def _delete(cluster: ClusterState, namespace: str, objects: Sequence[str]) -> str:
     """Return the command that deletes objects, each given as ``KIND/NAME``."""
     if cluster.is_sandbox:
-        return " && ".join(shlex.join(["dragoman", "sandbox", "delete", "-n", namespace, each]) for each in objects)
+        return " && ".join(shlex.join(["dragoman", "sandbox", "delete", "-n", namespace, name]) for name in objects)
     return shlex.join(["kubectl", "-n", namespace, "delete", *objects])
 
 

@@ -17,29 +17,32 @@ from dragoman_explain._waiting import holders
 
 
 def describe(cluster: ClusterState, now: NodeReasons, idle: NodeReasons | None, devices: int | None) -> NodeReport:
-    """Report a misfit, with ``devices`` near misses per request.
+    """Return the report of a node on which the claims do not fit, with up to ``devices`` near misses per request.
 
-    ``idle`` is why the claims would not fit even if no device were in use. It comes first: waiting will not cure it.
+    ``now`` is why they do not fit at present. ``idle`` is why they would not fit even if no device were in use; it
+    takes precedence, because waiting will not cure it.
     """
     main = idle or now
     short = _short_requests(main)
     misfit = Misfit(reasons=main, assumes_idle=main is not now)
     cause = f"{_no_match(short)}{misfit.text()}"
+
     details: list[str] = []
     held: dict[str, None] = {}
     for request in short:
-        near = [each for each in request.devices if each.findings]
-        near = ([each for each in near if not each.foreign] or near)[:devices]
+        near = [device for device in request.devices if device.findings]
+        near = ([device for device in near if not device.foreign] or near)[:devices]
         details += [f"nearest to request {request.request}:"] if near else []
-        details += [f"  {_device(cluster, each)}" for each in near]
-        held |= dict.fromkeys(name for each in near for name in _holders(each))
+        details += [f"  {_device(cluster, device)}" for device in near]
+        held |= dict.fromkeys(name for device in near for name in _holders(device))
     if main.conflict is not None and not main.conflict.minimal:
         details.append("the conflict may be smaller: the search for it reached its limit")
+
     return NodeReport(
         node=now.node,
         state=State.STUCK,
         text="; nearest: ".join(filter(None, [cause, *map(nearest, short[:1])])),
-        reasons=replace(now, remedies=[holders.advice(cluster, each) for each in now.remedies]),
+        reasons=replace(now, remedies=[holders.advice(cluster, remedy) for remedy in now.remedies]),
         misfit=misfit,
         cause=cause,
         details=details,
@@ -50,19 +53,20 @@ def describe(cluster: ClusterState, now: NodeReasons, idle: NodeReasons | None, 
 
 
 def _short_requests(reasons: NodeReasons) -> list[RequestReasons]:
-    named = {(each.claim, each.request) for each in reasons.conflict.requests} if reasons.conflict else set()
+    """Return the requests that lack devices. If some are known to conflict, return only those."""
+    named = {(request.claim, request.request) for request in reasons.conflict.requests} if reasons.conflict else set()
     return [
-        each
-        for each in reasons.requests
-        if each.missing
+        request
+        for request in reasons.requests
+        if request.missing
         and not reasons.everywhere
-        and (not named or (each.claim, each.request.partition("/")[0]) in named)
+        and (not named or (request.claim, request.request.partition("/")[0]) in named)
     ]
 
 
 def _no_match(requests: list[RequestReasons]) -> str:
     causes = {check for request in requests for check in request.causes}
-    if not causes or causes - {Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR} or any(each.fits for each in requests):
+    if not causes or causes - {Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR} or any(short.fits for short in requests):
         return ""
     return f"no device matches the selector of the {'request' if Check.REQUEST_SELECTOR in causes else 'class'}: "
 
@@ -72,17 +76,17 @@ def _holders(device: DeviceReasons) -> Iterator[str]:
 
 
 def _device(cluster: ClusterState, device: DeviceReasons) -> str:
-    text = f"{'/'.join(device.device)}: {'; '.join(' '.join(each.text.split()) for each in device.ranked)}"
+    text = f"{'/'.join(device.device)}: {'; '.join(' '.join(finding.text.split()) for finding in device.ranked)}"
     values = ", ".join(dict.fromkeys(_compared_values(cluster, device)))
     return f"{text} (it has {values})" if values else text
 
 
 def _compared_values(cluster: ClusterState, device: DeviceReasons) -> Iterator[str]:
     """Yield the device's attributes and capacities that a failed selector mentions."""
-    words = {word for each in device.findings for word in re.findall(r"\w+", each.data.get("expression", ""))}
+    words = {word for finding in device.findings for word in re.findall(r"\w+", finding.data.get("expression", ""))}
     driver, pool, name = device.device
     slices = cluster.slices_of(DeviceResult(driver=driver, pool=pool, device=name)) if words else []
-    for spec in (each for part in slices for each in part.spec.devices or () if each.name == name):
+    for spec in (listed for slice_ in slices for listed in slice_.spec.devices or () if listed.name == name):
         for key, value in (*(spec.attributes or {}).items(), *(spec.capacity or {}).items()):
             if key.rpartition("/")[2] in words:
                 yield f"{key} = {encode(next(iter(to_json(value).values()), 0)).decode()}"

@@ -67,10 +67,12 @@ class NodeTrial:
         ]
         if text := joined("; ", filter(None, obstacles)):
             return NodeReport(node=name, state=State.STUCK, text=text, permanent=True)
+
         try:
             wanted = [*self._wanted, *self._extended(node)]
         except Unfit as error:
             return NodeReport(node=name, state=State.STUCK, text=str(error))
+
         reasons = self._explainer.explain(wanted, node, steps=self._steps, remedies=True)
         report = self._report(node, wanted, reasons)
         if report.state is State.FITS and not self._bound_to and (down := self._cluster.down_node(name)):
@@ -108,7 +110,7 @@ class NodeTrial:
         """Return why the claims would not fit even if no device were in use; None if they might."""
         view, _ = self._cluster.allocator.plan([], node)
         in_use = any(device.use.allocated or device.use.consumed for device, _ in view.candidates)
-        if not in_use and all(TEMPORARY.isdisjoint(each.tally) for each in now.requests):
+        if not in_use and all(TEMPORARY.isdisjoint(request.tally) for request in now.requests):
             return now
         idle = self._idle_explainer.explain(wanted, node, steps=FEWEST_STEPS)
         return idle if idle.results is None and not idle.undecided else None
@@ -140,13 +142,14 @@ def at_all(trying: NodeTrial, devices: int) -> list[NodeReport]:
     if processes > 1 and _can_fork():
         context = multiprocessing.get_context("fork")
         with ProcessPoolExecutor(processes, context, _start_worker, (trying,)) as pool:
-            found = list(pool.map(_at, nodes, chunksize=max(1, len(nodes) // (4 * processes))))
+            reports = list(pool.map(_at, nodes, chunksize=max(1, len(nodes) // (4 * processes))))
     else:
-        found = [trying.at(node) for node in nodes]
-    return sorted(found, key=lambda each: (each.state is not State.FITS, each.permanent, each.distance, each.node))
+        reports = [trying.at(node) for node in nodes]
+    return sorted(reports, key=lambda each: (each.state is not State.FITS, each.permanent, each.distance, each.node))
 
 
 _worker_trial: list[NodeTrial] = []
+"""In a worker process, the one trial that it works on."""
 
 
 def _start_worker(trial: NodeTrial) -> None:
@@ -180,16 +183,16 @@ def _fitting(
     reasons: NodeReasons,
     charges: Sequence[NodeAllocatableClaimStatus] = (),
 ) -> NodeReport:
-    found = {claim_name(claim): each for claim, each in zip(wanted, reasons.results or (), strict=True)}
+    allocations = {claim_name(claim): result for claim, result in zip(wanted, reasons.results or (), strict=True)}
     return NodeReport(
         node=node.metadata.name,
         state=State.FITS,
-        text="; ".join(map(allocation_text.allocation_text, found.values())) or "it needs no further devices",
-        allocations=found,
+        text="; ".join(map(allocation_text.allocation_text, allocations.values())) or "it needs no further devices",
+        allocations=allocations,
         reasons=reasons,
         charges=charges,
     )
 
 
 Trying = NodeTrial
-"""The released name."""
+"""The released name of ``NodeTrial``."""

@@ -1,4 +1,4 @@
-"""Has the agent's rules check a claim's parameters, for the devices that it has or would get.
+"""Checks a claim's parameters by the agent's rules, for the devices that the claim has or would get.
 
 Two findings are only notes. With a misspelt ``opaque.driver``, the pod starts without those parameters. A link plugin
 that is missing here may still be installed on the nodes.
@@ -43,13 +43,14 @@ class ParameterCheck:
             allocation = claim.status.allocation or (nodes[0].allocations.get(name) if nodes else None)
             if allocation is None and nodes and nodes[0].state is State.STUCK:
                 continue  # an earlier step fails, so no node gets to see the parameters
+
             try:
-                found = self._findings(world, claim, allocation)
+                findings = self._findings(world, claim, allocation)
             except RecursionError:
                 notes.append(Phrase(claim_mention(name), ": its parameters are nested too deeply to be checked"))
                 continue
-            notes += [Phrase(claim_mention(name), f": {warning}") for warning in found.warnings]
-            errors += self._refusals(found.errors, claim, subject)
+            notes += [Phrase(claim_mention(name), f": {warning}") for warning in findings.warnings]
+            errors += self._refusals(findings.errors, claim, subject)
         return errors, notes
 
     def _findings(
@@ -59,6 +60,7 @@ class ParameterCheck:
         configs = [claim.spec.devices.config, allocation and allocation.devices.config]
         if not any(configs) and not any(device_class.spec.config for device_class in classes):
             return ParameterFindings()
+
         body = {
             "metadata": {"namespace": claim.metadata.namespace},
             "spec": to_json(claim.spec),
@@ -90,4 +92,4 @@ def managers_by_request(world: ClusterState, allocation: AllocationResult) -> Ma
 
 
 def _is_reported(fault: Fault, subject: Subject) -> bool:
-    return any(isinstance(each, NodeFailure) and each.quotes_any([fault.message]) for each in subject.blocked)
+    return any(isinstance(reason, NodeFailure) and reason.quotes_any([fault.message]) for reason in subject.blocked)

@@ -1,4 +1,4 @@
-"""What remains of an answer when the user may not read everything that the scheduler sees.
+"""Qualifies an answer when the user's RBAC rights hide some of what the scheduler sees.
 
 Unseen claims, pods and taint rules only take devices away: they cast doubt on a fit, not on a misfit. Unseen nodes
 can change both.
@@ -18,14 +18,16 @@ from dragoman_explain._waiting.subjects import Subject
 
 def unreadable(store: Store) -> list[str]:
     """Name the collections that the user may not list."""
-    found = []
+    collections = []
     for kind, plural in PLURALS.items():
-        scopes = {namespace: allowed for (each, namespace), allowed in store.listed.items() if each == kind}
+        scopes = {
+            namespace: allowed for (listed_kind, namespace), allowed in store.listed.items() if listed_kind == kind
+        }
         if all(scopes.values()):
             continue
-        own = sorted(namespace for namespace, allowed in scopes.items() if allowed)
-        found.append(f"{plural} outside namespace {', '.join(own)}" if own else plural)
-    return found
+        readable = sorted(namespace for namespace, allowed in scopes.items() if allowed)
+        collections.append(f"{plural} outside namespace {', '.join(readable)}" if readable else plural)
+    return collections
 
 
 def qualified(cluster: ClusterState, subject: Subject, node: NodeReport) -> NodeReport:
@@ -33,20 +35,22 @@ def qualified(cluster: ClusterState, subject: Subject, node: NodeReport) -> Node
     doubts = list(_doubts(cluster, subject))
     if not doubts:
         return node
+
     # A selector that fails stops the scheduler only if it gets to that device.
     if node.state is State.FITS or node.fatal or _depends_on_node(cluster, subject, node):
         outcome = f"fits ({node.text})" if node.state is State.FITS else f"does not fit ({node.cause or node.text})"
         text = f"by what you may read it {outcome}; that also depends on {' and on '.join(doubts)}"
         return NodeReport(node=node.node, state=State.UNDECIDED, text=text, rejections=node.rejections, doubtful=True)
+
     # A remedy is only shown if it is known to help.
     return replace(node, reasons=node.reasons and replace(node.reasons, remedies=()))
 
 
 def scheduler_notes(cluster: ClusterState, subject: Subject) -> Iterator[str]:
     """Yield the scheduler's own verdict on a pod. It is brief, but based on everything."""
-    for each in cluster.details(subject.key).status.conditions if subject.pod is not None else ():
-        if (each.type, each.status) == ("PodScheduled", "False"):
-            yield f"the scheduler reports: {' '.join((each.message or each.reason).split())}"
+    for condition in cluster.details(subject.key).status.conditions if subject.pod is not None else ():
+        if (condition.type, condition.status) == ("PodScheduled", "False"):
+            yield f"the scheduler reports: {' '.join((condition.message or condition.reason).split())}"
 
 
 def _doubts(cluster: ClusterState, subject: Subject) -> Iterator[str]:
@@ -65,6 +69,6 @@ def _depends_on_node(cluster: ClusterState, subject: Subject, node: NodeReport) 
     """Whether a misfit may be due to the labels, resources or features of a node that is known only by name."""
     if not cluster.store.refused("Node"):
         return False
-    if node.reasons is None or subject.extended or any(not each.spec.node_name for each in cluster.slices):
+    if node.reasons is None or subject.extended or any(not slice_.spec.node_name for slice_ in cluster.slices):
         return True
-    return any(Check.NODE_OPERATIONS in each.tally for each in node.reasons.requests)
+    return any(Check.NODE_OPERATIONS in request.tally for request in node.reasons.requests)

@@ -1,4 +1,4 @@
-"""Several subjects share one cluster: their order, and what each takes from those after it."""
+"""Schedules several subjects in turn: it orders them as the scheduler does, and lets each take its devices."""
 
 from __future__ import annotations
 
@@ -38,12 +38,14 @@ def assume(cluster: ClusterState, subject: Subject, report: Report) -> None:
     users = [ConsumerReference(resource="pods", name=pod.metadata.name, uid=pod.metadata.uid)] if pod else []
     claims = {claim_name(claim): claim for claim in subject.claims}
     extended = Metadata(name=f"{subject.key.name}-extended-resources-…", namespace=subject.key.namespace)
+
     for name, allocation in node.allocations.items():
         claim = claims.get(name) or ResourceClaim(metadata=extended)
         claim = replace(claim, status=ClaimStatus(allocation=allocation, reserved_for=users))
         cluster.claims[Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name)] = claim
         cluster.planned[claim_name(claim)] = report
         cluster.allocator.assume(claim, allocation)
+
     if pod is not None:
         cluster.running[node.node].append(charged(pod, list(node.charges), cluster.features))
 

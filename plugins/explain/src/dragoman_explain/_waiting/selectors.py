@@ -1,6 +1,6 @@
-"""Which parts of a request's selectors reject a node's devices, and what those devices have instead.
+"""Finds which parts of a request's CEL selectors reject a node's devices, and what those devices have instead.
 
-A selector is taken apart at ``&&``, ``||``, ``?:`` and ``cel.bind``.
+A selector is split into parts at ``&&``, ``||``, ``?:`` and ``cel.bind``.
 """
 
 from __future__ import annotations
@@ -26,22 +26,28 @@ SELECTOR_CHECKS: Final = frozenset({Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR
 
 
 class _Selector(NamedTuple):
-    """``name`` is such as ``selector #0 of class nic``. A request's own selector has no ``device_class``."""
+    """A CEL selector of a class or of a request."""
 
     name: str
+    """How messages call it, such as ``selector #0 of class nic``."""
     expression: str
     device_class: str
+    """Empty for a request's own selector."""
 
 
 class _Failure(NamedTuple):
-    """The ``parts`` of the first selector that a device of ``driver`` fails. ``step`` is that selector's index."""
+    """The first selector that a device fails."""
 
     step: int
+    """The selector's index."""
     parts: Sequence[Part]
+    """The parts of the selector that the device fails."""
     driver: str
+    """The device's driver."""
 
     @property
     def progress(self) -> tuple[int, bool]:
+        """How far the device got. A greater value means that it came nearer to being selected."""
         return self.step, not _tests_driver(self.parts[0])
 
 
@@ -50,16 +56,16 @@ def rejections(
 ) -> list[Rejection]:
     """Explain the selectors of the requests that lack devices, or that fail."""
     requests = [
-        each
-        for each in reasons.requests
-        if each.error or (each.missing and SELECTOR_CHECKS & {*each.tally, *each.causes})
+        candidate
+        for candidate in reasons.requests
+        if candidate.error or (candidate.missing and SELECTOR_CHECKS & {*candidate.tally, *candidate.causes})
     ]
     try:
         devices = [device for device, _ in cluster.allocator.plan([], node)[0].candidates] if requests else []
         return [
-            each
+            rejection
             for request in requests
-            for each in _of(cluster.cel, request, selectors_of(cluster, claims, request), devices)
+            for rejection in _of(cluster.cel, request, selectors_of(cluster, claims, request), devices)
         ]
     except AllocatorError:
         return []  # an invalid selector or slice, which the reasons name
@@ -69,11 +75,11 @@ def selectors_of(
     cluster: ClusterState, claims: Sequence[ResourceClaim], request: RequestReasons
 ) -> Sequence[_Selector]:
     """Return the selectors of a request's class, then its own."""
-    of_class = next(
-        (each.spec.selectors for each in cluster.classes if each.metadata.name == request.device_class), None
+    class_selectors = next(
+        (class_.spec.selectors for class_ in cluster.classes if class_.metadata.name == request.device_class), None
     )
     return [
-        *_named(of_class, f"class {request.device_class}", request.device_class),
+        *_named(class_selectors, f"class {request.device_class}", request.device_class),
         *_named(_own_selectors(claims, request), f"request {request.request}"),
     ]
 
@@ -95,16 +101,20 @@ def _named(selectors: Sequence[DeviceSelector] | None, owner: str, device_class:
 def _of(
     cel: Environment, request: RequestReasons, selectors: Sequence[_Selector], devices: Sequence[DeviceRecord]
 ) -> Iterator[Rejection]:
+    """Yield one rejection for each selector part that stops the devices which came furthest."""
     failed = [first for device in devices if (first := _first_failure(cel, selectors, device))]
     if request.error:
-        failed = [each for each in failed if each.parts[0].error]
+        failed = [failure for failure in failed if failure.parts[0].error]
+
     # Devices that an earlier selector or the driver rules out are of less interest than those that came further.
-    furthest = max((each.progress for each in failed), default=None)
-    failed = [each for each in failed if each.progress == furthest]
+    furthest = max((failure.progress for failure in failed), default=None)
+    failed = [failure for failure in failed if failure.progress == furthest]
+
     groups: defaultdict[tuple[int, str, str], list[Part]] = defaultdict(list)
-    for step, found, _ in failed:
-        for part in {each.text: each for each in found}.values():
+    for step, failed_parts, _ in failed:
+        for part in {failed_part.text: failed_part for failed_part in failed_parts}.values():
             groups[step, part.text, part.error].append(part)
+
     for (step, text, error), same in groups.items():
         yield Rejection(
             claim=request.claim,
@@ -113,9 +123,11 @@ def _of(
             part=text,
             error=error,
             devices=len(same),
-            values={name: list(dict.fromkeys(each.values.get(name, "") for each in same)) for name in same[0].values},
+            values={
+                name: list(dict.fromkeys(member.values.get(name, "") for member in same)) for name in same[0].values
+            },
             program=same[0].program,
-            drivers=frozenset(each.driver for each in failed),
+            drivers=frozenset(failure.driver for failure in failed),
             device_class=selectors[step].device_class,
         )
 
@@ -123,8 +135,8 @@ def _of(
 def _first_failure(cel: Environment, selectors: Sequence[_Selector], device: DeviceRecord) -> _Failure | None:
     driver = device.id[0]
     for step, selector in enumerate(selectors):
-        if found := failing_parts(cel, selector.expression, driver, device.spec):
-            return _Failure(step, list(filter(_tests_driver, found)) or found, driver)
+        if failed := failing_parts(cel, selector.expression, driver, device.spec):
+            return _Failure(step, list(filter(_tests_driver, failed)) or failed, driver)
     return None
 
 
@@ -145,6 +157,6 @@ def attribute_values(device: Device, driver: str) -> dict[str, object]:
 
 
 def allocated_attributes(cluster: ClusterState, result: DeviceResult) -> dict[str, object]:
-    """Return those of an allocated device, or none if it is no longer published."""
-    devices = (device for part in cluster.slices_of(result) for device in part.spec.devices or ())
+    """Return the attributes of an allocated device, or none if it is no longer published."""
+    devices = (device for slice_ in cluster.slices_of(result) for device in slice_.spec.devices or ())
     return next((attribute_values(device, result.driver) for device in devices if device.name == result.device), {})

@@ -1,4 +1,4 @@
-"""Failures of prepare and attach, as claim conditions, pod events and container states report them."""
+"""Finds why a pod fails to start on its node, from claim conditions, pod events and container states."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _BACKOFF: Final = re.compile(r"back-off (?:(\d{1,6})m)?(\d{1,6})s")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeFailure(Reason):
-    """A failure with the ``reason`` and ``message`` of its condition, event or container state."""
+    """A failure on the pod's node, with the ``reason`` and ``message`` of its condition, event or container state."""
 
     reason: str
     message: str
@@ -45,8 +45,8 @@ class NodeFailure(Reason):
     @property
     def missing_cdi_devices(self) -> list[str]:
         """The CDI devices for which the runtime has no spec."""
-        _, found, names = self.message.partition(_UNRESOLVABLE)
-        return names.split(", ") if found else []
+        _, marker, names = self.message.partition(_UNRESOLVABLE)
+        return names.split(", ") if marker else []
 
     @property
     def concerns_devices(self) -> bool:
@@ -57,7 +57,7 @@ class NodeFailure(Reason):
 
     def quotes_any(self, messages: Iterable[str]) -> bool:
         """Return whether it passes on one of these messages, whatever they say."""
-        return any(each in self.message for each in messages)
+        return any(message in self.message for message in messages)
 
 
 def is_failure(condition: Condition) -> bool:
@@ -75,24 +75,30 @@ def of_claim(claim: ResourceClaim) -> Iterator[NodeFailure]:
 
 def of_pod(pod: PodDetails, events: Iterable[Event]) -> Iterator[NodeFailure]:
     """Yield the failures that still keep a container from starting; ``events`` are the pod's, oldest first."""
-    failed = {each.name: failure for each in pod.containers if (failure := _failure(each))}
-    starting = any(each.state.waiting and each.state.waiting.reason in _STARTING for each in pod.containers)
+    failed = {status.name: failure for status in pod.containers if (failure := _failure(status))}
+    starting = any(status.state.waiting and status.state.waiting.reason in _STARTING for status in pod.containers)
     # After a reboot the containers stay terminated, and the pod Running, until it has a new sandbox.
     terminated = [container.state.terminated for container in pod.containers]
     restarting = pod.status.phase == "Running" and bool(terminated) and all(terminated)
+
     if failed or starting or restarting or (not pod.containers and pod.status.phase != "Running"):
         for event in _current(pod, events):
             if not any(failure.message and failure.message in event.text for failure in failed.values()):
                 yield _reported("the node reports a failure", event.reason, event.text)
+
     for name, failure in failed.items():
         yield _reported(f"container {name} cannot start", failure.reason, failure.message)
 
 
 def other_waits(pod: PodDetails) -> Iterator[str]:
     """Describe containers that wait without a sign of a device failure, such as for their image."""
-    for each in pod.containers:
-        if each.state.waiting and not _failure(each):
-            yield _sentence(f"container {each.name} is waiting", each.state.waiting.reason, each.state.waiting.message)
+    for container in pod.containers:
+        if container.state.waiting and not _failure(container):
+            yield _sentence(
+                f"container {container.name} is waiting",
+                container.state.waiting.reason,
+                container.state.waiting.message,
+            )
 
 
 def is_refusal(event: Event, driver: str) -> bool:
@@ -105,11 +111,12 @@ def is_refusal(event: Event, driver: str) -> bool:
 
 def backoff_seconds(waiting: Detail) -> int:
     """Return the length of a container's crash back-off, or 0 if the kubelet does not name it."""
-    found = _BACKOFF.search(waiting.message)
-    return 60 * int(found[1] or 0) + int(found[2]) if found else 0
+    match = _BACKOFF.search(waiting.message)
+    return 60 * int(match[1] or 0) + int(match[2]) if match else 0
 
 
 def _failure(container: ContainerStatus) -> Detail | None:
+    """Return why a waiting container cannot start, if the runtime or a device is the cause."""
     if (waiting := container.state.waiting) is None:
         return None
     if waiting.reason in _RUNTIME_ERRORS or _ABOUT_DEVICES.search(waiting.message):
@@ -125,17 +132,20 @@ def _current(pod: PodDetails, events: Iterable[Event]) -> list[Event]:
         if event.reason == "Started":
             latest.clear()
         elif event.reason in _AFTER_SANDBOX:
-            latest = {reason: each for reason, each in latest.items() if reason not in _BEFORE_SANDBOX}
+            latest = {reason: earlier for reason, earlier in latest.items() if reason not in _BEFORE_SANDBOX}
         elif event.reason in (*_BEFORE_SANDBOX, "DeviceNotAttached") or (
             event.reason == "Failed" and _ABOUT_DEVICES.search(event.text)
         ):
             latest[event.reason] = event
-    return [each for each in latest.values() if not (each.reason in _BEFORE_SANDBOX and _has_sandbox(pod))]
+    return [failure for failure in latest.values() if not (failure.reason in _BEFORE_SANDBOX and _has_sandbox(pod))]
 
 
 def _has_sandbox(pod: PodDetails) -> bool:
-    ready = any((each.type, each.status) == ("PodReadyToStartContainers", "True") for each in pod.status.conditions)
-    return ready or any(each.state.running is not None for each in pod.containers)
+    ready = any(
+        (condition.type, condition.status) == ("PodReadyToStartContainers", "True")
+        for condition in pod.status.conditions
+    )
+    return ready or any(container.state.running is not None for container in pod.containers)
 
 
 def _reported(what: str, reason: str, message: str, claim: str | None = None) -> NodeFailure:

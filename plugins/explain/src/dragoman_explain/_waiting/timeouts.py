@@ -1,4 +1,4 @@
-"""A node on which the search for devices is too large can keep a pod from all nodes.
+"""Detects that the search for devices on one node is too large, which can keep a pod from all nodes.
 
 The scheduler treats its timeout on one node as an error of the whole attempt, and discards the nodes that fit. Our own
 search has a limit in steps, so it shows only that this may happen. The pod's condition shows that it has.
@@ -26,15 +26,18 @@ def with_timeouts(cluster: ClusterState, report: Report) -> Report:
     """Return the report of a subject that waits for a node, with the verdict that its slow nodes lead to."""
     if report.state is State.STUCK:
         return report
+
     slow = [node for node in report.nodes if node.reasons and node.reasons.undecided]
     slow = [node for node in slow if not _is_cordoned(cluster, node.node)]
     fits = any(node.state is State.FITS for node in report.nodes)
     although = f", although it fits on {headlines.fitting_nodes(report.nodes)}" if fits else ""
+
     reported = _reported_node(cluster, report.key)
     slow.sort(key=lambda node: node.node != reported)
     if slow and slow[0].node == reported:
         text = f"the scheduler times out on node {reported} and then places the pod nowhere{although}"
         return _with_cause(replace(report, state=State.STUCK, text=f"stuck because {text}"), text, slow)
+
     if reported:
         note = f"the scheduler last timed out on node {reported}; if that goes on, {_way_out([reported])}"
         report = replace(report, notes=[*report.notes, note])
