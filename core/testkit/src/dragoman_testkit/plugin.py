@@ -49,8 +49,12 @@ def pytest_cmdline_main(config: pytest.Config) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
     """Skip a kernel test with the reason, or fail it in CI."""
-    if item.get_closest_marker("kernel") is None or not (reason := _obstacle()):
+    if item.get_closest_marker("kernel") is None:
         return
+    reason = _obstacle()
+    if not reason:
+        return
+
     if os.environ.get("CI") == "true":
         pytest.fail(f"{reason} (with CI=true this is a failure, not a skip)", pytrace=False)
     pytest.skip(reason)

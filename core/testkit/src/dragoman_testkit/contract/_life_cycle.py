@@ -156,7 +156,8 @@ def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record,
 
 def _without_kit_group(link: tuple[object, ...]) -> tuple[object, ...]:
     """Clear the group that the kit derives from a link's index, because a recreated link has another index."""
-    if link and isinstance(index := link[0], int) and link[_GROUP] == _KIT_GROUPS + index:
+    index = link[0] if link else None
+    if isinstance(index, int) and link[_GROUP] == _KIT_GROUPS + index:
         return (*link[:_GROUP], 0, *link[_GROUP + 1 :])
     return link
 

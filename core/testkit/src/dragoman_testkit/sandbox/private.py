@@ -47,7 +47,9 @@ def _command() -> list[str]:
     Raises ``NoNamespaces``.
     """
     reason = ""
-    for flags in ([], ["--user", "--map-root-user"])[os.geteuid() != 0 :]:
+    user_namespace = ["--user", "--map-root-user"]
+    attempts: list[list[str]] = [[], user_namespace] if os.geteuid() == 0 else [user_namespace]
+    for flags in attempts:
         command = ["unshare", *flags, "--net", "--mount", "--propagation", "private", "--"]
         reason = _try([*command, sys.executable, "-c", "pass"])
         if not reason:

@@ -116,8 +116,10 @@ class SimulatedCard:
             supported, vf = asdict(self.profile.defaults), self._vfs[index]
             if any(value is not None and supported[name] is None for name, value in asdict(change).items()):
                 raise refuse(errno.EOPNOTSUPP)
-            if code := self.profile.refusal(change) or (errno.EBUSY if _is_resetting(vf) else 0):
+            if code := self.profile.refusal(change):
                 raise refuse(code)
+            if _is_resetting(vf):
+                raise refuse(errno.EBUSY)
 
             self.configure(index, change)
             vf.resetting = self.profile.reset_requests
@@ -190,7 +192,8 @@ class SimulatedCard:
     def rebind(self, index: int, driver: str | None) -> None:
         """Bind a VF as driverctl would; None leaves it without a driver."""
         with self._operation():
-            (vf := self._vfs[index]).unbind()
+            vf = self._vfs[index]
+            vf.unbind()
             if driver:
                 write_files(vf.path, driver_override=driver)
                 self._probe(vf)
@@ -225,8 +228,9 @@ class SimulatedCard:
             yield
 
     def _function(self, address: str) -> Function:
-        if match := next((function for function in (self._pf, *self._vfs) if function.address == address), None):
-            return match
+        for function in (self._pf, *self._vfs):
+            if function.address == address:
+                return function
         raise refuse(errno.ENODEV)
 
     def _require_pf(self, index: int) -> None:
@@ -265,7 +269,8 @@ class SimulatedCard:
             (self._pf.path / f"virtfn{len(self._vfs)}").unlink()
         for index in range(len(self._vfs), count):
             number = 0x80 + 2 * index  # as an Intel 82576 places them
-            self._vfs.append(vf := Function(self._machine, f"0000:01:{number >> 3:02x}.{number & 7}", self._pf))
+            vf = Function(self._machine, f"0000:01:{number >> 3:02x}.{number & 7}", self._pf)
+            self._vfs.append(vf)
             add_symlink(self._pf.path / f"virtfn{index}", vf.path)
             add_symlink(vf.path / "physfn", self._pf.path)
             self._probe(vf, f"pf0v{index}" if named else None)

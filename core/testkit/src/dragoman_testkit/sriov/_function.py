@@ -111,7 +111,8 @@ class Function:
     def continue_probe(self) -> None:
         """Register the devices that are due."""
         while self._probing and self._probing[0][0] <= time.monotonic():
-            self._probing.pop(0)[1]()
+            _, step = self._probing.pop(0)
+            step()
 
     def unbind(self) -> None:
         """Unbind it, which deletes its link and RDMA device."""

@@ -56,7 +56,9 @@ class Profile:
 def _igb_refusal(change: VfSettings) -> int:
     if change.vlan_protocol == "802.1ad":
         return errno.EPROTONOSUPPORT
-    return errno.EINVAL if change.min_tx_rate else errno.EOPNOTSUPP if change.link_state else 0
+    if change.min_tx_rate:
+        return errno.EINVAL
+    return errno.EOPNOTSUPP if change.link_state else 0
 
 
 IGB = Profile(

@@ -214,8 +214,9 @@ class Frontend:
 def _verb(request: web.BaseRequest, target: Target | None) -> str:
     named = target is not None and target.name is not None
     if request.method == "GET":
-        watching_now = request.query.get("watch") in ("true", "1", "True")
-        return "watch" if watching_now else "get" if named or target is None else "list"
+        if request.query.get("watch") in ("true", "1", "True"):
+            return "watch"
+        return "get" if named or target is None else "list"
     if request.method == "PATCH":
         return "apply" if request.content_type.startswith(APPLY) else "patch"
     if request.method == "DELETE":

@@ -112,8 +112,8 @@ class Registry:
         """Return the present time as the API writes it."""
         return format_time(self._now())
 
-    def _new_metadata(self, resource: Resource, given: JsonObject, namespace: str) -> JsonObject:
-        metadata = {key: value for key, value in given.items() if key not in (*_SERVER_METADATA, "resourceVersion")}
+    def _new_metadata(self, resource: Resource, requested: JsonObject, namespace: str) -> JsonObject:
+        metadata = {key: value for key, value in requested.items() if key not in (*_SERVER_METADATA, "resourceVersion")}
         if not metadata.get("name"):
             if not metadata.get("generateName"):
                 cause = Cause("metadata.name", "FieldValueRequired", "name or generateName is required")

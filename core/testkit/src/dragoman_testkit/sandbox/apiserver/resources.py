@@ -119,14 +119,11 @@ class Catalogue:
 
     def served(self, group: str) -> tuple[str, ...]:
         """Return the versions of a group, best first."""
-        return tuple(
-            dict.fromkeys(
-                version
-                for resource in self.resources
-                if resource.group == group
-                for version in self._versions_of(resource)
-            )
-        )
+        versions: list[str] = []
+        for resource in self.resources:
+            if resource.group == group:
+                versions += self._versions_of(resource)
+        return tuple(dict.fromkeys(versions))
 
     def _versions_of(self, resource: Resource) -> tuple[str, ...]:
         if resource.version:
@@ -135,11 +132,8 @@ class Catalogue:
 
     def groups(self) -> Iterable[str]:
         """Return the named groups that are served."""
-        return [
-            group
-            for group in dict.fromkeys(resource.group for resource in self.resources)
-            if group and self.served(group)
-        ]
+        all_groups = dict.fromkeys(resource.group for resource in self.resources)
+        return [group for group in all_groups if group and self.served(group)]
 
     def resolve(self, path: str) -> Target | None:
         """Parse a path such as ``/apis/resource.k8s.io/v1/namespaces/x/resourceclaims/y/status``.

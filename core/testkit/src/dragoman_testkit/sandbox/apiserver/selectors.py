@@ -38,16 +38,17 @@ def _label_test(part: str) -> Callable[[dict[str, str]], bool]:
     if match := _SET_FORM.match(part):
         key, values = match["key"], {value.strip() for value in match["values"].split(",")}
         inside = match["op"] == "in"
-        return lambda have: (have.get(key) in values) is inside
+        return lambda present: (present.get(key) in values) is inside
     if "=" in part:
         key, value, equal = _term(part)
-        return lambda have: (have.get(key) == value) is equal
+        return lambda present: (present.get(key) == value) is equal
     if part.startswith("!"):
-        return lambda have: part[1:] not in have
-    return lambda have: part in have
+        return lambda present: part[1:] not in present
+    return lambda present: part in present
 
 
 def _term(part: str) -> tuple[str, str, bool]:
+    """Split ``a=b``, ``a==b`` or ``a!=b`` into the key, the value, and whether they must be equal."""
     key, operator, value = re.split(r"(!=|==|=)", part, maxsplit=1) if "=" in part else (part, "=", "")
     return key.strip(), value.strip(), operator != "!="
 

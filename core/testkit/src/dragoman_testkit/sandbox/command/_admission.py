@@ -95,7 +95,10 @@ def _other_errors(obj: JsonObject, template: PodTemplate | None) -> Iterator[str
 
 
 def _has_valid_sysctls(context: object) -> bool:
-    if not isinstance(context, dict) or not isinstance(sysctls := context.get("sysctls") or [], list):
+    if not isinstance(context, dict):
+        return False
+    sysctls = context.get("sysctls") or []
+    if not isinstance(sysctls, list):
         return False
     return all(isinstance(entry, dict) and _is_texts([entry.get("name"), entry.get("value", "")]) for entry in sysctls)
 

@@ -47,13 +47,13 @@ class Applier:
         return "unchanged" if changed["metadata"]["resourceVersion"] == version else "changed"
 
 
-def _merged(live: Mapping[str, Any], before: Mapping[str, Any], given: Mapping[str, Any]) -> JsonObject:
-    """Merge ``given`` into ``live``, and remove the keys that only ``before`` has. Lists are replaced."""
-    kept = {key: value for key, value in live.items() if key in given or key not in before}
-    return kept | {key: _value(live.get(key), before.get(key), value) for key, value in given.items()}
+def _merged(live: Mapping[str, Any], before: Mapping[str, Any], desired: Mapping[str, Any]) -> JsonObject:
+    """Merge ``desired`` into ``live``, and remove the keys that only ``before`` has. Lists are replaced."""
+    kept = {key: value for key, value in live.items() if key in desired or key not in before}
+    return kept | {key: _value(live.get(key), before.get(key), value) for key, value in desired.items()}
 
 
-def _value(live: Any, before: Any, given: Any) -> Any:
-    if not isinstance(live, Mapping) or not isinstance(given, Mapping):
-        return given
-    return _merged(live, before if isinstance(before, Mapping) else {}, given)
+def _value(live: Any, before: Any, desired: Any) -> Any:
+    if not isinstance(live, Mapping) or not isinstance(desired, Mapping):
+        return desired
+    return _merged(live, before if isinstance(before, Mapping) else {}, desired)

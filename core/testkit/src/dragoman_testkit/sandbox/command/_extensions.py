@@ -28,7 +28,7 @@ class Extension(Protocol):
 @functools.cache
 def installed() -> Sequence[Extension]:
     """Return the extensions of the installed plugins."""
-    return [entry.load() for entry in sorted(entry_points(group="dragoman.sandbox"), key=lambda each: each.name)]
+    return [entry.load() for entry in sorted(entry_points(group="dragoman.sandbox"), key=lambda entry: entry.name)]
 
 
 def objects(settings: JsonObject) -> list[JsonObject]:

@@ -64,7 +64,8 @@ def why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
         if (event.get("involvedObject") or {}).get("uid") == pod["metadata"]["uid"] and event.get("reason") != "Failed"
     ]
     if causes:
-        return [max(causes, key=lambda each: int(each["metadata"]["resourceVersion"])).get("message", ""), *notes]
+        latest = max(causes, key=lambda event: int(event["metadata"]["resourceVersion"]))
+        return [latest.get("message", ""), *notes]
     return notes or ["waiting for the kubelet"]
 
 

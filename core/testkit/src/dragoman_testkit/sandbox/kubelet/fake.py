@@ -67,19 +67,19 @@ class FakeKubelet:
 
     async def registered(self, driver: str) -> None:
         """Wait until a driver is registered and connected."""
-        await self._drivers.connected.wait(lambda found: any(name == driver for name, _ in found))
+        await self._drivers.connected.wait(lambda instances: any(name == driver for name, _ in instances))
 
     async def deregistered(self, driver: str) -> None:
         """Wait until a driver has no connection."""
-        await self._drivers.connected.wait(lambda found: all(name != driver for name, _ in found))
+        await self._drivers.connected.wait(lambda instances: all(name != driver for name, _ in instances))
 
     async def connected(self, endpoint: Path) -> None:
         """Wait until the instance with that DRA socket is registered and connected."""
-        await self._drivers.connected.wait(lambda found: any(path == endpoint for _, path in found))
+        await self._drivers.connected.wait(lambda instances: any(path == endpoint for _, path in instances))
 
     async def disconnected(self, endpoint: Path) -> None:
         """Wait until no instance has that DRA socket and a connection."""
-        await self._drivers.connected.wait(lambda found: all(path != endpoint for _, path in found))
+        await self._drivers.connected.wait(lambda instances: all(path != endpoint for _, path in instances))
 
     async def prepare_pod(self, pod: PodSpec) -> None:
         """Prepare the pod's claims, as before each new pod sandbox. Raises ``PrepareFailed``; the caller retries."""

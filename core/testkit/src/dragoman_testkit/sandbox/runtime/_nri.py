@@ -202,7 +202,7 @@ class NriServer:
         self._containers = containers
         self._plugins: list[RemotePlugin] = []
         self._changed = asyncio.Condition()
-        self._one_by_one = asyncio.Lock()
+        self._registration = asyncio.Lock()
         # A real runtime holds one lock for a whole request to all plugins, and for adding a plugin.
         self._request = asyncio.Lock()
         self._accepted = ServerConnections(self._host)
@@ -282,12 +282,12 @@ class NriServer:
         plugin = RemotePlugin(reader, writer, self._options, self._clock)
         reading = asyncio.ensure_future(plugin.read())
         try:
-            async with self._one_by_one:
+            async with self._registration:
                 await plugin.register()
             async with self._request:
                 await plugin.synchronize(self._pods(), self._containers())
                 self._plugins.append(plugin)
-                self._plugins.sort(key=lambda one: one.name)
+                self._plugins.sort(key=lambda other: other.name)
             await self._notify()
             await reading
         except InvalidPluginName as error:
