@@ -34,7 +34,7 @@ from dragoman_explain._outdated.survey import Survey
 from dragoman_explain._running import verdict
 from dragoman_explain._waiting import holders, rights
 from dragoman_explain._waiting.parameter_check import ParameterCheck
-from dragoman_explain._waiting.subjects import subject
+from dragoman_explain._waiting.subjects import collect_subject
 from dragoman_explain._waiting.verdicts import explain
 from dragoman_hookspecs import CheckParameters, Cluster, Connect, Connection, DeviceManager, Explainer
 from dragoman_kit.commands import manifests
@@ -97,7 +97,8 @@ def answer(question: Question, connect: Connect, check: CheckParameters, now: da
 def _answer(question: Question, connect: Connect, check: ParameterCheck, now: datetime) -> Answer:
     question = _checked(question)
     with ExitStack() as stack:
-        if connection := None if question.files else stack.enter_context(_cluster(question, connect)):
+        connection = None if question.files else stack.enter_context(_cluster(question, connect))
+        if connection:
             question = replace(question, context_namespace=connection.namespace)
         asked = Asked.of(question.subjects, question.home)
         gates, store = _read_cluster(question, asked, connection) if connection else _read_files(question)
@@ -157,7 +158,10 @@ def _add_holders(question: Question, connect: Connect, cluster: ClusterState, re
     """
     store = cluster.store
     claims = holders.named_in(reports) & store.objects.keys()
-    if store.from_files or not (unread := [pod for pod in store.pods_holding(claims) if not store.knows_pod(pod)]):
+    if store.from_files:
+        return False
+    unread = [pod for pod in store.pods_holding(claims) if not store.knows_pod(pod)]
+    if not unread:
         return False
 
     with _cluster(question, connect) as connection:
@@ -256,7 +260,8 @@ def _read_cluster(question: Question, asked: Asked, connection: Cluster) -> tupl
     live = Live.of(connection)
     release = question.release or live.release()
     has_changes = asked.new or asked.beside or question.what_if or question.without
-    if asked.keys and not has_changes and (store := named_subjects.read(live, asked.keys)):
+    store = named_subjects.read(live, asked.keys) if asked.keys and not has_changes else None
+    if store:
         gates = features(release, question.gates, implied_gates(store))
         if store.own_nodes is None and gates.on(_ACCOUNTING):
             live.add_pods(store, {key.namespace for key in asked.keys}, everywhere=True)
@@ -322,9 +327,9 @@ def _waits(cluster: ClusterState, key: Key) -> bool:
     if pod.status.phase in FINISHED or pod.metadata.deletion_timestamp:
         return False
     if pod.spec.resource_claims or pod.status.extended_resource_claim_status or cluster.extended.wanted_by(pod):
-        return not pod.spec.node_name or bool(subject(cluster, key, new=False).blocked)
+        return not pod.spec.node_name or bool(collect_subject(cluster, key, new=False).blocked)
     # A manifest may seem to have no claims only because they are misplaced.
-    return not pod.status.phase and not pod.spec.node_name and bool(subject(cluster, key, new=False).blocked)
+    return not pod.status.phase and not pod.spec.node_name and bool(collect_subject(cluster, key, new=False).blocked)
 
 
 def _compared(

@@ -13,7 +13,7 @@ from dragoman_hookspecs import CheckParameters, Connect
 
 
 def run(
-    given: Mapping[str, Any],
+    options: Mapping[str, Any],
     connect: Connect,
     check: CheckParameters,
     *,
@@ -23,7 +23,7 @@ def run(
     details: bool = False,
 ) -> tuple[str, int]:
     """Return the output and the exit code. JSON lists all devices. Raises ``DragomanError``."""
-    question = Question(**given, devices=devices if output == "text" else None)
+    question = Question(**options, devices=devices if output == "text" else None)
     result = answer(question, connect, check, datetime.now(UTC))
     rendered = (
         text.render(result, nodes=nodes, devices=devices, details=details)

@@ -86,15 +86,15 @@ def command(
     @click.option("--details", is_flag=True, help="Also show generated objects, and selectors in full.")
     @click.option("-o", "--output", type=click.Choice(["text", "json", "yaml"]), default="text", show_default=True)
     @click.pass_context
-    def explain(ctx: click.Context, /, output: str, nodes: int, devices: int, *, details: bool, **given: Any) -> None:
+    def explain(ctx: click.Context, /, output: str, nodes: int, devices: int, *, details: bool, **params: Any) -> None:
         from dragoman_explain import _main  # noqa: PLC0415 - imported with every start of dragoman
         from dragoman_explain._model import store  # noqa: PLC0415 - imported with every start of dragoman
 
-        if given.pop("all_namespaces") and not given["subjects"]:
-            given["namespace"] = None
+        if params.pop("all_namespaces") and not params["subjects"]:
+            params["namespace"] = None
         try:
             rendered, code = _main.run(
-                given | {"explainers": explainers(), "managers": managers()},
+                params | {"explainers": explainers(), "managers": managers()},
                 connect,
                 check,
                 output=output,

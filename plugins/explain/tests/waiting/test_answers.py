@@ -12,7 +12,7 @@ from dragoman_allocator.features import Features
 from dragoman_explain._model.cluster_state import ClusterState
 from dragoman_explain._model.store import Key, Store
 from dragoman_explain._waiting.node_trials import NodeTrial, at_all
-from dragoman_explain._waiting.subjects import subject
+from dragoman_explain._waiting.subjects import collect_subject
 from dragoman_kit.commands.manifests import Manifest
 from plugins.explain.tests.cluster_folder import (
     DRIVER,
@@ -171,7 +171,7 @@ def test_many_nodes_give_the_same_answer_from_several_processes() -> None:
     for manifest in manifests:
         store.add(manifest, "default")
     world = ClusterState.of(store, Features(), datetime(2026, 1, 1, tzinfo=UTC))
-    trial = NodeTrial(world, subject(world, Key("ResourceClaim", "default", "mine"), new=False), nearest=None)
+    trial = NodeTrial(world, collect_subject(world, Key("ResourceClaim", "default", "mine"), new=False), nearest=None)
     alone, together = at_all(trial, devices=0), at_all(trial, devices=10**9)
     assert [each.node for each in alone] == ["n0", "n2", "n4", "n6", "n1", "n3", "n5", "n7"]
     assert [(each.node, each.state, each.text) for each in together] == [

@@ -314,11 +314,9 @@ class _Search:
         """
         for attribute, noun in ((MANAGER, "device manager"), (POOL, "pool")):
             names, known = self.selection.required(attribute), self.cluster.names[attribute]
-            if (
-                names
-                and known.isdisjoint(names)
-                and (similar := similar_names(names[0], sorted(known), cutoff=_CUTOFF))
-            ):
+            if not names or not known.isdisjoint(names):
+                continue
+            if similar := similar_names(names[0], sorted(known), cutoff=_CUTOFF):
                 message = f'no such {noun} is known (did you mean "{similar[0]}"?)'
                 advice = f"correct the selector; if it is right, add that {noun} to the node"
                 return _Failure(

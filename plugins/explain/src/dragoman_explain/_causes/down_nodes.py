@@ -19,7 +19,8 @@ def with_down_node(cluster: ClusterState, report: Report) -> Report:
         return report
 
     plugin_causes = [cause for cause in report.causes if cause.reason == NODE_DOWN]
-    if cause := plugin_causes[0] if plugin_causes else _awaited_node(report):
+    cause = plugin_causes[0] if plugin_causes else _awaited_node(report)
+    if cause:
         return _stuck(replace(report, causes=[other for other in report.causes if other is not cause]), cause)
     return report
 

@@ -199,7 +199,7 @@ def _nearest(name: _Name, known: Collection[_Name]) -> _Name | None:
     """Return the name with the most similar identifier, if possible in the same section and domain."""
     similar = similar_names(name.identifier, sorted({other.identifier for other in known}), cutoff=_CUTOFF)
     namesakes = sorted(other for other in known if other.identifier in similar[:1])
-    return min(namesakes, key=lambda each: (each.section != name.section, each.domain != name.domain), default=None)
+    return min(namesakes, key=lambda other: (other.section != name.section, other.domain != name.domain), default=None)
 
 
 def _unknown_name(rejection: Rejection, name: _Name, meant: _Name) -> Cause:

@@ -60,8 +60,8 @@ class Asked:
             asked.keys += asked._add_file(text, files[text]) if text in files else [object_names.parse(text, namespace)]
         return asked
 
-    def _add_file(self, name: str, found: Sequence[Manifest]) -> list[Key]:
-        subjects = [key for manifest in found for key in self._add(manifest)]
+    def _add_file(self, name: str, manifests: Sequence[Manifest]) -> list[Key]:
+        subjects = [key for manifest in manifests for key in self._add(manifest)]
         if not subjects:
             raise Unusable(f"{name} has no claim, template or pod to explain: give a cluster's manifests with -f")
 

@@ -158,7 +158,7 @@ class ClusterState:
         """Return the events of a pod, oldest first, without those of an earlier pod of that name."""
         uid, events = pod.metadata.uid, self._events.get(Key("Pod", pod.metadata.namespace, pod.metadata.name), ())
         own_events = [event for event in events if not uid or event.subject.uid in ("", uid)]
-        return sorted(own_events, key=lambda each: each.last_seen)
+        return sorted(own_events, key=lambda event: event.last_seen)
 
     def slices_of(self, result: DeviceResult) -> list[ResourceSlice]:
         """Return the slices that publish a device."""

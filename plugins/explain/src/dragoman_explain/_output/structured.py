@@ -110,9 +110,9 @@ def _node(node: NodeReport) -> JsonObject:
     return {"node": node.node, "state": node.state.value, "text": str(node.text)} | _filled(optional)
 
 
-def _rejection(found: Rejection) -> JsonObject:
+def _rejection(rejection: Rejection) -> JsonObject:
     shown = ("claim", "request", "selector", "part", "error", "devices", "values")
-    return _filled({name: getattr(found, name) for name in shown})
+    return _filled({name: getattr(rejection, name) for name in shown})
 
 
 def _filled(members: dict[str, Any]) -> JsonObject:

@@ -140,11 +140,11 @@ def _node(node: NodeReport) -> Iterator[str]:
     yield from (f"would help: {remedy.text}" for remedy in (node.reasons.remedies if node.reasons else ()))
 
 
-def _rejection(found: Rejection) -> str:
-    outcome = f"fails ({found.error})" if found.error else "is false"
-    devices = "1 device" if found.devices == 1 else f"{found.devices} devices"
-    values = "; ".join(f"{name} = {some(texts, _VALUES)}" for name, texts in found.values.items())
-    return f"in {found.selector}, {found.part} {outcome} for {devices}" + (f" with {values}" if values else "")
+def _rejection(rejection: Rejection) -> str:
+    outcome = f"fails ({rejection.error})" if rejection.error else "is false"
+    devices = "1 device" if rejection.devices == 1 else f"{rejection.devices} devices"
+    values = "; ".join(f"{name} = {some(texts, _VALUES)}" for name, texts in rejection.values.items())
+    return f"in {rejection.selector}, {rejection.part} {outcome} for {devices}" + (f" with {values}" if values else "")
 
 
 def _brief(node: NodeReport) -> str:

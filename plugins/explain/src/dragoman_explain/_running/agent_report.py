@@ -138,18 +138,20 @@ def _shown_reasons(report: Report, links: list[Link]) -> set[str]:
     return shown
 
 
-def _add_events(found: NodeFindings, events: dict[str, str], unattributed: set[str], node: str) -> None:
+def _add_events(findings: NodeFindings, events: dict[str, str], unattributed: set[str], node: str) -> None:
     """Add the pod's warnings that still hold. ``unattributed`` are the reasons of problems that name no pod."""
     for reason, message in sorted(events.items()):
         if reason in unattributed:
             # An agent before 0.1.3 names the pod only in an event, which outlives its cause.
-            found.causes.append(Cause(text=f"its node still reports {reason}, and warned it: {message}"))
+            findings.causes.append(Cause(text=f"its node still reports {reason}, and warned it: {message}"))
         elif reason in _LASTING_CAUSES:
-            found.causes.append(Cause(text=message))
+            findings.causes.append(Cause(text=message))
         elif reason in _LASTING_NOTES:
-            found.notes.append(f"its node warned it: {message}")
+            findings.notes.append(f"its node warned it: {message}")
     if others := sorted(unattributed - events.keys()):
-        found.notes.append(f"its node reports {some(others)}, which may not concern it; see 'dragoman status {node}'")
+        findings.notes.append(
+            f"its node reports {some(others)}, which may not concern it; see 'dragoman status {node}'"
+        )
 
 
 def _concerns(subjects: _Subjects, pod_uid: str, report: Report, links: list[Link]) -> bool:

@@ -34,7 +34,7 @@ def default_routes(links: Sequence[Link], pod_ips: Sequence[str]) -> list[Defaul
                 DefaultRoute(version=4, interface=leased.interface, keeps_cluster_routes=keeps, is_leased=True)
             )
         elif offers:
-            link, route = min(offers, key=lambda each: each[1].metric or 0)
+            link, route = min(offers, key=lambda offer: offer[1].metric or 0)
             via = route.gateway or ""
             defaults.append(
                 DefaultRoute(version=version, interface=link.interface, gateway=via, keeps_cluster_routes=keeps)

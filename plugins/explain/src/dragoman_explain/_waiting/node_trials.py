@@ -42,7 +42,7 @@ class NodeTrial:
         self._cluster = cluster
         self._claims = Claims([*cluster.claims.values(), *subject.made])
         self._wanted = [claim for claim in subject.claims if claim.status.allocation is None]
-        self._given = [claim for claim in subject.claims if claim.status.allocation is not None]
+        self._allocated = [claim for claim in subject.claims if claim.status.allocation is not None]
         self._pod = subject.pod
         self._steps = max(FEWEST_STEPS, STEPS // max(10, len(cluster.nodes)))
         self._takes_extended = subject.extended
@@ -63,7 +63,7 @@ class NodeTrial:
         name = node.metadata.name
         obstacles = [
             allocation_text.excludes(self._details, node),
-            *(allocation_text.misses(claim, node) for claim in self._given),
+            *(allocation_text.misses(claim, node) for claim in self._allocated),
         ]
         if text := joined("; ", filter(None, obstacles)):
             return NodeReport(node=name, state=State.STUCK, text=text, permanent=True)
@@ -135,17 +135,19 @@ class NodeTrial:
         )
 
 
-def at_all(trying: NodeTrial, devices: int) -> list[NodeReport]:
+def at_all(trial: NodeTrial, devices: int) -> list[NodeReport]:
     """Try all nodes and sort near misses first. The count ``devices`` decides how many processes are used."""
-    nodes = trying.nodes
+    nodes = trial.nodes
     processes = min(_processors(), devices // PAYS_FROM, len(nodes))
     if processes > 1 and _can_fork():
         context = multiprocessing.get_context("fork")
-        with ProcessPoolExecutor(processes, context, _start_worker, (trying,)) as pool:
+        with ProcessPoolExecutor(processes, context, _start_worker, (trial,)) as pool:
             reports = list(pool.map(_at, nodes, chunksize=max(1, len(nodes) // (4 * processes))))
     else:
-        reports = [trying.at(node) for node in nodes]
-    return sorted(reports, key=lambda each: (each.state is not State.FITS, each.permanent, each.distance, each.node))
+        reports = [trial.at(node) for node in nodes]
+    return sorted(
+        reports, key=lambda report: (report.state is not State.FITS, report.permanent, report.distance, report.node)
+    )
 
 
 _worker_trial: list[NodeTrial] = []
