@@ -139,7 +139,7 @@ def test_the_wait_of_helm_fails_for_a_refused_config_and_not_for_valid_ones(tena
     (chart / "Chart.yaml").write_text("{apiVersion: v2, name: configs, version: 1.0.0}")
 
     def add(name, state, labels=None):
-        body = configs.cluster_config(name, {"health": {"interval": 20}}, labels)
+        body = configs.cluster_config(name, {"interleaveDevices": True}, labels)
         (chart / "templates" / f"{name}.yaml").write_text(json.dumps(body))
         run_helm(node, "upgrade", "--install", "configs", chart)
         configs.wait_for(node.api, "ClusterConfig", name, state)
