@@ -71,6 +71,7 @@ def test_explain_names_the_crash_back_off_after_a_late_link_and_its_advice_helps
     node.ip("link set uplink0 down", "link set uplink0 name late0")
     node.repair()
     case.until(lambda: "back-off 2m40s" in str(case.pod("web")["status"]), "refusals have raised the back-off", 400)
+    assert "delete the pod" not in explain(), "the link is still missing"
 
     node.ip("link set late0 name uplink0", "link set uplink0 up")
     cause = "the kubelet counted each attempt towards its crash back-off"

@@ -82,6 +82,14 @@ def test_an_init_container_of_a_pending_pod_is_named_too(explain):
     assert (code, text[: len(HELD_BACK)]) == (3, HELD_BACK)
 
 
+def test_while_the_link_is_still_missing_that_is_the_cause_and_no_new_pod_is_advised(explain):
+    web, *others = backing_off()
+    lost = {"resourceID": f"{DRIVER}/p/mv-net1", "health": "Unhealthy", "message": "its parent eth1 is missing"}
+    web["status"]["containerStatuses"][0]["allocatedResourcesStatus"][0]["resources"] = [lost]
+    _, text = explain(web, *others, about("c", "Failed", GUARD, 3))
+    assert ("its parent eth1 is missing" in text, "delete the pod" in text) == (True, False)
+
+
 def test_without_events_the_cause_is_only_called_possible(explain):
     code, text = explain(*backing_off())
     assert (code, "a device that came late may have raised its back-off" in text) == (0, True)

@@ -96,7 +96,12 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
 
     distinct = {cause.text: cause for cause in causes}
     report = _with_headline(replace(report, notes=notes, causes=list(distinct.values())), pod)
-    return with_crash_backoff(cluster, report, driver) if any(link.manager for link in links) else report
+
+    # While a link is still missing, neither waiting for the back-off nor a new pod helps.
+    own_links = [link for link in links if link.manager]
+    if own_links and all(link.health != UNHEALTHY for link in own_links):
+        return with_crash_backoff(cluster, report, driver)
+    return report
 
 
 def _with_headline(report: Report, pod: PodDetails) -> Report:
