@@ -142,7 +142,7 @@ def test_in_a_migration_the_account_adds_and_removes_only_its_own_node(case: Cas
 REQUESTS: dict[str, Callable[[Api], object]] = {
     "list all claims": lambda account: account.list("ResourceClaim", everywhere=True),
     "change a node": lambda account: account.patch("Node", files.NODE, {"metadata": {"labels": {"a": "b"}}}),
-    "get a pod": lambda account: account.get("Pod", "nic"),
+    "change a pod": lambda account: account.patch("Pod", "nic", {"metadata": {"labels": {"a": "b"}}}),
     "delete a pod": lambda account: account.delete("Pod", "nic"),
     "change a claim": lambda account: account.patch("ResourceClaim", "nic", {"metadata": {"labels": {"a": "b"}}}),
 }
