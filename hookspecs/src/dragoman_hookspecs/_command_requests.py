@@ -106,6 +106,9 @@ class RegisterChecks:
     """``add_addresses(type, assign)``, since 0.1.6, has routes checked against an address provider's subnets. After the
     checks, ``assign(source, namespace)`` returns an ``AssignedAddresses`` for each given version of the source, with an
     address of each of its subnets. It raises ``DragomanError`` to refuse the namespace, which is "" if unknown."""
+    add_notes: Callable[[Callable[[], Iterable[str]]], None] = lambda _: None
+    """``add_notes(notes)``, since 0.1.6: after the checks, ``notes()`` returns a line for each thing that they could
+    not check. Notes do not fail the command, even with ``--strict``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -59,6 +59,12 @@ MISSPELT = {"opaque": {"driver": "net.dragoman.deb", "parameters": {}}}
     ("patch", "wrong"),
     [
         (own("ClusterConfig", nodeSelector={"matchLabels": {"rack": "a"}}), None),
+        (own("ClusterConfig", nodeSelecter={"matchLabels": {"rack": "a"}}), "spec.nodeSelecter"),
+        (own("ClusterConfig", nodeSelecter={"$patch": "delete"}), None),
+        (own("ConfigFragment", nodeSelector={"matchLabel": {"rack": "a"}}), "spec.nodeSelector.matchLabel"),
+        (own("NodeConfig", loging={"level": "debug"}), "spec.loging"),
+        (own("NodeConfig", deviceManagerConfigs={"macvlna": {"ifaces": []}}), "spec.deviceManagerConfigs.macvlna"),
+        (own("NodeConfig") | {"sepc": {"pools": []}}, "sepc"),
         (own("ConfigFragment", spec={"pools": [{"$patch": "replace"}, {"name": "a"}]}), None),
         (own("NodeConfig", logging=None) | {"$patch": "merge"}, None),
         (own("ClusterConfig", spec={"pools": [{"name": "a", "fliter": {}}]}), "spec.spec.pools[0].fliter"),
@@ -80,6 +86,25 @@ def test_a_patch_of_a_plugins_kind_is_found_outside_the_kustomizations_folder(ch
     Path("prod/kustomization.yaml").write_text("patchesStrategicMerge: [../patch.yaml]")
     results = check(checks=command_plugins.checks()[0], patch=own("AddressPool", **spec))
     assert [fault.path for fault in results.faults] == paths
+
+
+OPERATIONS = [{"op": "add", "path": "/spec/stable", "value": True}]
+
+
+@pytest.mark.parametrize(
+    ("files", "unapplied"),
+    [
+        ({"kustomization": LISTED, "patch": OPERATIONS}, "patch.yaml"),
+        ({"kustomization": {"patches": [{"patch": yaml.safe_dump(OPERATIONS)}]}}, "kustomization.yaml"),
+        ({"kustomization": {"patchesStrategicMerge": [yaml.safe_dump(own("AddressPool"))]}}, "kustomization.yaml"),
+        ({"kustomization": {"patchesStrategicMerge": ["other.yaml"]}, "patch": OPERATIONS}, None),
+    ],
+)
+def test_a_json_patch_or_an_inline_patch_gets_the_advice_to_build(check, files, unapplied):
+    results = check(**files)
+    advised = [note for note in results.notes if "kustomize build" in note]
+    assert [f"not applied: {unapplied};" in note for note in advised] == [True] * bool(unapplied)
+    assert (results.faults, results.warnings) == ([], [])
 
 
 VXLAN = {"deviceManagerConfigs": {"vxlan": {}}, "pools": [{"name": "p", "filter": {"deviceManagers": ["vxlan"]}}]}
@@ -113,6 +138,36 @@ def test_a_declared_parameter_or_driver_excuses_no_other_mistake(check):
 
     for wrong in (device_class(entry(vin=7)), device_class(MISSPELT), device_class(test='deviceManager == "sriov"')):
         assert len(check(net=wrong).faults) == 1
+
+
+VXLAN_VALUES = {"plugins": {"vxlan": {"image": "i", "parameters": ["remotePort"]}}}
+
+
+def rendered_vxlan():
+    """Return the shipped admission policy with one more parameter, and agents that install its plugin."""
+    shipped = (ROOT / "deploy/manifests/install/dragoman.yaml").read_text().split("\n---\n")
+    [policy] = [text for text in shipped if "- name: known\n" in text]
+    policy = yaml.safe_load(policy.replace('["addressFrom",', '["remotePort", "addressFrom",'))
+    return {"policy": policy, "agents": rendered("DaemonSet", "agent", spec=INSTALLER)}
+
+
+@pytest.mark.parametrize("is_rendered", [False, True])
+def test_values_and_the_rendered_chart_declare_the_same_parameters(check, is_rendered):
+    declaration = rendered_vxlan() if is_rendered else {"values": helm_release(VXLAN_VALUES)}
+    results = check(**declaration, claim=template(entry(remotePort=7)))
+    assert (results.faults, results.warnings) == ([], [])
+
+    [fault] = check(claim=template(entry(remoteport=7, mtu=1400))).faults
+    assert fault.message == "is not a known key; did you mean remotePort?"
+    assert len(check(claim=template(entry(macvlanMode="none"))).faults) == 1
+
+
+@pytest.mark.parametrize(
+    ("admission", "is_needed"), [({}, False), ({"enabled": False}, True), ({"unknownParameters": "Ignore"}, True)]
+)
+def test_the_advice_to_render_asks_for_the_values_too_if_only_they_have_the_parameters(check, admission, is_needed):
+    notes = check(values=helm_release(VXLAN_VALUES | {"admission": admission})).notes
+    assert ["give this file too" in note for note in notes if "helm template" in note] == [is_needed]
 
 
 def test_the_shells_variables_apply_to_a_settings_file_but_not_to_the_charts_values(check, monkeypatch):

@@ -102,6 +102,22 @@ def test_the_controllers_settings_decide_on_multus_networks(clusters, body, word
     assert_warning([*(helm_release({"multus": multus}) for multus in clusters), body], words)
 
 
+@pytest.mark.parametrize(
+    ("clusters", "body", "words"),
+    [
+        ([TEAMS], definition("", "eth2"), "definitions without a namespace (blue)"),
+        ([TEAMS], annotated("", "blue"), "pods without a namespace (those that use blue)"),
+        ([TEAMS | {"leftToMultus": ["blue"]}], definition(""), ""),
+        ([TEAMS], definition("a"), ""),
+        ([], definition(""), ""),
+    ],
+)
+def test_a_note_names_what_the_rules_were_not_applied_to(clusters, body, words):
+    result = check(*(helm_release({"multus": multus}) for multus in clusters), body)
+    advised = [line for line in result.stderr.splitlines() if "kustomize build" in line]
+    assert [line.startswith("Note:") and words in line for line in advised] == [True] * bool(words)
+
+
 def deployment(of_pod, replicas, strategy):
     pods = {"metadata": of_pod["metadata"], "spec": of_pod["spec"]}
     spec = {"replicas": replicas, "strategy": {"type": strategy}, "template": pods}

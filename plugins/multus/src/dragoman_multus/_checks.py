@@ -42,6 +42,7 @@ def register(request: RegisterChecks) -> None:
     request.add("*", "*", checker.workloads)
     request.add_matching(mentions.KEY_PATTERN, checker.other_documents)
     request.add_references(checker.references)
+    request.add_notes(checker.rules.notes)
 
 
 class _Checker:

@@ -12,10 +12,12 @@ from dataclasses import replace
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
 from dragoman_kit.json_access import text_at
+from dragoman_kit.wording import some
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.rule_advice import how_to_share
 from dragoman_multus._controller.settings import ALL, MultusSettings
 from dragoman_multus._pod.annotation import Attachment
+from dragoman_multus._pod.mentions import RENDER_FIRST
 
 
 class Rules:
@@ -26,6 +28,10 @@ class Rules:
         """The settings that say which namespaces are served."""
         self._with_rules: list[MultusSettings] = []
         """The same, and also the settings that have only rules."""
+        self._unchecked_definitions: set[str] = set()
+        """The names of the definitions that have no namespace."""
+        self._unchecked_uses: set[str] = set()
+        """The names of the networks that pods without a namespace use."""
 
     def add_settings(self, sections: Sequence[JsonObject]) -> None:
         """Add the section ``multus`` of each set of settings."""
@@ -45,6 +51,7 @@ class Rules:
     def of_definition(self, body: JsonObject) -> Iterator[Fault]:
         """Yield why the controller would refuse a definition that can be translated."""
         if not text_at(body, "metadata", "namespace"):
+            self._unchecked_definitions.add(text_at(body, "metadata", "name"))
             return  # Kustomize or Helm decides which rule applies
 
         verdicts = [evaluate(body, settings, driver="") for settings in self._with_rules]
@@ -53,8 +60,12 @@ class Rules:
 
     def of_pod(self, namespace: str, attachments: Sequence[Attachment]) -> Iterator[Fault]:
         """Yield why the pods of a namespace would not get these networks."""
-        if not namespace or any(self.leave_to_multus(attachment.network.name) for attachment in attachments):
+        if any(self.leave_to_multus(attachment.network.name) for attachment in attachments):
             return
+        if not namespace:
+            self._unchecked_uses.update(attachment.network.name for attachment in attachments)
+            return
+
         if self._serving and not any(settings.serves(namespace) for settings in self._serving):
             is_multus_expected = any(settings.coexist for settings in self._serving)
             effect = "only Multus would attach these networks" if is_multus_expected else "the pod runs without them"
@@ -69,3 +80,15 @@ class Rules:
                 advice = how_to_share(deciding[0], owner, namespace)
                 message = f"namespace {namespace} may not use network {attachment.network}; {advice}"
                 yield ConfigWarning(f"networks[{index}]", message)
+
+    def notes(self) -> Iterator[str]:
+        """Yield a note on the definitions, and one on the pods, to which the given settings could not be applied."""
+        if not self._with_rules:
+            return
+
+        advice = f"if Kustomize, Flux or Helm sets it, {RENDER_FIRST}"
+        if names := sorted(name for name in self._unchecked_definitions if not self.leave_to_multus(name)):
+            yield f"multus.rules were not applied to definitions without a namespace ({some(names)}); {advice}"
+        if names := sorted(self._unchecked_uses):
+            pods = f"pods without a namespace (those that use {some(names)})"
+            yield f"multus.namespaces and multus.rules were not applied to {pods}; {advice}"

@@ -8,6 +8,7 @@ that is named after a plugin's settings key is that plugin's section.
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator
 from typing import Any, Final, NamedTuple
@@ -103,6 +104,20 @@ def environment(workload: JsonObject) -> dict[str, str]:
             if text_at(variable, "name").startswith(PREFIX) and text_at(variable, "value"):
                 variables[variable["name"]] = variable["value"]
     return variables
+
+
+def admitted_parameters(body: JsonObject) -> list[str]:
+    """Return the parameters that the rendered policy ``known-keys`` lists, and none for any other object."""
+    labels = LABELS | {"app.kubernetes.io/component": "known-keys"}
+    if not labels.items() <= object_at(body, "metadata", "labels").items():
+        return []
+
+    variables = {text_at(variable, "name"): variable for variable in objects_at(body, "spec", "variables")}
+    try:
+        # The chart writes this CEL list as JSON.
+        return [str(key) for key in list_at(json.loads(text_at(variables, "known", "expression")))]
+    except (ValueError, RecursionError):
+        return []
 
 
 def find_values(document: JsonObject, installed: Installed, *, is_named: bool = False) -> list[Values]:

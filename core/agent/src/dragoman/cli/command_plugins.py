@@ -80,7 +80,15 @@ class AddressPreview:
     assign: Callable[[str, str], Sequence[AssignedAddresses]]
 
 
-PluginCheck = KindCheck | ReferenceFinder | SettingsReader | AddressPreview
+@dataclass(frozen=True, slots=True)
+class NoteSource:
+    """A plugin's function that returns notes on what its checks could not check."""
+
+    owner: str
+    notes: Callable[[], Iterable[str]]
+
+
+PluginCheck = KindCheck | ReferenceFinder | SettingsReader | AddressPreview | NoteSource
 
 
 def commands(
@@ -115,6 +123,8 @@ def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[PluginChec
                 accepted.append(SettingsReader(owner, key, receive))
             case {"addresses": str(type_), "function": assign} if callable(assign):
                 accepted.append(AddressPreview(owner, type_, assign))
+            case {"notes": notes} if callable(notes):
+                accepted.append(NoteSource(owner, notes))
             case str(api_version), str(kind), check if callable(check):
                 accepted.append(KindCheck(owner, api_version, kind, check))
             case re.Pattern() as pattern, check if callable(check):
@@ -178,6 +188,7 @@ def _checks_request(collect: Callable[[object], None]) -> RegisterChecks:
         add_references=collect,
         add_settings=lambda key, receive: collect({"settings": key, "function": receive}),
         add_addresses=lambda type_, assign: collect({"addresses": type_, "function": assign}),
+        add_notes=lambda notes: collect({"notes": notes}),
     )
 
 

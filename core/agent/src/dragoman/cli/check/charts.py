@@ -73,6 +73,7 @@ class Charts:
     def add(self, file_name: str, manifest: Manifest) -> bool:
         """Check an object that holds our values or settings; return False for any other object."""
         name = f"{file_name}: {manifests.title(manifest.body)}"
+        self.declared.admitted.update(chart.admitted_parameters(manifest.body))
         match chart.component(manifest.body):
             case "settings":
                 try:
@@ -118,6 +119,8 @@ class Charts:
 
             rest = f"the other values, and {values.elsewhere}" if values.elsewhere else "the other values"
             note = f"checked the chart's settings and classes; for {rest}, pipe in the output of helm template"
+            if _has_unrendered_parameters(values.data):
+                note += ", and give this file too, because that output lacks the plugins' parameters"
             self._results.note(name, note)
         return bool(value_sets)
 
@@ -143,6 +146,13 @@ def seems_our_values(file: manifests.File) -> bool:
     """Recognize the chart's values, or an object that holds them, in a file that cannot be parsed."""
     is_named_so = "values" in file.path.name and chart.NAME in file.path.parent.name + file.path.name
     return is_named_so or chart.resembles_values(file.text)
+
+
+def _has_unrendered_parameters(values: JsonObject) -> bool:
+    """Return whether the values declare plugins' parameters, but turn off the admission policy that lists them."""
+    admission = object_at(values, "admission")
+    is_off = admission.get("enabled") is False or admission.get("unknownParameters") == "Ignore"
+    return is_off and any(list_at(entry, "parameters") for entry in object_at(values, "plugins").values())
 
 
 def _misplaced(values: JsonObject) -> Iterator[Fault]:

@@ -9,6 +9,9 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Final
 
+from dragoman.cli.check.candidates import Plugins
+from dragoman.model.claims import policy
+from dragoman.model.claims.parameters import COMMON_KEYS
 from dragoman.model.installed import Installed
 from dragoman.model.standard_plugins import PACKAGES
 from dragoman_hookspecs import JsonObject
@@ -25,6 +28,8 @@ class Declared:
     """The value ``thirdPartyNames``."""
     parameters: dict[str, set[str]] = field(default_factory=dict)
     """The third-party plugins under ``plugins``, each with its parameters."""
+    admitted: set[str] = field(default_factory=set)
+    """The parameters in the rendered admission policy: those of all plugins, without their owners."""
 
     @property
     def names(self) -> frozenset[str]:
@@ -33,7 +38,13 @@ class Declared:
 
     def missing_plugins(self, installed: Installed) -> dict[str, set[str]]:
         """Return the plugins that are not installed here, each with its parameters."""
-        return {name: keys for name, keys in self.parameters.items() if not installed.named([name, f"dragoman-{name}"])}
+        installed_keys = {key for kind in Plugins.of(installed, ()).kinds for key in kind.keys}
+        of_any_plugin = self.admitted - installed_keys - COMMON_KEYS - policy.KEYS
+        return {
+            name: keys or of_any_plugin
+            for name, keys in self.parameters.items()
+            if not installed.named([name, f"dragoman-{name}"])
+        }
 
     def add_values(self, values: JsonObject) -> None:
         """Add the names that a set of the chart's values declares."""

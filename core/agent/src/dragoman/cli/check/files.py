@@ -33,7 +33,6 @@ from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands import manifests, workloads
 from dragoman_kit.commands.manifests import title
-from dragoman_kit.json_access import object_at
 from dragoman_kit.schema import json_errors
 from dragoman_kit.wording import some
 
@@ -89,6 +88,7 @@ def check_files(
     checker.plugin_kinds.check(valid_settings.settings)
     checker.plugin_kinds.check_addresses(checker.objects.address_uses)
     checker.plugin_kinds.find_references(checker.references)
+    checker.plugin_kinds.collect_notes()
     checker.references.follow()
 
     if places := list(dict.fromkeys(checker.results.unrendered)):
@@ -184,9 +184,17 @@ class _Checker:
         matched = sum(map(self.plugin_kinds.add_matching, contents.others)) if is_wanted else 0
         if matched:
             self.results.checked += matched
-        else:
+        if self._has_unapplied_patch(file, contents):
+            self.skipped.patches.append(file.name)
+        elif not matched:
             self.skipped.not_objects += contents.skipped
         return contents.objects
+
+    def _has_unapplied_patch(self, file: manifests.File, contents: manifests.Contents) -> bool:
+        """Return whether a file is a JSON patch, or a kustomization with an inline patch."""
+        if file.path.name in patches.KUSTOMIZATIONS:
+            return any(patches.has_inline_patch(document.body) for document in (*contents.objects, *contents.others))
+        return any("op" in document.body for document in contents.others) and file.path in self._patches
 
     def _settings_or_values(self, file: manifests.File, documents: Sequence[manifests.Manifest]) -> None:
         """Check a file without a kind as settings, unless it has a plugin's annotation, as other charts' values do."""
@@ -267,8 +275,7 @@ class _Checker:
         """Hand a patch to its check; return False if its kind is not checked."""
         kind = patch.body.get("kind")
         if kind in _CONFIG_KINDS and _may_be_ours(patch.body):
-            keys = ("spec",) if kind == NODE_CONFIG else ("spec", "spec")
-            self.settings.add_patch(patch, ".".join(keys), object_at(patch.body, *keys))
+            self.settings.add_object_patch(patch)
         elif kind in DRA_KINDS:
             self.objects.add_patch(patch)
         elif not self.charts.add_patch(patch):

@@ -30,7 +30,7 @@ def entry_errors(config: OpaqueConfig, candidates: Candidates, plugins: Plugins)
     by_kind = {kind: _errors_alone(config, request, kind, plugins) for kind in candidates.kinds}
     accepted = {key for kind, faults in by_kind.items() for key in kind.keys - set(map(key_of, faults))}
     refused = [fault for faults in by_kind.values() for fault in faults if key_of(fault) not in accepted]
-    worded = dict.fromkeys(_as_unknown(fault, candidates) for fault in refused if candidates.can_judge(fault))
+    worded = dict.fromkeys(_as_unknown(fault, candidates, plugins) for fault in refused if candidates.can_judge(fault))
     return list(worded or _unknown_providers(config, plugins))
 
 
@@ -131,13 +131,16 @@ def _may_be_set_elsewhere(fault: Fault) -> bool:
     return fault.message == MISSING_KEY and "[" not in fault.path
 
 
-def _as_unknown(fault: Fault, candidates: Candidates) -> Fault:
+def _as_unknown(fault: Fault, candidates: Candidates, plugins: Plugins) -> Fault:
     """Reword the error for a key that no candidate takes, alike for all of them, so that it is reported once."""
     key, known = fault.path, _keys(candidates)
     if not key or key != key_of(fault) or key in known | COMMON_KEYS | policy.KEYS:
         return fault
     if not candidates.is_open or near_miss(key, known):
         return Fault(key, unknown_key(key, sorted(known)))
+
+    if meant := near_miss(key, {declared for keys in plugins.elsewhere.values() for declared in keys}):
+        return Fault(key, unknown_key(key, [meant]))
 
     # A loose likeness to the parameter of a manager that may never be selected would mislead.
     close = close_keys(key, known & ANY_DEVICE.keys)

@@ -19,6 +19,8 @@ from dragoman_kit.json_access import list_at, text_at
 KUSTOMIZATIONS: Final = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _TRANSFORMERS: Final = ("PatchTransformer", "PatchStrategicMergeTransformer", "PatchJson6902Transformer")
 _DIRECTIVES: Final = ("$patch", "$retainKeys", "$setElementOrder/", "$deleteFromPrimitiveList/")
+_LISTS: Final = ("patches", "patchesStrategicMerge", "patchesJson6902")
+_SIGNS_OF_WRONG_KEY: Final = ("is not a known key", "did you mean")
 
 
 class Patches:
@@ -53,10 +55,15 @@ def _listed(body: JsonObject) -> Iterator[str]:
     if body.get("kind") in _TRANSFORMERS:
         entries = [body, *list_at(body, "paths")]
     else:
-        keys = ("patches", "patchesStrategicMerge", "patchesJson6902")
-        entries = [entry for key in keys for entry in list_at(body, key)]
+        entries = [entry for key in _LISTS for entry in list_at(body, key)]
     for entry in entries:
         yield entry if isinstance(entry, str) else text_at(entry, "path")
+
+
+def has_inline_patch(kustomization: JsonObject) -> bool:
+    """Return whether a kustomization has the text of a patch, instead of only the names of files."""
+    entries = [entry for key in _LISTS for entry in list_at(kustomization, key)]
+    return any(": " in entry if isinstance(entry, str) else text_at(entry, "patch") for entry in entries)
 
 
 def written_values(patch: manifests.Manifest) -> manifests.Manifest:
@@ -74,7 +81,7 @@ def _without_directives(value: Any) -> Any:
 
 
 def is_certain(patch: JsonObject, fault: Fault) -> bool:
-    """Return whether a finding is an error in a scalar or a list that the patch sets."""
+    """Return whether a finding is an unknown key, or an error in a scalar or a list, that the patch sets."""
     if isinstance(fault, ConfigWarning):
         return False
     # A patch with a target may have any name.
@@ -83,4 +90,8 @@ def is_certain(patch: JsonObject, fault: Fault) -> bool:
         if not isinstance(value, dict):
             break
         value = value.get(key)
-    return not isinstance(value, dict | None)
+
+    if isinstance(value, dict):
+        # An empty object may be what is left of `$patch: delete`, which removes the unknown key.
+        return bool(value) and any(sign in fault.message for sign in _SIGNS_OF_WRONG_KEY)
+    return value is not None

@@ -15,7 +15,14 @@ from typing import Final
 from dragoman.cli.check import addresses
 from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
-from dragoman.cli.command_plugins import AddressPreview, KindCheck, PluginCheck, ReferenceFinder, SettingsReader
+from dragoman.cli.command_plugins import (
+    AddressPreview,
+    KindCheck,
+    NoteSource,
+    PluginCheck,
+    ReferenceFinder,
+    SettingsReader,
+)
 from dragoman.model.installed import PLUGIN_PART
 from dragoman.model.sections import is_disabled
 from dragoman.model.spelling import is_typo, near_miss
@@ -39,6 +46,7 @@ class PluginKinds:
         self._finders = [check for check in checks if isinstance(check, ReferenceFinder)]
         self._readers = [check for check in checks if isinstance(check, SettingsReader)]
         self._previews = [check for check in checks if isinstance(check, AddressPreview)]
+        self._note_sources = [check for check in checks if isinstance(check, NoteSource)]
         self.kinds = {check.kind for check in self._checks}
         self._headers = {(check.api_version, check.kind) for check in self._checks} - {_WORKLOADS}
         self._headers |= {(version, kind) for kind, version in BUILT_IN.items()}
@@ -115,6 +123,12 @@ class PluginKinds:
             with self._reporting_crash(finder.owner, "search for references"):
                 for manifest in references.objects:
                     references.add(manifest, finder.find(manifest.body))
+
+    def collect_notes(self) -> None:
+        """Add the plugins' notes on what they could not check."""
+        for source in self._note_sources:
+            with self._reporting_crash(source.owner, "list of notes"):
+                self._results.notes += map(str, source.notes())
 
     @contextlib.contextmanager
     def _reporting_crash(self, owner: str, work: str) -> Iterator[None]:

@@ -19,7 +19,7 @@ from dragoman.cli.check.references import References
 from dragoman.cli.check.results import Results
 from dragoman.config import DEFAULT_FILE, LayeredFault, Settings, SettingsError, Source, files
 from dragoman.config.cluster_config import ClusterConfigSpec
-from dragoman.config.documents import Report, check_document, check_files
+from dragoman.config.documents import Report, check_document, check_files, header_errors
 from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, layer_name
@@ -54,6 +54,7 @@ class SettingsInputs:
         self._objects: list[tuple[str, Any]] = []
         self._fragments: list[tuple[str, Any]] = []
         self._patches: list[tuple[manifests.Manifest, str, JsonObject]] = []
+        self._patch_faults: list[tuple[manifests.Manifest, list[Fault]]] = []
         self._embedded: list[Files] = []
         self._locators: dict[str, Callable[[Fault], LayeredFault]] = {}
         self._valid = ValidSettings()
@@ -85,6 +86,21 @@ class SettingsInputs:
         """Add the part of the settings that a Kustomize patch has at this path."""
         self._patches.append((patch, path, settings))
 
+    def add_object_patch(self, patch: manifests.Manifest) -> None:
+        """Add a Kustomize patch of a NodeConfig, ClusterConfig or ConfigFragment."""
+        # A patch with a target may have any apiVersion.
+        faults = [fault for fault in header_errors(patch.body) if fault.path != "apiVersion"]
+        if patch.body.get("kind") == NODE_CONFIG:
+            self.add_patch(patch, "spec", object_at(patch.body, "spec"))
+        else:
+            self.add_patch(patch, "spec.spec", object_at(patch.body, "spec", "spec"))
+            try:
+                # A ConfigFragment has the same keys around its settings.
+                schema.decode(ClusterConfigSpec, {"spec": {}, **object_at(patch.body, "spec")}, "spec")
+            except InvalidConfig as error:
+                faults += error.faults
+        self._patch_faults.append((patch, faults))
+
     def check(self, installed: Installed) -> ValidSettings:
         """Check each node's files. If all are those of one node, check each object merged over them instead.
 
@@ -108,6 +124,8 @@ class SettingsInputs:
             self._add(place, report)
 
         self._check_fragments(nodes, reports)
+        for patch, faults in self._patch_faults:
+            self._results.add(patch, faults)
         for patch, path, settings in self._patches:
             self._results.add(patch, check_document(settings, installed).faults, path)
         for place, warning in overlaps.warnings(self._cluster_configs()):

@@ -32,6 +32,8 @@ class Skipped:
     """The places of documents that are not Kubernetes objects."""
     unreadable: list[str] = field(default_factory=list)
     """The files that cannot be parsed, such as templates."""
+    patches: list[str] = field(default_factory=list)
+    """The files with JSON patches or inline patches."""
 
     def summary(self) -> str:
         """Return a one-line summary, or "" if nothing was skipped."""
@@ -43,6 +45,9 @@ class Skipped:
         for reason, places in (("not Kubernetes objects", self.not_objects), ("templates or invalid", self.unreadable)):
             if places:
                 parts.append(f"skipped, as {reason}: {some(places, 3 if len(places) <= 3 else 1)}")
+        if self.patches:
+            advice = "to check their result, pipe in the output of `kustomize build`"
+            parts.append(f"JSON patches and inline patches are not applied: {some(self.patches)}; {advice}")
         return "; ".join(parts)
 
 
