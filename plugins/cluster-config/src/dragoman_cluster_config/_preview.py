@@ -16,7 +16,10 @@ _NODE_CONFIGS: Final = ObjectKind(API_VERSION, "NodeConfig", "nodeconfigs")
 
 
 def preview(request: PreviewChange) -> Iterator[PlannedNodeConfig | Consequence]:
-    """Yield the NodeConfig of each governed or released node, and the configs that would newly be without effect."""
+    """Yield the NodeConfig of each node that a ClusterConfig governs or stops governing.
+
+    Also yield warnings: about hand-written NodeConfigs that would be overwritten, and configs that lose their effect.
+    """
     if request.settings_after is None:
         return
 
@@ -32,6 +35,7 @@ def preview(request: PreviewChange) -> Iterator[PlannedNodeConfig | Consequence]
         if config is None:
             yield PlannedNodeConfig(node=node, spec=None)
         elif (proposed and proposed.source is None) or (proposed and proposed.spec) != (stored and stored.spec):
+            # The NodeConfig is hand-written, or the proposal edits it. The controller would replace it either way.
             overwritten.append(node)
     if overwritten:
         yield Consequence(text=f"a ClusterConfig overwrites the NodeConfig of {some(sorted(overwritten))}")

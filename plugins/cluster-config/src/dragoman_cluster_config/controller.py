@@ -160,6 +160,7 @@ class Reconciler:
     def _count(self, statuses: Sequence[JsonObject]) -> None:
         """Update the gauges."""
         counts = Counter(status["conditions"][0]["reason"] for status in statuses)
+        # The first condition of each status is Applied, whose reason is one of STATES.
         for state in STATES:
             self._gauge.labels(state.lower()).set(counts[state])
 
@@ -176,7 +177,7 @@ class Reconciler:
             config.name: (config, status) for config, status in pairs if status != config.raw.get("status")
         }
         for name, (config, _) in self._statuses.items():
-            # An unchanged object was queued before. Its write, or the retry, sends the newest status.
+            # If the object is unchanged, it is in the queue already, and its write or retry sends the newest status.
             if name not in previous or previous[name][0].raw != config.raw:
                 self._status_queue.add(_Key("ClusterConfig", name))
 
@@ -186,7 +187,8 @@ class Reconciler:
         try:
             self._send(key.name, write)
         except ApiRefused as error:
-            if error.status not in {HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND}:  # else the watch brings the change
+            # A conflict or a missing object is no refusal: the cache is behind, and the watch will bring the change.
+            if error.status not in {HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND}:
                 self._refused[key.name] = str(error)
                 self._replan()
                 raise

@@ -111,7 +111,10 @@ def _shared(text: str) -> JsonObject | None:
 
 
 def without_managed_fields(raw: JsonObject) -> JsonObject:
-    """Return an object without ``managedFields``, which can be half of it. An update without them leaves them as is."""
+    """Return an object without ``managedFields``, which can be half of its size.
+
+    The result can still be sent as an update: the API server then keeps the stored ``managedFields``.
+    """
     return {**raw, "metadata": {key: value for key, value in raw["metadata"].items() if key != "managedFields"}}
 
 

@@ -1,4 +1,7 @@
-"""Decides which ClusterConfig governs which node. No I/O; a plan takes time linear in the number of nodes."""
+"""Decides which ClusterConfig *governs* which node: from which one the node's NodeConfig is written.
+
+A node has at most one such config. There is no I/O here, and a plan takes time linear in the number of nodes.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +36,7 @@ class ClusterState:
     """The cluster as the informers have it. Selectors are evaluated only when labels or a spec change."""
 
     def __init__(self, check: Callable[[JsonObject], Sequence[Fault]]) -> None:
+        """``check`` returns the errors of a ClusterConfig object."""
         self._check = check
         self._labels: Mapping[str, Mapping[str, str]] = {}
         self.configs: dict[str, ClusterConfig] = {}

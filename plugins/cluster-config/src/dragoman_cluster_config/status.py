@@ -37,7 +37,8 @@ def status_of(
     if state == "Conflicting":
         conditions.append((CONFLICT, True, "configurationConflict", message))
 
-    # Stalled fails the wait of Helm and Flux, so a valid config that only waits for a restart must not have it.
+    # The condition Stalled makes Helm and Flux fail their wait. So a config must not have that condition if it is
+    # valid, and only waits for a restart of the agents.
     restarting = {node for node, answer in answers.items() if answer.needs_restart}
     refusals = {node: rejection for node, rejection in rejections.items() if node not in restarting}
     if state in {"Invalid", "Conflicting"}:

@@ -1,7 +1,8 @@
 """Reads pods' links from the status of their claims, and decides which addresses may be published as endpoints.
 
 Whoever can write an EndpointSlice can point an ingress or another client at any address (CVE-2021-25740). So nothing
-here trusts what a tenant can write: only the claim's status, with the class's config as the scheduler copied it.
+here trusts what a tenant can write. It reads only the claim's status, which includes the scheduler's copy of the
+class's parameters.
 """
 
 from __future__ import annotations
@@ -87,10 +88,11 @@ def _allowed_by_class(of_class: Sequence[JsonObject], static: set[Address]) -> s
     rules = [config["allowed"]["addresses"] for config in of_class if "addresses" in (config.get("allowed") or ())]
     has_rule = bool(rules)
     if defaults.get("reportAs"):
-        # A Multus definition's class allows any address because Multus does, not because an administrator chose to.
+        # A class with reportAs stands for a Multus definition. Its rule may allow any address just because Multus does,
+        # and not because an administrator chose to. So only a rule that limits the addresses counts.
         has_rule = any(rule.keys() & {"within", "values"} for rule in rules)
 
-    # The node has refused the claim unless its addresses keep the class's rule.
+    # With a rule, all static addresses are allowed ones: the node would have refused the claim otherwise.
     return set(static) if has_rule else set(_hosts(defaults.get("addresses")))
 
 

@@ -114,7 +114,8 @@ class _Reconciler:
             for slice_name in existing.keys() - wanted.slices.keys():
                 self._cluster.delete(api_path(collection, slice_name))
         except ApiRefused as error:
-            if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):  # those are a cache that lags
+            # NotFound and Conflict only mean that the cache is behind, so they are retried without a warning.
+            if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):
                 notices.append(ServiceNotice("EndpointSliceRefused", f"an EndpointSlice cannot be written: {error}"))
             raise
         finally:

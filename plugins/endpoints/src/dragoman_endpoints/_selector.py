@@ -10,6 +10,8 @@ from dragoman_kit.labels import LabelRequirement, LabelSelector
 
 MAX_LENGTH = 4096
 _WORD = r"[^\s,=!()]"
+# One condition and the comma after it: "!key", "key", "key=value" (or ==, !=), or "key in (a,b)" (or notin).
+# A comma at the very end does not match. The quantifiers are possessive (*+, ++), so matching never backtracks in them.
 _TERM = re.compile(
     rf"""\s*+(?:
         !\s*+(?P<absent>{_WORD}++)

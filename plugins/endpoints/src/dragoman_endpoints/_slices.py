@@ -16,7 +16,7 @@ from dragoman_hookspecs import JsonObject
 SERVICE_LABEL = "kubernetes.io/service-name"
 MANAGED = {"endpointslice.kubernetes.io/managed-by": "endpoints.dragoman.dev"}
 MAX_ENDPOINTS = 100
-"""Per slice, like Kubernetes' own controller: every change sends the whole slice to all who watch."""
+"""The most endpoints per slice, as in Kubernetes' own controller. Each change sends the whole slice to all watchers."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,6 +61,7 @@ def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing:
 
     # A slice has one IP family and one set of ports, and a named port can differ between pods.
     groups: defaultdict[tuple[str, str], dict[str, JsonObject]] = defaultdict(dict)
+    # Terminating pods come first, so that a pod which has taken over an address overwrites their endpoint.
     for pod, link in sorted(members, key=lambda member: (not member[0].terminating, member[0].name)):
         ports = json.dumps(list(_ports(service, pod)))
         for address in link.addresses:
@@ -82,7 +83,10 @@ def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing:
 def _distribute(
     prefix: str, endpoints: Mapping[str, JsonObject], existing: Mapping[str, JsonObject]
 ) -> dict[str, list[str]]:
-    """Return the addresses of each slice. Moving one between slices would hide it from DNS for a moment."""
+    """Return the addresses of each slice, by the slice's name.
+
+    An address stays in its existing slice, because moving it would hide it from DNS for a moment.
+    """
     slice_by_address = {
         endpoint["addresses"][0]: name
         for name, body in sorted(existing.items())
@@ -140,7 +144,7 @@ def _notices(
             )
             yield ServiceNotice("NetworkNotFound", f"{problem}; correct the annotation {NETWORK}")
 
-    # One for all pods: a Deployment's pods would otherwise flood the namespace with events.
+    # Only one notice for all pods, because a Deployment's pods would otherwise flood the namespace with events.
     if refused := [(pod.name, link.device_class, str(ip)) for pod, link in members for ip in link.refused]:
         name, device_class, address = min(refused)
         yield ServiceNotice(

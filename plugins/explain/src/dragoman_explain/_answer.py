@@ -45,6 +45,7 @@ from dragoman_kit.wording import some
 
 _STDIN: Final = "-"
 _ACCOUNTING: Final = "DRANodeAllocatableResources"
+"""With this feature gate, claims count towards a node's CPU and memory, so the pods of all namespaces matter."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,7 +53,9 @@ class Question:
     """The options of the command."""
 
     subjects: Sequence[str] = ()
+    """The positional arguments: names of objects, or files with the objects to explain."""
     files: Sequence[Path] = ()
+    """The files of ``-f``, which are read in place of a cluster."""
     what_if: Sequence[Path] = ()
     without: Sequence[str] = ()
     namespace: str | None = None
@@ -62,8 +65,10 @@ class Question:
     release: str | None = None
     gates: str | None = None
     compare_all: bool = False
+    """Whether to compare a running pod with the pods of all nodes, even if that means reading the whole cluster."""
     driver: str = ""
     devices: int | None = None
+    """How many of the devices that nearly fit are kept for each request and node, or None for all."""
     explainers: Sequence[Explainer] = ()
     managers: Sequence[DeviceManager] = ()
     context_namespace: str = "default"
@@ -154,7 +159,8 @@ def _explain(
 def _add_holders(question: Question, connect: Connect, cluster: ClusterState, reports: Sequence[Report]) -> bool:
     """Read the pods that are in the subjects' way, and return whether that changes the reports.
 
-    Only the reports show which pods those are. They assume that each is running, as nearly all are.
+    Only the reports show which pods those are, so the first reports are made without them. Those reports assume that
+    each such pod is running, which is nearly always true.
     """
     store = cluster.store
     claims = holders.named_in(reports) & store.objects.keys()
@@ -180,7 +186,8 @@ def _with_explainers(
 ) -> list[Report]:
     """Add the causes that nodes and plugins know, and the links of running pods.
 
-    It connects again only on demand: while a connection's thread runs, nodes cannot be tried in several processes.
+    The connection to the cluster is opened anew here, and only on demand. The first one was closed because its thread
+    would have prevented forking the processes that try the nodes.
     """
     with ExitStack() as stack:
         reader = cache(lambda: CompactReader(stack.enter_context(_cluster(question, connect))))
@@ -250,6 +257,7 @@ def _read_files(question: Question) -> tuple[Features, Store]:
     store = Store(from_files=True)
     kinds = {key.kind for key in manifest_files.fill(store, question.files, question.home)}
     store.lacks_events = "Event" not in kinds
+    # A pod with a UID or a status comes from a dump of a cluster. Assume that such a dump has all pods.
     if any("uid" in pod.body["metadata"] or "status" in pod.body for _, pod in store.of_kind("Pod")):
         store.pod_namespaces = None
     return features(question.release or implied_release(store), question.gates, implied_gates(store)), store

@@ -30,7 +30,8 @@ class UnknownVersions(MetadataError):
 
 def encode(metadata: DeviceMetadata, versions: Sequence[str]) -> bytes:
     """Write the document once for each version (``v1beta1`` and the like), in that order."""
-    # Encoded once, because json indents in pure Python. The group first appears in apiVersion, before any user's text.
+    # Encode only once, because json indents in pure Python, which is slow. Then add each version to the first
+    # occurrence of the group. That is the one in apiVersion, which comes before any text from a user.
     text = json.dumps(_document(metadata), indent=2, ensure_ascii=False) + "\n"
     return "".join(text.replace(GROUP, f"{GROUP}/{version}", 1) for version in versions).encode()
 

@@ -10,6 +10,7 @@ from dragoman_metadata.model import Attribute, Device, DeviceMetadata, NetworkDa
 _LABEL = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
 _SUBDOMAIN = re.compile(r"[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*")
 _KINDS = {"int": int, "bool": bool, "string": str, "version": str}
+"""The value types of an attribute. A name with a plural "s", such as ``ints``, is a list of that type."""
 
 
 def validate(metadata: DeviceMetadata) -> Sequence[str]:

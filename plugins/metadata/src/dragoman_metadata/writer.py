@@ -70,7 +70,8 @@ class InvalidMetadata(DragomanError):
 class MetadataWriter:
     """Writes and removes the metadata files of claims.
 
-    They live in the plugin's own folder by claim UID, so that a new claim of the same name has other ones.
+    The files are in the plugin's state folder, in a folder named after the claim's UID. So a new claim with the same
+    name gets files of its own.
 
     Nothing is synced to disk: after a power loss the agent rewrites and prunes all files from its ledger.
     """
@@ -87,7 +88,10 @@ class MetadataWriter:
 
     @hookimpl
     def write_metadata(self, request: WriteMetadata) -> WrittenMetadata:
-        """Write the files, then the CDI spec that mounts them, unless the agent takes the mounts into its own."""
+        """Write the files, and then a CDI spec that mounts them.
+
+        If the agent accepts edits, return the mounts instead: the agent adds them to its own CDI spec.
+        """
         claim, devices_by_request = request.claim, _by_request(request.devices)
         edits: dict[str, ContainerEdits] = {}
         for name, devices in devices_by_request.items():
@@ -224,7 +228,8 @@ def _label(path: Path) -> None:
     try:
         os.setxattr(path, _SELINUX, _CONTAINER_FILE)
     except OSError as error:
-        with contextlib.suppress(OSError):  # a file without a label needs none
+        # Reading the label fails if the file has none. Then SELinux is not in use, and no warning is needed.
+        with contextlib.suppress(OSError):
             if os.getxattr(path, _SELINUX) != _CONTAINER_FILE:
                 _log.warning("cannot label %s as container_file_t, so SELinux may deny reading it: %s", path, error)
 

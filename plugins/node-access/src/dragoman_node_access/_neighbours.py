@@ -12,6 +12,7 @@ from dragoman_kit.netlink import Netlink
 from dragoman_node_access._routes import Ip, family_of
 
 _PERMANENT = 0x80
+"""NUD_PERMANENT, the state of a neighbour entry that never expires."""
 
 
 def read(netlink: Netlink, index: int) -> dict[Ip, str]:

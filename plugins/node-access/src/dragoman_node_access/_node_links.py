@@ -1,7 +1,8 @@
 """Creates and removes node links. A node link is the node's own macvlan or ipvlan link on a parent.
 
-The node reaches all its pods on that parent through it. It has no address, and a route to each pod. A route's metric
-names the pod's link that needs it, so the kernel has the whole state. Methods raise ``OSError`` or ``DeviceError``.
+The node reaches all its pods on that parent through the node link, which has no address but a route to each pod. Each
+route's metric identifies the pod link that needs the route, so all state is in the kernel, and none in the plugin.
+Methods raise ``OSError`` or ``DeviceError``.
 """
 
 from __future__ import annotations
@@ -17,11 +18,13 @@ from dragoman_node_access import _neighbours, _routes
 from dragoman_node_access._routes import NodeRoute
 
 _PREFIX = "drgnode"
-_NOARP, _MULTICAST = 0x80, 0x1000
+_NOARP, _MULTICAST = 0x80, 0x1000  # the link flags IFF_NOARP and IFF_MULTICAST
 _MTU_WITHOUT_IPV6 = 68
+"""The least MTU of Ethernet. The kernel does not start IPv6 on a link whose MTU is below 1280."""
 _IPVLAN_L2 = 0
 
-# Without an address, either mode of rp_filter admits only the sources that are routed over the link.
+# The node link's sysctls. It never answers ARP (arp_ignore 8), and gets no link-local address (addr_gen_mode 1).
+# On a link without an address, even the loose rp_filter (2) admits only the sources that are routed over that link.
 _IPV4 = {"arp_ignore": "8", "rp_filter": "2", "forwarding": "0"}
 _IPV6 = {"addr_gen_mode": "1", "accept_ra": "0", "disable_ipv6": "0"}
 
@@ -43,7 +46,11 @@ class NodeLinks:
         return identity.find(host_links(netlink), identity.of_tag(tag))
 
     def mac(self, parent: LinkInfo, kind: str) -> str | None:
-        """Return the node link's MAC. udev would replace a random one, and a recreated link must have the same."""
+        """Return the MAC that the node link has or will have.
+
+        An ipvlan link shares its parent's. A macvlan link's is derived from node and parent, because udev would replace
+        a random one, and a recreated link must have the same. "02" makes it a locally administered address.
+        """
         if kind == "ipvlan":
             return parent.mac
         return bytes.fromhex("02" + tags.digest(f"{self._context.node_name}/{self._tag(parent.index)}", 10)).hex(":")
@@ -60,7 +67,8 @@ class NodeLinks:
         created_links.ensure(_name(tag), tag, create)
         link = identity.require(netlink, identity.of_tag(tag), _name(tag))
 
-        # IPv6 starts only now, or a node that forwards would join the routers' group and report that on the wire.
+        # Turn multicast off before raising the MTU, which starts IPv6. Otherwise a node that forwards would join the
+        # routers' multicast group, and report that on the wire.
         netlink.set_link(link.index, flags=0, change=_MULTICAST)
         netlink.set_link(link.index, mtu=parent.mtu)
         if link.mac != mac:
@@ -70,7 +78,8 @@ class NodeLinks:
             sysctl.write(proc, "ipv6", link.name, _IPV6)
 
         netlink.set_link(link.index, up=True)
-        # An ARP request would announce the node's address with this MAC. ipvlan clears the flag when it comes up.
+        # Turn ARP off, because a request would announce the node's address with this link's MAC. Do so only now,
+        # because ipvlan clears the flag when the link comes up.
         netlink.set_link(link.index, flags=_NOARP, change=_NOARP)
 
         self._exemptions.ensure(from_node(link.name))
@@ -97,7 +106,7 @@ class NodeLinks:
 
         for route in routes:
             if not is_needed(route):
-                with suppress(ProcessLookupError):  # ESRCH: it went with its source address meanwhile
+                with suppress(ProcessLookupError):  # ESRCH: the kernel has deleted the route with its source address
                     netlink.delete_route(_entry(route))
         for address in _neighbours.read(netlink, link.index).keys() - kept:
             _neighbours.remove(netlink, link.index, address)

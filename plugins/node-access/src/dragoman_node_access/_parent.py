@@ -58,7 +58,10 @@ class Parent:
         )
 
     def access(self, addresses: Sequence[Ip], routes: Sequence[NodeRoute], *, over: int | None, metric: int) -> Access:
-        """Return what a pod's addresses need. ``routes`` cover them; those ``over`` the node link are left out.
+        """Return what a pod's addresses need.
+
+        ``routes`` are the node's routes that cover those addresses. ``over`` is the index of the node link if it
+        exists; routes over that link are the plugin's own, and are ignored. ``metric`` is for the new routes.
 
         An address gets a route in each table that would send its packets out of the parent. So the node's source
         routing keeps working, and a pod never attracts what the node sends elsewhere.
@@ -69,7 +72,8 @@ class Parent:
         wanted, is_served = set[NodeRoute](), False
         for address in addresses:
             best = _routes.best((route for route in routes if route.link != over or over is None), address)
-            # A second way to the pod would make rp_filter drop what arrives on the administrator's link.
+            # If the administrator's own link leads to the pod, add no route. A second way to the pod would make
+            # rp_filter drop what arrives on that link.
             other_links = {route.link for route in best if route.link} - {self.link.index}
             if any(self.carries(self._netlink.link_at(index)) for index in other_links):
                 is_served = True
@@ -122,6 +126,6 @@ class Parent:
 
 
 def _is_usable(address: Entry) -> bool:
-    # IPv4 uses the flag of temporary addresses for secondary ones.
+    # Only IPv6 addresses can be temporary or tentative. For IPv4, the bit of "temporary" means "secondary".
     unusable = _TEMPORARY | _TENTATIVE if ":" in address["address"] else 0
     return bool(address["scope"] < _SCOPE_LINK and not address["flags"] & unusable)

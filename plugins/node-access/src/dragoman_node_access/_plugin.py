@@ -35,7 +35,7 @@ TYPE = "nodeAccess"
 _MODES = {"macvlan": "bridge", "ipvlan": "l2"}
 """The mode that each manager's links must have."""
 _METRICS = range(1 << 16, 1 << 31)
-"""Above the usual ones, so that a route which the administrator adds later wins."""
+"""The metrics of the routes to pods. They are above the usual ones, so that an administrator's route wins."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,7 +66,10 @@ class _Host:
         return self.parent.access(_addresses(link), self.routes, over=over, metric=_metric(link))
 
     def receivers(self, access: Access) -> set[Ip]:
-        """Return the addresses whose packets go to this link. Of links that share one, the lowest metric gets them."""
+        """Return the addresses whose packets go to the pod link that has this ``access``.
+
+        If several pod links have the same address, the one whose route has the lowest metric gets the packets.
+        """
         return {
             route.destination[0]
             for route in access.routes
@@ -103,12 +106,16 @@ class NodeAccess:
 
     @hookimpl
     def plan_link(self, request: AttachLink) -> dict[str, int]:
-        """Find the parent, and refuse one on whose network the node is not, before the link asks for a lease."""
+        """Find the link's parent, and refuse it if the node is not on its network.
+
+        The check is made here so that it comes before the link asks for a DHCP lease.
+        """
         link = request.link
         if not link.parameters.enabled:
             return {}
 
         with step(f"find the parent of link {link.interface}"), Netlink() as netlink, open_link(link) as (_, pod_link):
+            # lower_elsewhere is (namespace, index) of a parent that is in another network namespace than the link.
             index = pod_link and (pod_link.lower_elsewhere[1] if pod_link.lower_elsewhere else pod_link.lower)
             lower = netlink.link_at(index) if index else None
             if not index or lower is None:
@@ -206,7 +213,10 @@ class NodeAccess:
         )
 
     def _outdated(self, link: Attachment, host: _Host, access: Access, neighbours: Mapping[Ip, str]) -> set[Ip]:
-        """Return the pod's entries for addresses that the node no longer has. Those of the parameters stay."""
+        """Return the addresses of the pod's neighbour entries for the node link that the node no longer has.
+
+        Entries that the user has set with the parameter ``neighbours`` are not included.
+        """
         mac = self._node_links.mac(host.parent.link, link.manager)
         written = {ip_address(neighbour.address) for neighbour in link.record.allocation.parameters.neighbours}
         return {address for address in neighbours if neighbours[address] == mac} - access.node_addresses - written
@@ -254,7 +264,10 @@ def _guarded(access: Access) -> Access:
 
 
 def _addresses(link: Attachment) -> list[Ip]:
-    """Return those that the agent has assigned. One that a pod adds by itself must not attract the node's traffic."""
+    """Return the link's addresses that the agent has assigned, without IPv6 link-local ones.
+
+    An address that a pod adds by itself is not included, because it must not attract the node's traffic.
+    """
     addresses = (ip_interface(cidr).ip for cidr in link.addresses)
     return [address for address in addresses if address.version == 4 or not address.is_link_local]
 

@@ -14,6 +14,7 @@ Ip = IPv4Address | IPv6Address
 
 # rtnetlink.h
 _ALL_TABLES, _UNICAST = 0, 1
+# Byte offsets in a route's netlink message: of rtm_family, of rtm_dst_len, and of the first attribute.
 _FAMILY, _DST_LEN, _ATTRIBUTES = 16, 17, 28
 _RTA_DST = 1
 
@@ -38,7 +39,8 @@ def covering(netlink: Netlink, addresses: Collection[Ip]) -> list[NodeRoute]:
         of_family = (address for address in addresses if family_of(address) == family)
         return {ip_network((address, length), strict=False).network_address.packed for address in of_family}
 
-    def covers(message: bytes) -> bool:  # A node may have too many routes to decode.
+    # Test the raw message, because a node may have too many routes to decode them all.
+    def covers(message: bytes) -> bool:
         return dict(nlattr.split(message, _ATTRIBUTES)).get(_RTA_DST) in prefixes(message[_FAMILY], message[_DST_LEN])
 
     return [_parse(entry) for entry in netlink.table(_ALL_TABLES, where=covers)]

@@ -23,7 +23,8 @@ from dragoman_numa._proto import kubelet_pb2 as messages
 _COUNT: Final = 1000
 """How many tokens a resource has.
 
-Claims count the devices, so tokens must never run out. The kubelet rejects a pod whose token has gone.
+It is the claims that limit the number of pods, so the tokens must never run out before the real devices do.
+The kubelet rejects a pod whose token has gone.
 """
 
 

@@ -43,7 +43,7 @@ class Offers:
         self._wakeup = threading.Event()
         self._is_stopped = False
         self._lock = threading.Lock()
-        """Held while sockets and the file change, and never during a request, so ``stop`` does not wait for one."""
+        """Held while sockets or the state file change. It is never held during an API request, so ``stop`` is quick."""
         self._slices = self._slice_informer()
 
     def start(self) -> None:
@@ -84,7 +84,8 @@ class Offers:
     def _wanted(self) -> set[str]:
         """Return the resources to offer.
 
-        A removed resource stays while pods have its tokens: the kubelet could not restart their containers.
+        A resource that was removed from the settings stays while pods have its tokens. Without the tokens, the kubelet
+        could not restart those pods' containers.
         """
         listed = set(self._settings.resources)
         removed = (self._stored | self._plugins.keys()) - listed
@@ -134,7 +135,7 @@ class Offers:
             self._errors[resource] = plugin.refusal or f"it has not connected to the socket in {self._registry}"
             self._plugins.pop(resource).close()
 
-        # The kubelet never reconnects to a socket, and delays a name that has failed before.
+        # Use a new socket name each time: the kubelet never reconnects to a socket, and delays a name that has failed.
         socket = self._registry / f"{self._socket_prefix}{secrets.token_hex(4)}.sock"
         try:
             plugin = DevicePlugin(numa_token(resource), socket, self._tokens(resource), self._wakeup.set)
@@ -148,7 +149,10 @@ class Offers:
         return {device.numa_node for device in devices if device.belongs_to(resource)}
 
     def _tokens(self, resource: str) -> Tokens | None:
-        """Return a resource's tokens. None until the devices are known, so no pod starts before its NUMA node is."""
+        """Return a resource's tokens, which have no NUMA node if the resource's devices are on several.
+
+        Return None until the devices are known, so that no pod starts before its NUMA node is known.
+        """
         if not (nodes := self._numa_nodes(resource)):
             return None
         return Tokens(nodes.pop() if len(nodes) == 1 else None)

@@ -116,7 +116,10 @@ def _headline(report: Report, titles: Titles) -> str:
 
 
 def _other_reasons(report: Report, titles: Titles) -> Iterator[str]:
-    """Yield the reasons besides the main cause. One about a generated object or the CDI guard only repeats it."""
+    """Yield the reasons besides the main cause.
+
+    A reason is skipped if it only repeats the main cause: if it mentions a generated object, or the CDI guard.
+    """
     for reason in _without_echoes(report.blocked):
         if not _is_guard(reason) and not mentions_any(of_reason(reason, None), titles):
             yield f"also, {_reason(report, reason, titles)}"
@@ -147,6 +150,7 @@ def _without_echoes(reasons: Sequence[Reason]) -> Iterator[Reason]:
 
 
 def _is_guard(reason: Reason) -> bool:
+    """Return whether the runtime misses a *guard*: the CDI device that exists only once a pod's links are attached."""
     return isinstance(reason, NodeFailure) and any("/guard=" in name for name in reason.missing_cdi_devices)
 
 
@@ -155,6 +159,7 @@ def _is_of_interest(held: Held, titles: Titles) -> bool:
 
 
 def _unexplained_nodes(report: Report) -> list[NodeReport]:
+    """Return the nodes that no cause explains. A main cause without nodes explains all, unless it is only a guess."""
     cause = report.main_cause
     if cause and not cause.nodes and not isinstance(cause, Misspelling):
         return []
@@ -240,9 +245,11 @@ def _checks(device: DeviceReasons) -> set[Check]:
 
 
 def _near_misses(request: RequestReasons, node: NodeReport, devices: int) -> Iterator[str]:
+    """Yield a line for up to ``devices`` devices that pass all selectors but fail another check."""
     near = (candidate for candidate in request.devices if candidate.findings and not candidate.foreign)
     for device in [candidate for candidate in near if Check.REQUEST_SELECTOR not in _checks(candidate)][:devices]:
         texts = [_finding(finding, device.device, node) for finding in device.ranked]
+        # A DeviceId is (driver, pool, name).
         yield f"{device.device[2]}: {'; '.join(texts)}"
 
 
@@ -255,7 +262,11 @@ def _finding(finding: Finding, device: DeviceId, node: NodeReport) -> str:
 
 
 def _remedy(remedy: Remedy, *, generated: bool) -> Remedy | None:
-    """Adapt a remedy to generated claims, or drop it. Nobody can change those, and other pods' are generated too."""
+    """Adapt a remedy to generated claims, or return None to drop it.
+
+    The user cannot edit a generated claim. The claims of the pods that hold the devices are generated too, so the
+    remedy names those pods instead.
+    """
     if not generated or remedy.kind == "repair":
         return remedy
     if remedy.kind == "tolerate":

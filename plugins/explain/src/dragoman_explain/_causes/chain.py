@@ -32,13 +32,14 @@ from dragoman_kit.wording import similar_names
 _MAX_GROUPS: Final = 5
 """The most causes or notes to show. A message may name a node's own hardware, so it can differ on every node."""
 _CUTOFF: Final = 0.8
+"""How similar two names must be, from 0 to 1, for one to count as a misspelling of the other."""
 _UNKNOWN: Final = "Unknown"
 _OF_BYSTANDERS: Final = ("NotInstalled", "NotConfigured", _UNKNOWN)
-"""A node that was never meant to have such devices fails for these reasons too."""
+"""Reasons that a *bystander* reports too: a node that was never meant to have such devices. They are shown last."""
 _OF_THE_PLUGIN: Final = ("NotInstalled", "NotLoaded", "Disabled")
-"""With these, a device that becomes free is withdrawn, so waiting for it does not help."""
+"""Reasons for which the node withdraws a device once it is free, so waiting for that device does not help."""
 _OF_THE_SETTINGS: Final = ("SettingsRejected", "NotFound")
-"""The same holds for these reasons, if they stop a whole pool or manager."""
+"""Reasons for which the node withdraws free devices only if a whole pool or manager is stopped."""
 
 
 @dataclass(slots=True)
@@ -90,6 +91,7 @@ def follow_chain(cluster: ClusterState, report: Report, facts: ClusterFacts) -> 
 
 
 def _causes(report: Report, failures: dict[_Failure, dict[str, None]], explained: Collection[str]) -> list[Cause]:
+    """Return a cause for each failure. ``failures`` has the nodes of each, and ``explained`` all of those nodes."""
     unexplained = [node for node in report.nodes if node.node not in explained]
     has_error = any(node.fatal for node in report.nodes)
     if has_error and any(node.reasons for node in unexplained):
@@ -101,7 +103,8 @@ def _causes(report: Report, failures: dict[_Failure, dict[str, None]], explained
         if has_error:
             advice += "; also guard the selector with has(), because it fails for devices without the attribute"
         text = f"it needs {failure.need}, but on {node_names(nodes)}, {failure.problem.message}"
-        # A cause without nodes leads the answer and hides the other nodes, which must have nothing to offer.
+        # A cause without nodes becomes the headline, and hides the other nodes. So the first cause omits its nodes
+        # only if all nodes are explained, or if its own should have such devices and the others have none.
         is_meant = failure.problem.reason not in _OF_BYSTANDERS
         is_main = not causes and (not unexplained or (is_meant and all(map(_selects_nothing, unexplained))))
         causes.append(Cause(text=text, advice=advice, nodes=() if is_main else nodes))
@@ -134,7 +137,9 @@ class _Search:
     node: NodeFacts
     cluster: ClusterFacts
     rejected: Sequence[RejectedConfig] | None
+    """The ClusterConfigs for this node that are invalid or conflict, or None if they cannot be listed."""
     unapplied: Sequence[UnappliedConfig]
+    """The ClusterConfigs that may be meant for this node and are not in force everywhere, for any reason."""
 
     def failure(self) -> _Failure | None:
         """Return the earliest step that fails for the request, if one does."""
@@ -143,7 +148,8 @@ class _Search:
 
         problem = self._reported() if self.node.chain else self._without_chain()
         if problem is None or problem.reason in _OF_BYSTANDERS:
-            # A fragment's entry is not in the node's own settings, and may never reach its manager.
+            # A ConfigFragment's entry is not in the node's own settings, and may never reach its manager. Then the
+            # chain does not show it, but the node's problems do.
             problem = self._among_problems(ENTRY) or problem
         if problem is None or (self._selects_some and not self._withdraws(problem)):
             return None
@@ -201,7 +207,7 @@ class _Search:
     def _unapplied_config(self) -> UnappliedConfig | None:
         """Return an unapplied ClusterConfig with the pool or the manager's section that the node's settings lack.
 
-        A node that has them may have applied this config, and then finds no device for a reason of its own.
+        If the node has that pool or section, it may have applied the config, and lacks devices for another reason.
         """
         chain = self.node.chain
         if self._selects_some or not self.unapplied or chain is None:
@@ -226,7 +232,10 @@ class _Search:
         return problem.reason in _OF_THE_PLUGIN
 
     def _about_wanted_values(self) -> Problem | None:
-        """Return why the node lacks devices with a value that those in use have too, such as their parent."""
+        """Return why the node fails to publish some devices with a wanted value, such as a parent's name.
+
+        Other devices with that value may be published, but in use.
+        """
         names = set(self.selection.attributes) - {MANAGER, POOL}
         lost = self.node.lost_values & {str(value) for name in names for value in self.selection.wanted(name)}
         return self.node.chain.first_failure(self._managers(), lost) if self.node.chain and lost else None
@@ -248,6 +257,7 @@ class _Search:
         return self._among_problems(POOL) if self.node.chain and self.node.chain.pools is None else None
 
     def _among_problems(self, attribute: str) -> Problem | None:
+        """Return the node's problem for the attribute's first required value, if each required value has a problem."""
         problems = [self.node.absent.get((attribute, name)) for name in self.selection.required(attribute)]
         return problems[0] if problems and all(problems) else None
 
@@ -276,7 +286,11 @@ class _Search:
         return [type_ for type_ in self._allowed() if missing.issubset(declared[type_] or ())] or self._undeclared()
 
     def _undeclared(self) -> list[str]:
-        """Return the managers that may own an attribute which nobody declares: those that are used and stopped."""
+        """Return the managers that may own an attribute which no manager declares.
+
+        These are the managers that are configured, publish nothing, and declare no attributes at all. There are none
+        if the attribute looks like a misspelling of a declared one.
+        """
         declared = {name for names in self.cluster.attributes.values() for name in names or ()}
         if any(similar_names(name, declared, cutoff=_CUTOFF) for name in self._missing_attributes()):
             return []

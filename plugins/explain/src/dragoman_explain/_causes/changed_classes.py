@@ -21,11 +21,14 @@ from dragoman_explain._waiting.start_failures import NodeFailure
 from dragoman_hookspecs import Cause, CheckParameters, JsonObject, merge_parameters, select_parameters
 
 _RESTRICTIONS = ("locked", "allowed", "namespaces")
-"""They decide whether a claim is prepared, and have no effect afterwards."""
+"""Parameters that only decide whether a claim may be prepared. Once it is prepared, a change of them has no effect."""
 
 
 def with_changed_classes(cluster: ClusterState, report: Report, check: CheckParameters, driver: str) -> Report:
-    """Add the classes that have changed under a stuck subject. One that no longer refuses it is the main cause."""
+    """Add a cause for each class that has changed since a stuck subject was allocated.
+
+    If the change removes the error for which the node refuses the claim, it becomes the main cause.
+    """
     if report.state is not State.STUCK:
         return report
 
@@ -65,6 +68,7 @@ def _is_refusal_lifted(
         return False
 
     managers = managers_by_request(cluster, claim.status.allocation)
+    # Check twice. Without its status, the claim is checked with the parameters of the classes as they are now.
     allocated, classes = to_json(claim), [to_json(device_class) for device_class in cluster.classes]
     old_errors = check(allocated, classes, driver=driver, managers=managers).errors
     if not old_errors or check(allocated | {"status": {}}, classes, driver=driver, managers=managers).errors:

@@ -1,4 +1,7 @@
-"""Finds the ClusterConfigs that have not reached their nodes, from their status. No NodeReport can mention those."""
+"""Finds the ClusterConfigs that have not reached their nodes, from the status of each ClusterConfig.
+
+An agent never sees such a config, so its NodeReport cannot mention it.
+"""
 
 from __future__ import annotations
 

@@ -21,7 +21,7 @@ from dragoman_kit.commands.terminal import node_names
 
 
 def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
-    """Add why the nearest devices are unhealthy, as a cause where that is all that keeps a request from a node."""
+    """Add why the devices that nearly fit are unhealthy. Add a cause where nothing else keeps a request from a node."""
     key = f"{driver}/unhealthy"
     tainted = {
         node.node: [device for short_request in node.short for device in _tainted(short_request, key)]
@@ -59,6 +59,7 @@ def _tainted(request: RequestReasons, key: str) -> Iterator[DeviceId]:
     """Yield the devices that the request asks for, and that have the taint ``key``."""
     for device in request.devices:
         keys = {finding.data["taint"].get("key") for finding in device.findings if finding.check is Check.TAINT}
+        # UNWANTED are the checks, such as the selectors, whose failure means that the request does not want the device.
         if key in keys and UNWANTED.isdisjoint(finding.check for finding in device.findings):
             yield device.device
 

@@ -56,7 +56,8 @@ def _awaited_node(report: Report) -> Cause | None:
 def _stuck(report: Report, cause: Cause, verdict: str = "stuck") -> Report:
     """Return the report as stuck for this cause.
 
-    An agent's error is left out: it knows nothing of the node, and would advise changing the address or range.
+    An agent's error is left out. That agent does not know that a node is down, so its advice, such as to change the
+    address or range, would mislead.
     """
     return replace(
         report,

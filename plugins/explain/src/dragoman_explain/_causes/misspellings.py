@@ -19,9 +19,9 @@ from dragoman_hookspecs import Cause
 from dragoman_kit.wording import similar_names, some
 
 _CUTOFF: Final = 0.65
-"""Low enough for two swapped letters of three."""
+"""The least similarity, from 0 to 1, of a misspelt name. It is low enough for a three-letter name with two swapped."""
 _DRIVER_CUTOFF: Final = 0.83
-"""The drivers of one vendor have most of their names in common."""
+"""The least similarity of a misspelt driver name. It is higher, because one vendor's drivers have similar names."""
 _NOUNS: Final = {"attributes": "attribute", "capacity": "capacity"}
 _RECREATE: Final = "(recreate the claim or template: its spec is immutable)"
 
@@ -186,7 +186,10 @@ def _decisive_rejections(node: NodeReport) -> list[Rejection]:
 
 
 def _values_in_class(report: Report, rejection: Rejection) -> set[str]:
-    """Return the literals that a request's own selector has read on any node. It sees only devices of its class."""
+    """Return the values, as CEL literals, that the rejecting selector has read from devices on any node.
+
+    A request's own selector sees only the devices of its class. For a class's selector the result is empty.
+    """
     literals: set[str] = set()
     for node in () if rejection.device_class else report.nodes:
         for other in node.rejections:

@@ -31,6 +31,7 @@ from dragoman_kit.labels import LabelSelector
 MANAGER: Final = "deviceManager"
 POOL: Final = "pool"
 ENTRY: Final = entries.ATTRIBUTE
+"""The attribute that names the entry of the settings, or of a ConfigFragment, from which a device comes."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -42,7 +43,10 @@ class NodeFacts:
     why_unchecked: str = ""
     """Why there is no chain."""
     absent: Mapping[tuple[str, str], Problem] = field(default_factory=dict)
-    """Why no device has a value, by attribute and value. Agents of 0.1.3 report this too."""
+    """Why the node has no device with a certain value, by attribute and value.
+
+    Agents of 0.1.3 report this too, although they report no chain.
+    """
     published: dict[str, dict[str, set[object]]] = field(default_factory=dict)
     """The values in the node's slices, by manager and attribute."""
 
@@ -146,7 +150,10 @@ class ClusterFacts:
         return nodes
 
     def _reports(self) -> tuple[Sequence[JsonObject], str]:
-        """Return the NodeReports, and why a node may have none. Files hold what their author chose: no reason then."""
+        """Return the NodeReports, and the reason to show for a node that has none.
+
+        The reason is "" for files without NodeReports, because their author has simply left them out.
+        """
         try:
             reports = self._objects.list(NODE_REPORTS)
         except DragomanError as error:

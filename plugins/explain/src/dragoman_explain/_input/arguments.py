@@ -45,6 +45,7 @@ class Asked:
     partial: dict[Key, str] = field(default_factory=dict)
     """For each pod whose template may be incomplete, the place of that template."""
     _in_files: set[Key | None] = field(default_factory=set)
+    """The keys of all objects in the files. The pods that stand for a workload must get other names."""
 
     @classmethod
     def of(cls, subjects: Sequence[str], namespace: str) -> Asked:

@@ -51,6 +51,7 @@ class Objects:
         return [obj for (own_namespace, _), obj in merged.items() if namespace in ("", own_namespace)]
 
     def _is_partial(self, kind: ObjectKind, namespace: str) -> bool:
+        """Return whether the store has only a part of the kind, so that the cluster must be asked for the whole."""
         has_all_pods = kind.kind == "Pod" and self._store.knows_pod(Key("Pod", namespace, ""))
         return kind.kind in self._store.partial and not has_all_pods
 

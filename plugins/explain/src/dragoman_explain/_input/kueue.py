@@ -72,7 +72,10 @@ class _Workload(Struct):
 
     @property
     def has_refused_claims(self) -> bool:
-        """Whether Kueue refuses the claims now. A missing or stopped queue is inadmissible only in QuotaReserved."""
+        """Whether Kueue refuses the claims now.
+
+        Both conditions are needed, because a missing or stopped queue also makes QuotaReserved inadmissible.
+        """
         is_inadmissible = self.condition("QuotaReserved").reason in ("Inadmissible", "Misconfigured")
         return is_inadmissible and self.had_refused_claims
 

@@ -77,7 +77,7 @@ class Live:
         return store
 
     def complete(self, store: Store, namespaces: Collection[str], *, everywhere: bool) -> None:
-        """Add all else that matters to subjects in these namespaces, or ``everywhere`` if the user may list that."""
+        """Add all that matters besides slices: for these namespaces, or for all if ``everywhere`` and the user may."""
         self.add_rules(store, namespaces)
         self.add_all(store, "Node")
         self._list_in(store, "ResourceClaim", namespaces, everywhere=True)
@@ -140,7 +140,8 @@ class Live:
             metadata, status = claim["metadata"], object_at(claim, "status")
             key = Key("ResourceClaim", metadata["namespace"], metadata["name"])
             if key in store.objects:
-                store.objects[key] = store.objects.pop(key)  # holders are shown in the order of the list
+                # Move the claim to the end, so that the store keeps the order in which the API server lists claims.
+                store.objects[key] = store.objects.pop(key)
             elif status.get("allocation"):
                 self._add(
                     store, [claim | {"metadata": metadata | {"managedFields": []}, "status": status | {"devices": []}}]

@@ -36,7 +36,7 @@ def read(live: Live, subjects: Sequence[Key]) -> Store | None:
     if not all(_has_its_claims(store, key, pod) for key, pod in pods.items()):
         return None
 
-    # All of the namespace, because the answer suggests a similar name for a missing template.
+    # List all templates of the namespace, because the answer suggests a similar name for a missing template.
     for namespace in sorted({key.namespace for key, pod in pods.items() if _awaited_templates(key, pod)}):
         live.add_all(store, _TEMPLATE, namespace)
     claims = [key for key, _ in store.of_kind(_CLAIM)]
@@ -82,7 +82,8 @@ def _awaited_templates(key: Key, pod: JsonObject) -> set[Key]:
 def _has_its_claims(store: Store, key: Key, pod: JsonObject) -> bool:
     names_extended_claim = object_at(pod, "status", "extendedResourceClaimStatus")
     if text_at(pod, "spec", "nodeName") and not names_extended_claim and _asks_for_class(store, pod):
-        return False  # such a claim can only be found by its owner
+        # The pod's status does not name its claim for extended resources. Finding that claim by its owner takes a list.
+        return False
     return all(claim in store.objects for claim in _claims_of(key, pod))
 
 

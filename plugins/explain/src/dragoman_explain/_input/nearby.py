@@ -18,12 +18,16 @@ from dragoman_kit.commands.reader import CompactReader, Forbidden
 MAX_CLAIMS: Final = 500
 MAX_NODES: Final = 100
 _MAX_NAME: Final = 253
+"""The longest name of a Kubernetes object."""
 _COUNTING_PAGE: Final = 20
-"""A server need not report how many objects follow a page. Up to this many are counted even then."""
+"""The size of the page that is read to count claims.
+
+A server need not report how many objects follow a page. Up to this many claims can be counted even then.
+"""
 
 
 class Nearby:
-    """An ``ObjectReader`` that leaves out distant objects, but only if the store was read for single nodes.
+    """An ``ObjectReader`` that leaves out distant objects, but only if the store has just the subjects' own nodes.
 
     ``everything`` is the reader without such limits. Methods raise ``DragomanError``.
     """

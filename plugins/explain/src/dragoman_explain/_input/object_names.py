@@ -29,6 +29,7 @@ _WORDS: Final = {
 }
 _KINDS: Final = {word: kind for kind, words in _WORDS.items() for word in words} | {"lws": "LeaderWorkerSet"}
 _GROUP: Final = re.compile(r"(\.v\d\w*)?\.(resource\.k8s\.io|apps|batch|\w+\.x-k8s\.io|ray\.io|kubeflow\.org)$")
+"""The optional version and the API group after a kind, as in ``deployment.v1.apps``."""
 SUBJECTS: Final = ("ResourceClaim", "ResourceClaimTemplate", "Pod")
 _EXPLAINABLE: Final = (*SUBJECTS, *ALL_WORKLOADS)
 _REMOVABLE: Final = tuple(kind for kind in _WORDS if kind not in ALL_WORKLOADS)

@@ -22,6 +22,7 @@ _GATED_FIELDS: Final = {
     "taints": "DRADeviceTaints",
     **dict.fromkeys(("ints", "bools", "strings", "versions"), "DRAListTypeAttributes"),
 }
+"""Fields of a device or of its attributes, each with the feature gate without which the API server drops it."""
 _GATE: Final = re.compile(r"(\w+)=(true|false)", re.IGNORECASE)
 
 

@@ -1,6 +1,7 @@
 """Finds the pods of a workload, such as a Deployment, that is named on the command line.
 
-They are found by their owners and labels, so a dump need not hold the workload, and a tenant need not read it.
+The pods are found by their own owner references and labels. So a dump need not hold the workload, and a tenant need not
+be allowed to read it.
 """
 
 from __future__ import annotations

@@ -204,6 +204,7 @@ def _read(store: Store, kind: type[_T], name: str = "") -> dict[Key, _T]:
 
 
 def _decode(store: Store, key: Key, kind: type[_T], *, uid: str) -> _T:
+    """Decode one object of the store. ``uid`` is used if the object has none. Raises ``Unusable``."""
     manifest = store.objects[key]
     try:
         if key.kind == "ResourceSlice":

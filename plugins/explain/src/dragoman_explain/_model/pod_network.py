@@ -56,8 +56,10 @@ class Link:
     confines_routes: bool = False
     removes_default_route: bool = False
     dhcp_default_route: str = ""
+    """The parameter ``dhcpDefaultRoute`` in lower case, such as ``preferred`` or ``fallback``."""
     keeps_cluster_routes: bool = False
     mode: str = ""
+    """The device's attribute ``mode``, such as macvlan's ``bridge``."""
     hides_node: bool = False
     """Whether the kernel passes nothing between the link and its parent."""
     lacks_uplink: bool = False

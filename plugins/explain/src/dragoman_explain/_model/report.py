@@ -131,6 +131,7 @@ class Held:
     waits: Sequence[str] = ()
     """The binding conditions that are not met yet."""
     causes: Sequence[Cause] = ()
+    """The device taints that evict the claim's pods."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -147,6 +148,7 @@ class Report:
     nodes: Sequence[NodeReport] = ()
     """First the nodes on which it fits, then those on which it nearly fits."""
     blocked: Sequence[Reason] = ()
+    """What stops the subject whichever devices are free, such as a missing class."""
     bound_to: str = ""
     """A pod's node."""
     before: State | None = None
@@ -155,9 +157,11 @@ class Report:
     causes: Sequence[hookspecs.Cause] = ()
     """From the plugins' explainers, as are ``origins`` and ``facts``."""
     origins: Sequence[hookspecs.Origin] = ()
+    """The objects that a plugin has generated, each with what the user wrote for it."""
     facts: Sequence[hookspecs.Fact] = ()
     main_cause: hookspecs.Cause | None = None
     running: Running | None = None
+    """The links and default routes, if the subject is a running pod."""
     partial: bool = False
     """Whether the pod's template may be incomplete, so that its state is only a warning."""
 

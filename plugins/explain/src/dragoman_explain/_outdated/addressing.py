@@ -35,9 +35,11 @@ def of_pool(link: PodLink, spec: JsonObject) -> Iterator[Change]:
     """
     for address in map(ip_interface, link.assignment.addresses):
         ranges = [entry for entry in spec["ranges"] if _subnet(entry).version == address.version]
+        # The address's own ranges: those that assign it, else those whose subnet has it, else all of its IP version.
         own_ranges = [entry for entry in ranges if _assigns(entry, address.ip)]
         own_ranges = own_ranges or [entry for entry in ranges if address.ip in _subnet(entry)] or ranges
 
+        # Another range may have a wider subnet around the link's. New pods of that range get a shorter prefix.
         wider = [subnet for subnet in map(_subnet, ranges) if _is_wider(subnet, address.network)]
         if address.network not in map(_subnet, own_ranges):
             yield from compare(_PREFIX, [address.network], map(_subnet, own_ranges))
@@ -51,7 +53,10 @@ def of_pool(link: PodLink, spec: JsonObject) -> Iterator[Change]:
 
 
 class NewestLinks:
-    """An index of a network's newest links, which alone show what a DHCP server or a CNI plugin assigns today."""
+    """An index of a network's newest links.
+
+    No object says what a DHCP server or a CNI plugin would assign today, so the newest links serve as the evidence.
+    """
 
     def __init__(self, links: Iterable[PodLink]) -> None:
         self._on_node: dict[tuple[object, ...], PodLink] = {}
@@ -91,6 +96,7 @@ def _sources(parameters: JsonObject) -> tuple[str, ...]:
 
 
 def _assigned_subnets(link: PodLink) -> set[_Subnet]:
+    """Return the subnets of the addresses that came from a provider or from DHCP, without the static ones."""
     parameters = link.parameters
     return _subnets(link.ips) - _subnets(parameters.get("addresses")) if _sources(parameters) else set()
 
@@ -108,6 +114,7 @@ def _gateways(link: PodLink, version: int) -> set[_Address]:
 
 
 def _range_gateways(spec: JsonObject, entry: JsonObject) -> set[_Address]:
+    """Return the gateways that a link gets from one range: those of the range and the pool's routes that it reaches."""
     subnet = _subnet(entry)
     named = _next_hops([entry, *(spec.get("routes") or ())])
     return {hop for hop in named if hop in subnet or (hop.version == subnet.version == 6 and hop.is_link_local)}

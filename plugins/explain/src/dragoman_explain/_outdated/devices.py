@@ -1,4 +1,8 @@
-"""Compares the parent, VLAN and MTU of a running pod's link with those that a new link would get on the same node."""
+"""Compares the parent, VLAN and MTU of a running pod's link with those that a new link would get on the same node.
+
+These settings come from the parameters, or else from the device. An *offer* is what one device gives to a claim that
+has no parameters. ``offers`` finds the devices that the claim could get today, and ``changes`` does the comparison.
+"""
 
 from __future__ import annotations
 
@@ -54,6 +58,7 @@ class _Search:
         self._offer = lru_cache(maxsize=_CACHED_DEVICES)(self._offer_if_selected)
 
     def offers(self, selections: Iterable[Selection], *, only_own: bool) -> dict[Selection, list[Offer]]:
+        """Return the offer of each selection's old device if ``only_own``, or else those of all its node's devices."""
         wanted = defaultdict(list)
         for selection in selections:
             wanted[selection.node, selection.device if only_own else ""].append(selection)
@@ -73,7 +78,7 @@ class _Search:
 
     def _offer_if_selected(self, selectors: tuple[str, ...], device_json: bytes) -> Offer | None:
         body = msgspec.json.decode(device_json)
-        body |= body.pop("basic", None) or {}  # v1beta1
+        body |= body.pop("basic", None) or {}  # API version v1beta1 nests a device's fields under "basic"
         try:
             device = decode(Device, body)
             is_selected = all(self._compile(selector).evaluate(self._driver, device) for selector in selectors)
@@ -94,7 +99,9 @@ def _changes(link: PodLink, old: Offer, new: Offer, parameters: JsonObject) -> I
     old_vlan, new_vlan = number(link.parameters, "vlan") or old.vlan, number(parameters, "vlan") or new.vlan
     # A parent such as bond0.100 is the usual way to choose a VLAN under Multus.
     if old.parent != new.parent and _lower_link(old, old_vlan) == _lower_link(new, new_vlan):
-        new, new_vlan = old, old_vlan  # the same link through another device, whose parentMtu is that of another link
+        # Parent bond0.100, and parent bond0 with VLAN 100, are the same network. Compare with the old offer, because
+        # the parentMtu of the new offer is that of a different host link.
+        new, new_vlan = old, old_vlan
 
     if old.parent and new.parent:
         yield from compare("parent", [old.parent], [new.parent])
@@ -114,7 +121,7 @@ def _mtu_change(link: PodLink, old: Offer, new: Offer, chosen: int) -> Iterator[
     if new_mtu and not old_mtu:
         old_mtu = link.unpublished_mtu
     if not old_chosen and new.parent_mtu and new.parent == old.parent:
-        # The kernel lowers every link with its parent, but raises only ipvlan links.
+        # When a parent's MTU changes, the kernel lowers the MTU of every link on it, but raises only that of ipvlan.
         old_mtu = new.parent_mtu if link.manager == "ipvlan" else min(old_mtu, new.parent_mtu)
 
     if old_mtu or chosen:

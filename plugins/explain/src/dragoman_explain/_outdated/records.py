@@ -1,4 +1,9 @@
-"""Records for the search for outdated pods: a pod's link as its claim's status shows it, and how a new one differs."""
+"""Records for the search for outdated pods, and functions that read those records from claims.
+
+A running pod's link keeps the settings that it started with. The pod is *outdated* if a new pod with the same claim
+would get another subnet, gateway, VLAN, parent or MTU, for example because the class has been edited. A ``PodLink``
+is what the running pod has, as its claim's status shows it. A ``Change`` is one difference to what a new pod would get.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +27,7 @@ class Change(NamedTuple):
     old: str
     new: str
     first: str = ""
-    """What to correct before the pod is recreated."""
+    """What the user must correct first, before recreating the pod. Empty if recreating the pod is enough."""
 
     def __str__(self) -> str:
         return f"{self.setting} {self.old} (new pods get {self.new})"
@@ -30,7 +35,7 @@ class Change(NamedTuple):
 
 def compare(setting: str, old: Iterable[object], new: Iterable[object]) -> Iterator[Change]:
     """Yield a change if two sets of values differ."""
-    before, after = (", ".join(sorted(set(map(str, values)))) or "none" for values in (old, new))
+    before, after = (", ".join(sorted(set(map(str, side)))) or "none" for side in (old, new))
     if before != after:
         yield Change(setting, before, after)
 
@@ -77,14 +82,18 @@ class PodLink:
     selectors: tuple[str, ...]
     """The request's own selectors."""
     parameters: JsonObject
+    """The merged parameters of the class and the claim that the link was set up with. Only those in ``_COMPARED``."""
     claim_parameters: Sequence[JsonObject]
+    """The claim's own parameters, unmerged. Merged over those of today's class, they give what a new pod would get."""
     ips: Sequence[str]
     assignment: Assignment
     offer: Offer | None
     """The device as it was prepared, or None if the agent has cut that from the status."""
     manager: str
     is_link: bool
+    """Whether the pod has the device as a network interface. Only then is the MTU compared."""
     unpublished_mtu: int
+    """The MTU from the manager's own status data, or 0. It is used if neither ``parameters`` nor ``offer`` has one."""
 
 
 def pod_links(claim: JsonObject, driver: str) -> Iterator[PodLink]:
@@ -94,10 +103,12 @@ def pod_links(claim: JsonObject, driver: str) -> Iterator[PodLink]:
     for device in devices:
         status = device.status
         if status.attachment and status.attachment.pod_name:
-            # An agent names the pool of its ResourceSlices after the node.
+            # An agent names the pool of its ResourceSlices after the node. A ReportedDevice lacks the pool, but its
+            # ``data`` is the very object from its status entry, so identity finds that entry.
             node = next(entry["pool"] for entry in entries if entry.get("data") is device.data)
             yield _link(claim, device, status, f"{claim['metadata']['namespace']}/{status.attachment.pod_name}", node)
 
+    # reported_devices() silently skips an entry whose data it cannot parse. Such an entry is no device's ``data``.
     attached = [entry["data"] for entry in entries if object_at(entry, "data").get("attachment")]
     if any(all(data is not device.data for device in devices) for data in attached):
         raise ValueError("an attached device has unreadable status data")
@@ -108,6 +119,7 @@ def _link(claim: JsonObject, device: ReportedDevice, status: StatusData, pod: st
     return PodLink(
         pod=pod,
         node=node,
+        # report_as is the network name that the class sets, such as a Multus definition's namespace/name.
         network=f"network {device.report_as}" if device.report_as else f"class {device.device_class}",
         created=str(claim["metadata"].get("creationTimestamp") or ""),
         device=device.name,
@@ -121,7 +133,8 @@ def _link(claim: JsonObject, device: ReportedDevice, status: StatusData, pod: st
         offer=None if "advertised" in status.truncated else Offer.of(object_at(data, "advertised")),
         manager=status.manager,
         is_link=status.is_link,
-        # Before 0.1.4, only the SR-IOV manager's own data had the MTU of a VF's group.
+        # Before 0.1.4, only the SR-IOV manager's own data had the MTU of a VF's group. Without a default from the
+        # group, use the MTU in the snapshot of the link from before it was attached.
         unpublished_mtu=number(object_at(data, "private", "defaults"), "mtu")
         or number(object_at(data, "snapshot"), "mtu"),
     )

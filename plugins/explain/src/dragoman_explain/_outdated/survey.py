@@ -1,4 +1,4 @@
-"""Compares the links of running pods with what their claims would get today."""
+"""Compares the links of running pods with what their claims would get today. A link that differs is *outdated*."""
 
 from __future__ import annotations
 
@@ -16,7 +16,10 @@ from dragoman_kit.json_access import object_at
 Outdated = Mapping[PodLink, Sequence[Change]]
 """The changes for each outdated link."""
 ReadSlices = Callable[[Collection[str], Iterable[str]], Sequence[JsonObject] | None]
-"""Reads slices. It takes the nodes of all links, and the nodes on which a link seems outdated so far."""
+"""Reads ResourceSlices, or returns None if they cannot be listed.
+
+Its arguments are the nodes of all links, and the nodes on which the parameters alone show that a link is outdated.
+"""
 
 
 class Survey:

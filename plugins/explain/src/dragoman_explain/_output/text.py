@@ -18,6 +18,7 @@ from dragoman_kit.timestamps import format_time
 from dragoman_kit.wording import some
 
 _VALUES = 8
+"""How many values of one attribute are shown for a rejecting selector."""
 
 
 def render(answer: Answer, *, nodes: int, devices: int = 3, details: bool = False) -> str:
@@ -152,7 +153,10 @@ def _brief(node: NodeReport) -> str:
 
 
 def _grouped(nodes: Sequence[NodeReport], describe: Callable[[NodeReport], str]) -> dict[str, list[NodeReport]]:
-    """Group nodes with equal descriptions. Pools are usually named after their node, which is no difference."""
+    """Group nodes with equal descriptions.
+
+    A device's path usually has its node's name as the pool. That name is masked, so that it does not split a group.
+    """
     groups: dict[str, list[NodeReport]] = {}
     for node in nodes:
         text = re.sub(rf"/{re.escape(node.node)}(?![\w.-])", "/<node>", describe(node))

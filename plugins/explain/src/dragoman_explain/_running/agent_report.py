@@ -1,11 +1,11 @@
 """Finds what the agent of a pod's node knows to be wrong with the pod's network.
 
 The NodeReport has the node's current problems, whose facts name the claims, pods or addresses that they concern. Events
-add what the agent checks only once. The reasons named here are the agent's own. A plugin's problem needs no entry: it
-is shown with its own advice, unless the plugin's explainer has returned a cause with the same reason.
+add what the agent checks only once. This module names only reasons of the agent itself. A plugin's problem needs no
+entry here: it is shown with its own advice, unless the plugin's explainer has returned a cause with the same reason.
 
-A problem that names no pod is a note. An agent before 0.1.3 names pods only in events, so such a warning counts while
-the node still reports its reason.
+A problem that names no pod becomes only a note. An agent before 0.1.3 names pods only in events. So a pod's warning
+event counts as a cause for as long as the node reports a problem with the same reason and no pod.
 """
 
 from __future__ import annotations
@@ -60,7 +60,7 @@ class AgentReport:
 
     @classmethod
     def read(cls, cluster: ClusterState, objects: ObjectReader, node: str, driver: str) -> AgentReport:
-        """Read the node's report. A dump has what its author chose, and may be old, so it never expires."""
+        """Read the node's report. With files, it never counts as missing or expired: files may be partial or old."""
         try:
             reports = objects.list(NODE_REPORTS)
         except DragomanError as error:

@@ -85,7 +85,9 @@ def _has_inherited_backoff(container: ContainerStatus, refusal: Event) -> bool:
     """Return whether the last run followed the refusal, and the back-off is longer than its restarts can explain."""
     waiting, last_run = container.state.waiting, container.last_state.terminated
     started, refused = parse_time(last_run.started_at if last_run else None), parse_time(refusal.last_seen)
+    # A run that began more than two full back-offs after the refusal is taken to be unrelated to it.
     if waiting is None or started is None or refused is None or started - refused > 2 * _MAX_BACKOFF:
         return False
+    # The back-off doubles with each restart. After 8 restarts it is far beyond _MAX_BACKOFF, so stop doubling there.
     own_backoff = _FIRST_BACKOFF << min(max(container.restart_count, 0), 8)
     return backoff_seconds(waiting) > own_backoff

@@ -90,7 +90,8 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
     parameters, data = device.parameters, device.status
     bonds = (other for other in of_claim if other.status.has_member(device.request))
     if not link.addresses and parameters.get("inherit") and not parameters.get("dhcp"):
-        # A rail may have only addresses from router advertisements, which are not in the network data.
+        # A link that inherits the node's addresses may have only those from router advertisements, which are not in
+        # the network data.
         link = replace(link, addresses=data.autoconfigured or ())
 
     return replace(
@@ -119,7 +120,7 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
 def _with_health(
     link: Link, cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, result: DeviceResult, driver: str
 ) -> Link:
-    """Add the device's health. The kubelet has the cause; without it, Dragoman's taint shows at least the state."""
+    """Add the device's health. The pod's status has the cause of ill health, and Dragoman's taint only the fact."""
     reported = next((health for health in pod.device_health if _is_about(health, claim, result)), DeviceHealth())
     if reported.health == "Unhealthy":
         return replace(link, health=UNHEALTHY, health_message=reported.message)
@@ -149,7 +150,8 @@ def _failure(claim: ResourceClaim, result: DeviceResult) -> Condition | None:
 def _is_about(health: DeviceHealth, claim: ResourceClaim, result: DeviceResult) -> bool:
     """Return whether a health entry is about this device.
 
-    Its ID is the device's first CDI name if it has one. Drivers usually build that from the claim and the device.
+    The entry's ID is the device's first CDI name if it has one. Drivers usually build that name from the claim's UID,
+    followed by the device's name.
     """
     if health.resource_id == f"{result.driver}/{result.pool}/{result.device}":
         return True

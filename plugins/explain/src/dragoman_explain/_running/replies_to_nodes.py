@@ -1,4 +1,8 @@
-"""Finds the extra links that take a pod's replies to the nodes, whose requests arrive on the cluster's link."""
+"""Finds the extra links that divert a pod's replies to the nodes.
+
+A node's request arrives on the cluster's link, eth0. If an extra link has a route that covers the node's address, the
+reply leaves by that link instead, and the connection may time out.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,7 @@ def diverted_replies(
     if not any(map(_specific_routes, links)):
         return
     if any(link.keeps_cluster_routes for link in links):
-        return  # One is enough: it gives the cluster's link source routing.
+        return  # One link with keepClusterRoutes is enough, because it gives the cluster's link source routing.
 
     versions = {address.version for address in parsed(pod.ips)} or {4}
     nodes = [address.ip for address in parsed(list(_node_addresses(objects, pod))) if address.version in versions]
@@ -50,7 +54,10 @@ def _node_addresses(objects: ObjectReader, pod: PodDetails) -> Iterator[str]:
 
 
 def _specific_routes(link: Link) -> list[Route]:
-    """Return the link's routes in the main table. A default route, or half of one, has a finding of its own."""
+    """Return the link's routes in the main table, except default routes (/0) and their halves (/1).
+
+    The module ``routing`` reports a default route that takes the cluster's traffic.
+    """
     if link.vrf or link.bond or link.confines_routes or link.interface == CLUSTER_LINK:
         return []
     return [route for route in link.routes or () if route.network.prefixlen > 1 and not route.table]

@@ -12,12 +12,15 @@ from dragoman_explain._model.pod_network import CLUSTER_LINK, DefaultRoute, Link
 from dragoman_hookspecs import Cause, Route
 
 _CLUSTER_METRICS: Final = {4: 0, 6: 1024}
-"""The kernel's defaults, by IP version. An extra link wins a tie."""
+"""The metric of the cluster's default route by IP version, which is the kernel's default. An extra link wins a tie."""
 _RECREATE: Final = "and recreate the pod"
 
 
 def default_routes(links: Sequence[Link], pod_ips: Sequence[str]) -> list[DefaultRoute]:
-    """Return the default route of each IP version that has one. Return none if another driver may have moved it."""
+    """Return the default route of each IP version that has one.
+
+    Return an empty list if another driver's link has addresses, because that link may have the default route.
+    """
     if any(link.routes is None and link.addresses and link.interface != CLUSTER_LINK for link in links):
         return []
 
@@ -25,16 +28,19 @@ def default_routes(links: Sequence[Link], pod_ips: Sequence[str]) -> list[Defaul
     on_cluster_link = set() if any(link.removes_default_route for link in links) else cluster_versions
 
     defaults = []
-    for version, limit in _CLUSTER_METRICS.items():
-        offers = [(link, route) for link in links for route in _defaults(link) if route.network.version == version]
-        offers = [offer for offer in offers if version not in on_cluster_link or (offer[1].metric or 0) <= limit]
+    for version, cluster_metric in _CLUSTER_METRICS.items():
+        # The extra links' default routes, as (link, route), without those that lose against the cluster's.
+        rivals = [(link, route) for link in links for route in _defaults(link) if route.network.version == version]
+        rivals = [
+            rival for rival in rivals if version not in on_cluster_link or (rival[1].metric or 0) <= cluster_metric
+        ]
         keeps = any(link.keeps_cluster_routes for link in links) or version not in cluster_versions
-        if version == 4 and (leased := _leased_default(links, has_rival=bool(offers))):
+        if version == 4 and (leased := _leased_default(links, has_rival=bool(rivals))):
             defaults.append(
                 DefaultRoute(version=4, interface=leased.interface, keeps_cluster_routes=keeps, is_leased=True)
             )
-        elif offers:
-            link, route = min(offers, key=lambda offer: offer[1].metric or 0)
+        elif rivals:
+            link, route = min(rivals, key=lambda rival: rival[1].metric or 0)
             via = route.gateway or ""
             defaults.append(
                 DefaultRoute(version=version, interface=link.interface, gateway=via, keeps_cluster_routes=keeps)
@@ -53,6 +59,8 @@ def _leased_default(links: Sequence[Link], *, has_rival: bool) -> Link | None:
 def _defaults(link: Link) -> Iterator[Route]:
     """Yield the link's default routes in the main table."""
     for route in () if link.vrf else link.routes or ():
+        # confineRoutes moves a route with a metric to the link's own table. Source routing moves one without a metric,
+        # unless keepClusterRoutes is set.
         in_own_table = link.confines_routes if route.metric else link.source_routing and not link.keeps_cluster_routes
         if not (route.network.prefixlen or route.table or in_own_table):
             yield route
@@ -130,6 +138,7 @@ def takes_first_address(link: Link) -> bool:
     """Return whether a link has the address that routers usually have, and knows of no other gateway."""
     if link.gateways or link.learns_routes or any(route.gateway for route in link.routes or ()):
         return False
+    # A subnet of up to 4 addresses is a point-to-point link, where the first address is nothing special.
     return any(
         address.network.num_addresses > 4 and address.ip == address.network[1] for address in parsed(link.addresses)
     )

@@ -1,7 +1,7 @@
 """Explains why a pod that has been deleted still exists.
 
-The kubelet stops its containers, and then has each driver release the claims that no other pod uses. Until that
-succeeds it leaves the pod's status as it was and writes no event, so only the agent's report shows the cause.
+The kubelet stops the pod's containers, and then has each driver release the claims that no other pod uses. Until that
+succeeds, the kubelet neither changes the pod's status nor writes an event, so only the agent's report shows the cause.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ def as_terminating(cluster: ClusterState, report: Report, agent: AgentReport) ->
     if not causes:
         text = f"terminating on node {node}, with a grace period until {pod.metadata.deletion_timestamp}"
     elif report.blocked and not agent.has_expired and not _is_overdue(cluster, pod):
-        # A failure that the claim's status has too may be from before the deletion, and then need not delay it.
+        # The claim's status shows a failure too. That may date from before the deletion, and need not delay the end.
         text = f"terminating on node {node}, but its node reports a failure of {causes[0].text}"
     else:
         text = f"cannot end on node {node}, because {causes[0].text}"

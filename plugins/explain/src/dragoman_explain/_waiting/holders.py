@@ -24,6 +24,7 @@ _STATES: Final = {
     ConsumerState.GONE: "is gone",
 }
 _STILL_USING: Final = (None, ConsumerState.ACTIVE, ConsumerState.TERMINATING)
+"""The states of a pod that may still use its devices. None stands for an unknown state."""
 _DEALLOCATE: Final = '{"status":{"allocation":null,"reservedFor":null,"devices":null}}'
 
 

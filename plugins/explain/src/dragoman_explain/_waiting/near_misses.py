@@ -89,4 +89,5 @@ def _compared_values(cluster: ClusterState, device: DeviceReasons) -> Iterator[s
     for spec in (listed for slice_ in slices for listed in slice_.spec.devices or () if listed.name == name):
         for key, value in (*(spec.attributes or {}).items(), *(spec.capacity or {}).items()):
             if key.rpartition("/")[2] in words:
+                # An attribute or a capacity is an object whose first field, such as "string", has the value.
                 yield f"{key} = {encode(next(iter(to_json(value).values()), 0)).decode()}"

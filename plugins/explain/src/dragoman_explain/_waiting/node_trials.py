@@ -38,7 +38,7 @@ class NodeTrial:
     """Tries to allocate a subject's claims on nodes."""
 
     def __init__(self, cluster: ClusterState, subject: Subject, *, nearest: int | None) -> None:
-        """``nearest`` limits the devices that are kept per request and node. Raises ``InvalidInput``."""
+        """``nearest`` is how many nearly fitting devices are kept per request and node. Raises ``InvalidInput``."""
         self._cluster = cluster
         self._claims = Claims([*cluster.claims.values(), *subject.made])
         self._wanted = [claim for claim in subject.claims if claim.status.allocation is None]
@@ -78,7 +78,8 @@ class NodeTrial:
         if report.state is State.FITS and not self._bound_to and (down := self._cluster.down_node(name)):
             return NodeReport(node=name, state=State.STUCK, text=f"the node is {down.summary}", down=down)
         if report.misfit and report.misfit.reasons.everywhere:
-            reasons = report.misfit.reasons  # a selector fails as soon as a device is free
+            # Even with all devices free a selector would fail with an error, so explain that error.
+            reasons = report.misfit.reasons
         return replace(report, rejections=selectors.rejections(self._cluster, wanted, node, reasons))
 
     def _report(self, node: Node, wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> NodeReport:
@@ -110,6 +111,7 @@ class NodeTrial:
         """Return why the claims would not fit even if no device were in use; None if they might."""
         view, _ = self._cluster.allocator.plan([], node)
         in_use = any(device.use.allocated or device.use.consumed for device, _ in view.candidates)
+        # If nothing is in use, a second search with all devices free would give the same result.
         if not in_use and all(TEMPORARY.isdisjoint(request.tally) for request in now.requests):
             return now
         idle = self._idle_explainer.explain(wanted, node, steps=FEWEST_STEPS)
@@ -136,7 +138,10 @@ class NodeTrial:
 
 
 def at_all(trial: NodeTrial, devices: int) -> list[NodeReport]:
-    """Try all nodes and sort near misses first. The count ``devices`` decides how many processes are used."""
+    """Try all nodes. Return those that fit first, and then the others, the nearest to fitting first.
+
+    ``devices`` is the number of devices in the cluster, which decides how many processes are used.
+    """
     nodes = trial.nodes
     processes = min(_processors(), devices // PAYS_FROM, len(nodes))
     if processes > 1 and _can_fork():

@@ -1,7 +1,7 @@
 """Checks a claim's parameters by the agent's rules, for the devices that the claim has or would get.
 
-Two findings are only notes. With a misspelt ``opaque.driver``, the pod starts without those parameters. A link plugin
-that is missing here may still be installed on the nodes.
+Two findings are only notes, and do not make a subject stuck. One is a misspelt ``opaque.driver``, because the pod then
+starts without those parameters. The other is a link plugin that is missing here, because the nodes may have it.
 """
 
 from __future__ import annotations

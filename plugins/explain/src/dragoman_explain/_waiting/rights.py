@@ -1,7 +1,7 @@
 """Qualifies an answer when the user's RBAC rights hide some of what the scheduler sees.
 
-Unseen claims, pods and taint rules only take devices away: they cast doubt on a fit, not on a misfit. Unseen nodes
-can change both.
+Unseen claims, pods and taint rules can only take devices away. So they cast doubt on the verdict that a subject fits,
+but not on the verdict that it does not. Unseen nodes can change either verdict.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ def qualified(cluster: ClusterState, subject: Subject, node: NodeReport) -> Node
     if not doubts:
         return node
 
-    # A selector that fails stops the scheduler only if it gets to that device.
+    # A selector's error (``fatal``) is in doubt too, because it stops the scheduler only if that device is free.
     if node.state is State.FITS or node.fatal or _depends_on_node(cluster, subject, node):
         outcome = f"fits ({node.text})" if node.state is State.FITS else f"does not fit ({node.cause or node.text})"
         text = f"by what you may read it {outcome}; that also depends on {' and on '.join(doubts)}"

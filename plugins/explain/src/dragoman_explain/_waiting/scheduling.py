@@ -17,6 +17,7 @@ from dragoman_explain._model.store import Key
 from dragoman_explain._waiting.subjects import Subject
 
 _SYSTEM_PRIORITIES: Final = {"system-cluster-critical": 2_000_000_000, "system-node-critical": 2_000_001_000}
+"""The values of Kubernetes' built-in priority classes, for when the objects are not known."""
 
 
 def in_order(cluster: ClusterState, keys: Iterable[Key]) -> list[Key]:
@@ -37,6 +38,7 @@ def assume(cluster: ClusterState, subject: Subject, report: Report) -> None:
     node, pod = report.nodes[0], subject.pod
     users = [ConsumerReference(resource="pods", name=pod.metadata.name, uid=pod.metadata.uid)] if pod else []
     claims = {claim_name(claim): claim for claim in subject.claims}
+    # An allocation for none of the subject's claims is for the claim that the scheduler creates for extended resources.
     extended = Metadata(name=f"{subject.key.name}-extended-resources-…", namespace=subject.key.namespace)
 
     for name, allocation in node.allocations.items():

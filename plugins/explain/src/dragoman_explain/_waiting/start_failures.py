@@ -15,19 +15,27 @@ from dragoman_explain._model.phrases import Phrase, device_mention
 from dragoman_explain._model.pods import ContainerStatus, Detail, Event, PodDetails
 
 _STEPS: Final = {"Ready": "is not ready", "NetworkReady": "is not attached"}
+"""The conditions of a device in a claim's status, with the words for each if it is false."""
 _NO_SANDBOX_YET: Final = "NotAttached"
+"""The reason of a false condition that is no failure: the device waits for its pod sandbox."""
 _BEFORE_SANDBOX: Final = ("FailedPrepareDynamicResources", "FailedCreatePodSandBox")
+"""Reasons of events about failures that are over once the pod has a sandbox."""
 _AFTER_SANDBOX: Final = ("Pulling", "Pulled", "Created", "Started")
+"""Reasons of events that prove that the pod has a sandbox."""
 _STARTING: Final = ("", "ContainerCreating", "PodInitializing")
 _RUNTIME_ERRORS: Final = ("CreateContainerError", "RunContainerError", "StartError")
+
+# The kubelet and the runtime report only text, so the following patterns match their messages.
 _ABOUT_DEVICES: Final = re.compile(r"\b(?:CDI|NRI|DRA)\b|(?i:resource ?claim|claim info|dynamic resources)")
-# The kubelet and the runtime report only text.
 _KUBELETS_PREFIX: Final = re.compile(
     r"^(Failed to prepare dynamic resources: )?(.*?NodePrepareResources (of|failed for) (claim|ResourceClaim) \S+ )?"
 )
+"""What comes before the driver's own error in the event of a failed preparation."""
 _UNRESOLVABLE: Final = "unresolvable CDI devices "
 _REFUSED_BY_AGENT: Final = re.compile(r"container \S+ of .+ waits for |its devices are (still being|attached)")
+"""The agent's errors when it refuses the creation of a container, as the kubelet quotes them."""
 _BACKOFF: Final = re.compile(r"back-off (?:(\d{1,6})m)?(\d{1,6})s")
+"""The minutes and seconds in a message such as ``back-off 2m40s restarting failed container``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,7 +64,7 @@ class NodeFailure(Reason):
         return not self.claim and _ABOUT_DEVICES.search(self.message) is not None
 
     def quotes_any(self, messages: Iterable[str]) -> bool:
-        """Return whether it passes on one of these messages, whatever they say."""
+        """Return whether this failure's message contains one of these messages."""
         return any(message in self.message for message in messages)
 
 

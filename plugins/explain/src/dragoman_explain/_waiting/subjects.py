@@ -247,6 +247,7 @@ def _from_template(subject: Subject, cluster: ClusterState, pod: Pod, wanted: Po
         waiting = Phrase(f"the claim controller has not generated claim {wanted.name} from ", named)
         subject.blocked.append(Reason(Phrase("ResourceClaim not created yet: ", failures[-1] if failures else waiting)))
 
+    # The "…" stands for the random suffix that the claim's real name would have.
     name, owner = f"{pod.metadata.name}-{wanted.name}-…", OwnerReference(uid=pod.metadata.uid, controller=True)
     metadata = Metadata(name=name, namespace=template.namespace, uid=f"made {name}", owner_references=[owner])
     _generate(subject, cluster, template, metadata)
@@ -323,7 +324,7 @@ def _refusal(subject: Subject, cluster: ClusterState, key: Key) -> list[str]:
 
     errors = problems(manifest.body, cluster.features, admin=cluster.admin.get(key.namespace, True))
     if manifest.body["metadata"].get("resourceVersion"):
-        # An API server has stored it, perhaps a newer one.
+        # An API server has accepted this object. That server may be newer, so an unknown field is only a note.
         subject.notes += [f"{manifest.source}: {error}" for error in errors if error.unknown]
         errors = [error for error in errors if not error.unknown]
 

@@ -1,7 +1,8 @@
 """Detects that the search for devices on one node is too large, which can keep a pod from all nodes.
 
-The scheduler treats its timeout on one node as an error of the whole attempt, and discards the nodes that fit. Our own
-search has a limit in steps, so it shows only that this may happen. The pod's condition shows that it has.
+The scheduler treats its timeout on one node as an error of the whole attempt, and discards the nodes that fit.
+``explain`` limits its own search by steps and not by time, and calls a node *slow* if the search reaches that limit.
+A slow node shows only that the scheduler may time out. The pod's condition PodScheduled shows whether it has.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ _TIMEOUT: Final = re.compile(r"node (\S+): timed out trying to allocate devices"
 
 
 def with_timeouts(cluster: ClusterState, report: Report) -> Report:
-    """Return the report of a subject that waits for a node, with the verdict that its slow nodes lead to."""
+    """Return the report on a pod or claim that waits for a node, as stuck or undecided if slow nodes may block it."""
     if report.state is State.STUCK:
         return report
 
@@ -33,6 +34,7 @@ def with_timeouts(cluster: ClusterState, report: Report) -> Report:
     although = f", although it fits on {headlines.fitting_nodes(report.nodes)}" if fits else ""
 
     reported = _reported_node(cluster, report.key)
+    # Move the node on which the scheduler has timed out to the front, because the note and the advice name the first.
     slow.sort(key=lambda node: node.node != reported)
     if slow and slow[0].node == reported:
         text = f"the scheduler times out on node {reported} and then places the pod nowhere{although}"
