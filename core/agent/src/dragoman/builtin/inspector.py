@@ -63,7 +63,7 @@ class Inspector:
 
     @property
     def ledger(self) -> Ledger:
-        """The open ledger. Raises ``Unavailable`` in an agent that is not active, as the two views of it do."""
+        """The open ledger. If the agent is not active, this raises ``Unavailable``, as do the methods that use it."""
         return self.agent.current.engine.context.ledger
 
     def devices(self) -> list[DeviceView]:
@@ -83,7 +83,7 @@ class Inspector:
         return [with_health_watch(status, failing.get(status.type, "")) for status in self.serving_plugins()]
 
     def serving_plugins(self) -> list[PluginStatus]:
-        """Return how well each plugin serves claims. A manager does that without its health watch too."""
+        """Return the plugins' states without failed health watches, which do not keep a manager from serving claims."""
         return plugin_views(self.agent.hooks.statuses(), self.agent.devices.inventory.degraded())
 
     def unready(self) -> str:
@@ -153,9 +153,10 @@ class Inspector:
         return replace(result, notes=(*result.notes, *map(str, facts.losses)))
 
     def _losses(self) -> Iterator[Loss]:
-        """Yield the settings that a later layer overrides, with a NodeConfig's layer named as the user wrote it.
+        """Yield the settings that a later source of settings (a *layer*) overrides.
 
-        Without the NodeConfig's own name, one message also stands for all nodes.
+        The NodeConfig's layer is named after the ClusterConfig behind it, if any, since that is what the user wrote.
+        The NodeConfig's own name is left out, so that the message is the same on all nodes.
         """
         node_config = self.agent.live.node_config or {}
         source = text_at(node_config, "metadata", "annotations", SOURCE_ANNOTATION)
@@ -172,7 +173,8 @@ class Inspector:
 
     def _readiness_problems(self) -> Iterator[Problem]:
         yield from (problem for problem in self.agent.problems.current() if problem.blocks_readiness)
-        if self.agent.handover.state is State.ASKING:  # it has not tried the kubelet or the runtime yet
+        # An agent that is still asking another for the node has not tried the kubelet or the runtime yet.
+        if self.agent.handover.state is State.ASKING:
             yield Problem(reason="NotActive", message=self.agent.handover.reason, blocks_readiness=True)
             return
 

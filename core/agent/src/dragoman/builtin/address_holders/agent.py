@@ -1,7 +1,8 @@
 """Does the privileged part of a connectivity test: finds other hosts that have the addresses of a probe pod.
 
-A probe pod asks for this with a label. For each of its links, the agent asks the network once who has the link's
-addresses and gateways, and writes the answers into an event of the pod.
+A *probe pod* is a pod that the connectivity plugin starts to test a network. It asks for this check with a label. For
+each of its links, the agent asks the network once who has the link's addresses and gateways, and writes the answers
+into an event of the pod.
 """
 
 from __future__ import annotations
@@ -67,7 +68,8 @@ class _AddressHolders:
             task.cancel()
 
     async def _report(self, sandbox: Sandbox, record: Record) -> None:
-        if _BY_BROADCAST in sandbox.labels:  # Before the lock, to be done when the probe gets its first order.
+        # Outside the lock: the sysctls must be set before the probe pod is told to start its first measurement.
+        if _BY_BROADCAST in sandbox.labels:
             await asyncio.to_thread(_resolve_by_broadcast, self._agent.live.now.paths.proc, sandbox, record)
 
         try:

@@ -14,13 +14,14 @@ from dragoman_kit.host import parents
 from dragoman_kit.netlink import LinkInfo, Netlink, program_names
 
 _BY_BROADCAST: Final = {
-    # Traffic confirms a neighbour during this delay, but not once the kernel has begun to ask.
+    # No delay before the kernel asks for a neighbour again: during the delay, ordinary traffic would confirm it.
     "delay_first_probe_time": 0,
-    # One a second. The entry stays usable meanwhile, so the probe's other measurements go on.
+    # Up to 300 broadcasts, one a second. The entry stays usable meanwhile, so the pod's other measurements go on.
     "mcast_resolicit": 300,
-    # Last, because the probe takes it as the sign that all are set.
+    # No unicast requests. This is written last, because the probe pod takes it as the sign that all three are set.
     "ucast_solicit": 0,
 }
+"""The neighbour sysctls of a link that make the kernel confirm its neighbours by broadcast only."""
 _CILIUM_PREFIXES: Final = ("cil_", "bpf_netdev")
 """Name prefixes of Cilium's programs, such as ``cil_from_netdev``, and of the tc filters of its old releases."""
 
@@ -46,7 +47,7 @@ def cilium_links(pod: Netns, interface: str) -> dict[str, int]:
         return {}  # The traffic of a NIC or VF passes no host link.
 
     with Netlink() as host:
-        top = host.link_at(pod_link.lower_elsewhere[1])
+        top = host.link_at(pod_link.lower_elsewhere[1])  # the pair is a namespace id and the link's index there
         if top and top.master and pod_link.kind == "veth":
             top = host.link_at(top.master)
         if top is None:

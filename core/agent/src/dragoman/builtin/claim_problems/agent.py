@@ -22,7 +22,11 @@ class ClaimTracking:
         self._last: ClaimProblems | None = None
 
     def tracker(self) -> ClaimProblems:
-        """Return the tracker while the ledger is open. Each engine gets a new one: another agent served in between."""
+        """Return the tracker. Call this only while the ledger is open.
+
+        The *engine* prepares and attaches claims, and is created anew each time this agent becomes the active one. A
+        new engine gets a new tracker, because another agent may have served the node in between.
+        """
         engine = self._agent.current.engine
         if self._last is None or self._last.engine is not engine:
             self._last = ClaimProblems(engine)

@@ -1,6 +1,9 @@
 """Finds problems of claims and pods that the ledger does not record, for ``dragoman status`` and the metrics.
 
 Examples are a prepare that failed, parameters with a misspelt driver name, and a pod that waits for its devices.
+
+The source is the *engine*, the part of the agent that prepares and attaches devices. It has one worker for each claim,
+whose ``reporter`` holds the claim's current problems and warnings.
 """
 
 from __future__ import annotations
@@ -50,7 +53,8 @@ class ClaimProblems:
         """Record the result. ``claim`` is None if it could not be read."""
         if failure is None:
             self._prepared(ref, claim)
-        elif not isinstance(failure.error, ClaimNotFound | ClaimReplaced):  # then its pod is going away too
+        # A claim that was deleted or replaced is not a problem, because its pod is going away too.
+        elif not isinstance(failure.error, ClaimNotFound | ClaimReplaced):
             self._prepare_failed(ref, claim, failure.reason)
 
     def _prepare_failed(self, ref: ClaimRef, claim: Claim | None, reason: str) -> None:
@@ -92,6 +96,7 @@ class ClaimProblems:
         waiting = (sandbox_id for worker in self._workers.values() for sandbox_id in worker.reporter.waiting)
         pods = {running[sandbox_id].sandbox.pod_uid for sandbox_id in waiting if sandbox_id in running}
         for uid, failed in self._recent().items():
+            # If the claim's pods are not known, the claim counts as one pod.
             pods.update([consumer.uid for consumer in failed.consumers] or [uid])
         return len(pods)
 
@@ -171,7 +176,11 @@ class ClaimProblems:
 
 
 def _misspelt_drivers(claim: Claim, driver: str) -> list[str]:
-    """Return the near misses of ``driver`` in the configuration of its requests, except drivers that the claim uses."""
+    """Return the driver names in the claim's configuration that look like a misspelling of ``driver``.
+
+    Only configuration for the requests that ``driver`` serves counts. A name from which the claim has a device is a
+    real driver, and is left out.
+    """
     results = claim.results or ()
     requests: set[str] = set()
     for result in results:

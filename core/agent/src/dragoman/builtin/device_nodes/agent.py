@@ -44,7 +44,7 @@ class _PodWarnings:
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._seen: dict[str, asyncio.Task[None] | None] = {}
-        """By sandbox id."""
+        """The check of each pod sandbox that was looked at, by its id. None if the pod has no device nodes."""
 
     @hookimpl
     def claim_reconciled(self, uid: str) -> None:
@@ -55,7 +55,7 @@ class _PodWarnings:
 
         for running in context.sandboxes.users(context.ledger.of_claim(uid)):
             sandbox = running.sandbox
-            # The previous agent has looked at a pod that already had containers.
+            # A pod that already had containers when this agent learnt of it was checked by the previous agent.
             if sandbox.id in self._seen or sandbox.has_containers:
                 continue
             devices = self._devices(sandbox)
@@ -69,7 +69,7 @@ class _PodWarnings:
             task.cancel()
 
     def _devices(self, sandbox: Sandbox) -> list[_Device] | None:
-        """Return the pod's devices that have nodes, or None while it lacks a device."""
+        """Return the pod's devices that have device nodes, or None while one of its devices is not ready yet."""
         engine, devices = self._agent.current.engine, []
         for row in engine.sandboxes.rows(sandbox):
             if row.admin_access:

@@ -3,6 +3,9 @@
 Fragments come from the cluster (``client``) or from *drop-in* files beside the node's settings. Whenever they change,
 they are parsed (``fragment``) and passed to the core as a new ``FragmentExtension``. A fragment that is invalid, or
 that a manager refuses, is left out and reported as a problem.
+
+An *entry* is a named item of a list in a manager's settings, such as one that offers 16 macvlan links. A fragment can
+be *generated* from another object, such as a Multus definition. Messages then name that object, the *origin*.
 """
 
 from __future__ import annotations
@@ -78,7 +81,7 @@ class Fragments:
         return self._in_force.compose(loaded.settings).on_top_of(loaded)
 
     def entry_origins(self) -> Mapping[str, str]:
-        """Return what the user wrote, by the name of each entry that was generated from it."""
+        """Return the origin of each entry that comes from a generated fragment, by the entry's name."""
         added = self._in_force.compose(self._agent.live.now).added
         return {name: origin for (_, name), addition in added.items() if (origin := addition.origin)}
 
@@ -130,7 +133,10 @@ class Fragments:
                 await asyncio.to_thread(saved.write, agent.live.now.paths.state_dir, self._in_force.fragments)
 
     def _sources(self) -> dict[str, JsonObject] | None:
-        """Return all fragments by name, or None if there is no news. Those that cannot be read stay as they were."""
+        """Return the unparsed fragments by name, or None if the cluster's are not known and no drop-in has changed.
+
+        While the drop-ins or the cluster's fragments cannot be read, their previous versions are returned.
+        """
         local, of_cluster = self._agent.live.local, self._client.current
         previous = {name: fragment.source for name, fragment in self._parsed.items() if fragment.is_drop_in}
         drop_ins = previous if local.files_error else {file.name: of_drop_in(file) for file in local.files.fragments}
@@ -152,8 +158,9 @@ class Fragments:
 
     async def _change(self, wanted: Sequence[Fragment], apply: ApplyExtension) -> None:
         if self._in_force is self._empty or self._in_force.installed != self._agent.plugins.installed:
-            # A scan may list new devices before their fragments are in force. Only a placement that knows their
-            # manager keeps them out of the node's own pools.
+            # First apply the same fragments again, with the plugins that are installed now. A scan may list the new
+            # devices before their fragments are in force. The extension keeps such devices out of the node's own
+            # pools, but only if it knows their manager.
             await apply(self._extension(self._in_force.fragments))
         faults = await apply(self._extension(wanted))
         if faults:

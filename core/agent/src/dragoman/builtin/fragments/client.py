@@ -37,7 +37,11 @@ class FragmentClient:
         """Whether the API server denies access to them."""
 
     async def watch(self) -> None:
-        """Run until cancelled. A denied read is not a change: an API server that is starting denies everything."""
+        """Follow the fragments until cancelled.
+
+        If the CRD is missing, there are no fragments. If access is denied, the last ones are kept, because an API
+        server that is starting denies everything for a moment.
+        """
         self.current = None
         while True:
             self._listed = {}
@@ -58,5 +62,5 @@ class FragmentClient:
             self._listed.pop(body["metadata"]["name"], None)
         else:
             self._listed[body["metadata"]["name"]] = essentials(body)
-        if self.current is self._listed:
+        if self.current is self._listed:  # false until the first list is complete
             self._changed()

@@ -1,6 +1,7 @@
 """Appends the entries of ConfigFragments to a node's settings.
 
-A fragment that does not fit, for example because an entry's name is taken, is left out without affecting the others.
+An *entry* is a named item of a list in a device manager's settings. A fragment that does not fit, for example because
+an entry's name is taken, is left out without affecting the others.
 """
 
 from __future__ import annotations
@@ -40,7 +41,7 @@ class Added:
 
     @property
     def origin(self) -> str:
-        """What the fragments were generated from, or ""."""
+        """The objects that the fragments were generated from, such as ``network default/storage``, or ""."""
         return some(list(dict.fromkeys(fragment.origin for fragment in self.fragments if fragment.origin)))
 
 
@@ -74,7 +75,8 @@ def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:
     left_out: dict[Fragment, Sequence[Fault]] = {fragment: fragment.faults for fragment in fragments if fragment.faults}
     accepted, result = list[Fragment](), Composition(settings=settings)
 
-    # A manager judges only a whole section. Halving finds the few bad fragments without decoding it once for each.
+    # A manager's settings class validates only a whole section. So try all fragments at once, and halve a batch that
+    # fails. That finds the few bad fragments without decoding the section once for each fragment.
     batches = [[fragment for fragment in fragments if not fragment.faults]]
     while batches:
         batch = batches.pop()

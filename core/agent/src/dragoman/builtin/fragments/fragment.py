@@ -41,7 +41,7 @@ class Additions:
     """Pools for the devices of these entries, and for no others."""
 
     def __post_init__(self) -> None:
-        Settings(pools=self.pools)
+        Settings(pools=self.pools)  # only for its validation of the pools
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,6 +61,7 @@ class Entry(NamedTuple):
     """The key of the list in the manager's section."""
     name: str
     raw: JsonObject
+    """The item as it is appended to the manager's settings; see ``as_added``."""
     value: Any
     """The item, decoded by the manager's settings class."""
     path: str
@@ -119,7 +120,10 @@ class Fragment:
 
 
 def essentials(body: JsonObject) -> JsonObject:
-    """Return the ``source`` of a fragment, without the parts of its object whose change means nothing."""
+    """Return the ``source`` of a fragment in the cluster: its name, precedence, spec and origin.
+
+    The rest of the object is dropped, so that a change to it, such as a new label, does not count as a change.
+    """
     metadata = _mapping_or_empty(body.get("metadata"))
     annotations = _mapping_or_empty(metadata.get("annotations"))
     created = f"{annotations.get(PRECEDENCE_ANNOTATION) or ''} {metadata.get('creationTimestamp') or ''}".strip()
@@ -179,7 +183,10 @@ def entry_classes(manager: DeviceManager) -> dict[str, type]:
 
 
 def as_added(cls: type, item: JsonObject) -> JsonObject:
-    """Return an entry as the manager gets it: a fragment is for many nodes, and some lack its link."""
+    """Return an entry as the manager gets it: ``optional``, if its class has that key.
+
+    A fragment selects many nodes, and it is not an error if some of them lack the link that the entry names.
+    """
     return {**item, "optional": True} if "optional" in schema.keys(cls) else item
 
 

@@ -2,6 +2,9 @@
 
 They go into their fragment's pools, never into the node's own. The node's own devices have precedence, and then those
 of older fragments: a device that conflicts with an earlier one is not offered.
+
+An *entry* is a named item of a list in a manager's settings. Each device has the name of its entry as an attribute,
+which is how the devices of fragments are told from the node's own.
 """
 
 from __future__ import annotations
@@ -28,6 +31,7 @@ DEFAULT_POOL: Final = PoolConfig(name=FRAGMENTS_POOL, filter=PoolFilter())
 """No pool of the settings can have this name."""
 
 Lists = Mapping[str, Inventory]
+"""What each manager's last scan has listed, by the manager's type."""
 
 
 class Placement:
@@ -42,6 +46,7 @@ class Placement:
         self._own = {manager.type: own_entries(settings, manager).keys() for manager in managers}
         """The names of the node's own entries, by manager."""
         self._last: tuple[object, Lists] = (None, {})
+        """The inputs and the result of the last ``adjust``, as a cache."""
 
     def pools(self, device: Device, manager: str) -> Sequence[PoolConfig]:
         """Return the only pool that a device of a fragment can be in, or nothing for any other device."""
@@ -51,7 +56,10 @@ class Placement:
         return (next((pool for pool in pools if matches(pool.filter, device, manager)), DEFAULT_POOL),)
 
     def adjust(self, lists: Lists, rows: Sequence[AllocationRow], topology: Topology | None) -> Lists:
-        """Replace each device of a fragment that would exclude one of the node or an older fragment by a warning."""
+        """Return the lists without those devices of fragments that conflict with a device that has precedence.
+
+        A warning in the manager's list explains each conflict. ``rows`` are the ledger's prepared devices.
+        """
         held = {row.key.device: row for row in rows if not row.admin_access}
         inputs = lists, set(held), topology
         if inputs != self._last[0]:
@@ -61,7 +69,8 @@ class Placement:
     def _key(self, device: Device, manager: str) -> EntryKey | None:
         """Return the key of the added entry that the device comes from, or None for one of the node's own.
 
-        Every entry that is not the node's own counts: a list outlives a deleted fragment until the next scan.
+        An entry that is not the node's own counts as added even if no fragment has it now, because the devices of a
+        deleted fragment stay in the manager's list until the next scan.
         """
         name = device.attributes.get(ATTRIBUTE)
         is_added = isinstance(name, str) and manager in self._own and name not in self._own[manager]
@@ -98,14 +107,15 @@ class Placement:
         for manager, listing in lists.items():
             for device in listing.devices:
                 if key := self._key(device, manager):
-                    # Only the administrator may give away a link that the host has routes on.
+                    # A link that the host has routes on is offered only if it is selected by name. That is the right
+                    # of the node's administrator, so a name in a fragment does not count.
                     by_entry.setdefault(key, []).append(replace(device, selected_by_name=False))
                 else:
                     own[manager].append(device)
         return own, by_entry
 
     def _origins(self, by_entry: Mapping[EntryKey, Sequence[Device]]) -> dict[str, str]:
-        """Return what the user wrote, by the name of each device that was generated from it."""
+        """Return the object that each device's fragment was generated from, if any, by the device's name."""
         origins: dict[str, str] = {}
         for key, added in self._added.items():
             if origin := added.origin:
@@ -165,7 +175,7 @@ class _Earlier:
             elif conflict not in conflicts:
                 conflicts.append(conflict)
 
-        # Only now: the devices of one entry are not compared with each other.
+        # Added after the loop above, so that the devices of one entry are not compared with each other.
         for device in admitted:
             self._own_hardware(device)
             self.occupancy.add(manager, device)

@@ -1,9 +1,13 @@
 """Works out the health of each device, for the kubelet's health stream and for the taints in the ResourceSlices.
 
-A device is unhealthy if its pod lost it or its scan says so. Otherwise its manager's ``watch_health`` decides, until
-the report times out. Without that hook, a device is healthy while scans list it and the links it depends on work.
-A manager with ``health_from_scans`` combines both: its watch decides only for the devices that its scans do not list.
-Only unhealthy devices are tainted. Recovery is reported after a delay, which ``debounce`` chooses.
+There are two sources. A *scan* is a manager's listing of its devices on the host. A *watch* is the manager's optional
+hook ``watch_health``, which sends reports that are each valid for a timeout.
+
+A device is unhealthy if its pod lost it or its scan says so. Otherwise its manager's watch decides, until the report
+times out. Without a watch, a device is healthy while scans list it and the links it depends on work. A manager with
+``health_from_scans`` combines both: its watch decides only for the devices that its scans do not list.
+
+Only unhealthy devices are tainted. Recovery is reported after a delay, which the module ``debounce`` chooses.
 """
 
 from __future__ import annotations
@@ -28,7 +32,10 @@ from dragoman_hookspecs import DragomanError, Health, HealthReport, Problem, Tai
 DEFAULT_TIMEOUT = 30.0
 """Seconds for which a report without a timeout is valid (the kubelet's default)."""
 _FLAPPING = ""
-"""Stands for the manager in a saved report that means: the device flaps, and must be stable for ``timeout``."""
+"""The manager's name in a saved report that only records that the device keeps failing and recovering.
+
+The ``timeout`` of such a report is how long the device must be stable.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -78,6 +85,7 @@ class HealthBoard:
         self._times = times or HealthTimes()
         self._store = last
         self._saved: Mapping[tuple[str, str], float] = {}
+        """The timeout of each report in the store, by manager and device."""
         self._taint = Taint(key=f"{driver}/unhealthy", value="true", effect="NoSchedule")
 
         self._entries: dict[tuple[str, str], _Entry] = {}
@@ -92,7 +100,9 @@ class HealthBoard:
         self._shown: dict[str, Health] = {}
         """The health of each device at the last notification."""
         self._latest: tuple[MergedInventory | None, tuple[HealthReport, ...]] = (None, ())
+        """The result of the last ``reports``, with the inventory that it was computed from."""
         self._touched: frozenset[str] = frozenset()
+        """The devices whose reports are sent with a timeout that is one second longer; see ``touch``."""
 
         self._changed = Wakeup()
         self._watchers: set[Wakeup] = set()
@@ -155,7 +165,8 @@ class HealthBoard:
     def touch(self, devices: Iterable[str]) -> None:
         """Make the kubelet sync the pods of devices that were attached late, instead of retrying in 10 to 15 s.
 
-        Since 1.36 it does so when a report changes. Toggling the timeout by a second is a change that nobody else sees.
+        Since 1.36 the kubelet syncs a pod when the report of one of its devices changes. So each call switches the
+        timeout in these devices' reports between its real value and one second more, which has no other effect.
         """
         self._touched ^= frozenset(devices)
         self._wake_watchers()
@@ -175,7 +186,7 @@ class HealthBoard:
 
                 shortest = min((report.timeout for report in reports), default=DEFAULT_TIMEOUT)
                 await changed.wait(self._clock, min(shortest / 3, self._times.resend))
-                # ``run`` recomputes after every change, except those of the ledger.
+                # ``run`` refreshes ``_latest`` after every change, except when the ledger changes the inventory.
                 merged, reports = self._latest
                 if merged is not self._inventory.merged():
                     reports = self.reports()

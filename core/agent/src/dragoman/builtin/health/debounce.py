@@ -29,7 +29,7 @@ class Observation(NamedTuple):
     item: NodeDevice
     report: HealthReport
     by_links: bool
-    """Whether the state of the host's links counts for its health."""
+    """Whether its health comes from scans and the state of the host's links, not only from its manager's watch."""
     in_pod: bool = False
     """Whether its manager watches it inside a pod, where scans cannot see it."""
     missed: int = 0
@@ -55,6 +55,7 @@ class _History:
     settling: bool = False
     """Whether it fails, or has only just recovered."""
     failures: int = 0
+    """How often it has failed since it was last stable for ``MAX_HOLD``."""
     hold: float = 0.0
     """The seconds for which it must be stable. It is 0 unless the device flaps."""
     cause: str = ""
@@ -63,11 +64,12 @@ class _History:
 
     def count(self, failures: int, now: float, settle: float) -> None:
         """Record new failures, and set ``hold`` if they show that the device flaps."""
-        stable = 0.0 if self.failing else now - self.last_failure
-        if stable > MAX_HOLD:
+        stable_seconds = 0.0 if self.failing else now - self.last_failure
+        if stable_seconds > MAX_HOLD:
             self.failures, self.hold = 0, 0.0
 
-        gap = stable if self.failures else 0.0
+        # It flaps if it has failed more often than one outage explains, or again after it counted as recovered.
+        gap = stable_seconds if self.failures else 0.0
         self.failures += failures
         if self.failures > _BOUNCES or gap >= settle:
             self.hold = min(max(self.hold, MIN_HOLD, 2 * gap), MAX_HOLD)
@@ -146,7 +148,10 @@ class Debouncer:
                 yield from (history.last_failure + self._settle, history.last_failure + history.hold)
 
     def _debounce(self, observation: Observation, missed: Mapping[str, int], now: float) -> HealthReport:
-        """Add one observation to the device's history, and return what to report."""
+        """Add one observation to the device's history, and return what to report.
+
+        ``missed`` is the result of ``missed_outages``, by host link.
+        """
         report = observation.report
         failing = report.health is Health.UNHEALTHY
         if not (failing or missed or observation.missed or report.device in self._histories):
@@ -158,7 +163,8 @@ class Debouncer:
             history.count(failures, now, self._settle)
             history.cause = cause
         elif failing and not history.failing and not history.is_flapping(now):
-            history.failures, history.hold = 0, 0.0  # an outage that was to be expected must not revive older ones
+            # ``_new_failures`` has not counted this outage, so it must not make the device flap by older failures.
+            history.failures, history.hold = 0, 0.0
 
         if failing or history.failing:
             history.last_failure = now
@@ -193,6 +199,7 @@ class Debouncer:
         if device.name not in self._present:
             return 0, ""
 
+        # A device's own link goes down whenever it is moved into a pod or back, which is not a failure.
         own_link = moved_link(device)
         moved = own_link is not None and device.name in self._released
         expected = moved and not (observation.in_pod or observation.item.link_problem)
@@ -213,6 +220,6 @@ def missed_outages(before: Mapping[str, HostLink], after: Mapping[str, HostLink]
     for name, link in after.items():
         old = before.get(name)
         if old and old.identity == link.identity and old.up and link.up:
-            visible = old.carrier and not link.carrier
-            missed[name] = link.carrier_losses - old.carrier_losses - visible
+            is_down_now = old.carrier and not link.carrier  # this loss shows in the reading, so it was not missed
+            missed[name] = link.carrier_losses - old.carrier_losses - is_down_now
     return {name: count for name, count in missed.items() if count > 0}

@@ -37,7 +37,7 @@ class HealthSource(Protocol):
 
 
 def health_services(source: HealthSource, pool: str, clock: Clock, stopping: asyncio.Event) -> dict[str, Handler]:
-    """Create both services, by name. All devices are of the node's one pool. Streams end when ``stopping`` is set."""
+    """Create both services, by name. ``pool`` is the node's DRA pool. Streams end when ``stopping`` is set."""
     return {
         f"{version}.DRAResourceHealth": _HealthStreams(messages, source, pool, clock, stopping).handler()
         for version, messages in (("v1", health_v1_pb2), ("v1alpha1", health_v1alpha1_pb2))
@@ -110,7 +110,7 @@ def timeout_seconds(timeout: float) -> int:
 
 
 def short_message(message: str) -> str:
-    """Truncate a message to the API's limit on a character boundary, which the kubelet would not respect."""
+    """Truncate a message to the API's limit. The kubelet would do that too, but possibly within a character."""
     text = clean(message)
     if len(text.encode()) <= MESSAGE_BYTES:
         return text

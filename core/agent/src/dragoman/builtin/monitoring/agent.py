@@ -104,11 +104,14 @@ class Monitoring:
         )
 
     def _held_devices(self) -> Callable[[], Sequence[HeldDevice]]:
-        """Take the ledger's rows now, and leave their conversion to the plugins' threads."""
+        """Return a function that lists the devices in use, for the metrics of plugins.
+
+        The ledger's rows are read now, on the event loop. The function converts them later, in a plugin's thread.
+        """
         try:
             context = self._agent.current.engine.context
         except Unavailable:
-            return tuple
+            return tuple  # as a function, it returns no devices
         usable = (row for row in context.ledger.allocations() if row.serves_pods and not row.failure)
         held = [(row, context.ledger.attached(row.key), context.users(row)) for row in usable]
 

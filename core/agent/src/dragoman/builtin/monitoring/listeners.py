@@ -24,13 +24,16 @@ from dragoman.reporting import server
 T = TypeVar("T")
 
 _RETRY = 5.0
+"""Seconds between attempts to bind a port that is taken."""
 _LOOP_TIMEOUT = 30.0
+"""Seconds that a server thread waits for the event loop to answer."""
 
 
 class Listeners:
     """The metrics port and the probe socket.
 
-    ``address`` returns the ``monitoring.listen`` in force. All three functions are called on the event loop.
+    ``address`` returns the ``monitoring.listen`` in force, ``snapshot`` the state for a scrape, and ``unready`` why the
+    agent is not ready, or "". All three are called on the event loop.
 
     A port that is taken never stops the agent: it is shown in ``problem`` and retried.
     """

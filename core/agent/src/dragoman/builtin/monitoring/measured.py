@@ -18,7 +18,10 @@ from dragoman.reconcile.engine import CurrentEngine
 
 
 class MeasuredClaims:
-    """Measures the kubelet's calls to ``Claims``. A call that it gives up on counts as an error for each claim."""
+    """Measures the kubelet's calls to ``Claims``.
+
+    A call that raises, or that the kubelet cancels, counts as one error for each of its claims.
+    """
 
     def __init__(self, inner: Claims, metrics: AgentMetrics) -> None:
         self._inner = inner
@@ -64,6 +67,7 @@ class MeasuredSandboxes:
         with logger.catch(message="cannot measure an attach"), contextlib.suppress(Unavailable):
             engine = self._current.engine
             ledger = engine.context.ledger
+            # The attach has failed if one of the pod's devices is not attached and the engine has a problem with it.
             missing = {row.key for row in ledger.of_pod(sandbox.pod_uid) if not ledger.attached(row.key)}
             failed = bool(missing and missing & engine.problems().keys())
             if failed or self._attachments(sandbox):
@@ -90,6 +94,7 @@ class MeasuredSandboxes:
         return await self._inner.create_container(sandbox, container)
 
     def _attachments(self, sandbox: Sandbox) -> Sequence[AttachmentRow]:
+        """Return the ledger's attachments of the sandbox, or none if they cannot be read."""
         with logger.catch(message="cannot measure a call"), contextlib.suppress(Unavailable):
             return self._current.engine.context.ledger.attachments_in(sandbox.id)
-        return ()
+        return ()  # reached if the block above has swallowed an error

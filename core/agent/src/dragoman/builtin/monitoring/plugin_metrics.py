@@ -103,6 +103,6 @@ def _start(source: Source) -> Future[_Text]:
 
 def _read(text: str) -> _Text:
     """Parse the text, because one malformed line makes Prometheus reject the whole scrape."""
-    text.encode()
+    text.encode()  # raises if the text is not valid Unicode
     names = metric_names(text_string_to_metric_families(text))
     return _Text(f"{text.rstrip()}\n" if names else "", names)

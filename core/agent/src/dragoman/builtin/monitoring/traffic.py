@@ -58,6 +58,7 @@ def read(links: Iterable[PodLink]) -> dict[str, dict[tuple[str, ...], int]]:
     table = functools.cache(_table)
     for link in links:
         rows = table(link.netns)
+        # In the pod of a virtual machine, the link has been renamed and put on a bridge to the guest.
         if row := rows.get(guest_port(rows, link.interface) or link.interface):
             for counter, column in COUNTERS.items():
                 samples.setdefault(counter, {})[link.namespace, link.pod, link.claim, link.interface] = int(row[column])

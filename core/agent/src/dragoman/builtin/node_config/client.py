@@ -55,11 +55,12 @@ class NodeConfigClient:
     async def watch(self, changed: Callable[[], None]) -> None:
         """Keep ``current`` up to date until cancelled, and call ``changed`` whenever it was read.
 
-        A denied read is not a change: an API server that is starting denies everything for a moment.
+        A denied read keeps ``current``, because an API server that is starting denies everything for a moment.
         """
         backoff = Backoff(_FIRST_RETRY, _MAX_RETRY)
 
         async def position() -> Position:
+            """Read the NodeConfig, and return the path and query of a watch that continues from there."""
             version = await self.fetch()
             changed()
             if version is None:

@@ -1,7 +1,7 @@
 """Builds the part of a NodeReport that says why the node offers no usable device, for ``explain`` and controllers.
 
-It lists the node's links, its unhealthy devices, and the settings entries that have no published device. Each list is
-bounded, and a note says what did not fit.
+It lists the node's links, its unhealthy devices, and the *entries* (named items in a manager's settings) that have no
+published device. Each list is bounded, and a note says what did not fit.
 """
 
 from __future__ import annotations
@@ -23,8 +23,12 @@ from dragoman_kit.entries import ATTRIBUTE
 from dragoman_kit.redaction import redact_text
 
 _MAX_LINKS, _MAX_CAUSES, _MAX_NAMES, _MAX_TEXT = 512, 20, 256, 512
+"""The report's limits: links, causes in each list, names for each cause, and characters of a cause's message."""
 _OF_A_POD: Final = re.compile(r"(?!enx).*(-[0-9a-f]{6}|[0-9a-f]{7}(_h)?)")
-"""CNI plugins and the managers end the names of a pod's links with a hash. Listing them would cost a write per pod."""
+"""The names of host links that were created for a pod, which CNI plugins and the managers end with a hash.
+
+Listing these links would cost a write of the report for each pod. ``enx`` and a MAC is udev's name for a real NIC.
+"""
 
 
 def device_causes(
@@ -48,7 +52,7 @@ def device_causes(
 
     own_links = None if links is None else _own_links(links, decisions, warnings)
     if own_links and len(own_links) > _MAX_LINKS:
-        own_links = None  # Readers would take the links beyond a cut for missing.
+        own_links = None  # With a truncated list, readers would conclude that the node lacks the other links.
         notes.append(
             f"the NodeReport cannot list more than {_MAX_LINKS} links, so a network's events may not name a missing one"
         )
@@ -92,7 +96,7 @@ def _withheld_entries(
 
     for message, facts in warnings:
         if facts:
-            # Without its entries, a cause that many share takes up one place in the report.
+            # The entries are removed from the facts, so that equal causes of different entries are grouped as one.
             shared = Explanation(facts.evidence or message, msgspec.structs.replace(facts, entries=()))
             causes |= dict.fromkeys(facts.entries, shared)
 

@@ -29,7 +29,9 @@ class NodeReportClient:
 
     async def write(self, status: JsonObject) -> None:
         """Merge fields into the status, and create the object if need be. Raises as ``KubeClient.request``."""
-        # The server keeps one time for each manager, and a candidate must not make a dead agent's report look new.
+        # The API server records the time of the last write for each field manager. An agent that is not active (a
+        # *candidate*) writes no ``renewTime`` and uses its own field manager, so that its writes do not make the report
+        # of a dead agent look new.
         query = {"fieldManager": "dragoman" if "renewTime" in status else "dragoman-candidate"}
         try:
             await self._client.request(

@@ -1,7 +1,11 @@
 """Decides when the node's NodeReport, in which the agent reports its problems to the cluster, is written and with what.
 
-It is written when its content changes, and every ``monitoring.heartbeat`` seconds. Edits by others are not watched. Its
-``notes`` hold only while ``notesTime`` equals ``renewTime``. An agent that is not active writes only the ``candidate``.
+It is written when its content changes, and every ``monitoring.heartbeat`` seconds. Edits by others are not watched.
+The report's ``notes`` are valid only while its ``notesTime`` equals its ``renewTime``. An agent that is not active,
+such as the new one during an upgrade, writes only the field ``candidate``.
+
+The report's *chain* says how far the devices of each manager and pool get on the steps to being published. A *stop* is
+the step at which they are lost.
 """
 
 from __future__ import annotations
@@ -38,13 +42,19 @@ from dragoman_kit.causes import NodeChain
 from dragoman_kit.timestamps import format_time
 
 _HEARTBEAT_IN_POD, _HEARTBEAT = 300.0, 10.0
-"""The kubelet's own intervals: for a Node's status, and for its Lease. In a pod, the kubelet reports an exit."""
+"""Default seconds between heartbeats. They are the kubelet's own intervals for a Node's status and for its Lease.
+
+An agent in a pod can use the long one, because the kubelet reports it if that agent exits.
+"""
 _REWORD: Final = 10.0
 """Seconds between writes that change messages but no reason."""
 _RETRY = 4.0
-"""Seconds between attempts while the API server is away. Refusals back off, since all nodes get them at once."""
+"""Seconds between attempts while the API server is unreachable.
+
+If the server refuses a write, the delay grows from this value, because all nodes are refused at the same time.
+"""
 _REPEAT: Final = (10.0, 60.0)
-"""Range of seconds before a write that all nodes repeat."""
+"""The range of the random delay of ``repeat_soon``, in seconds. It spreads the writes of all nodes."""
 _MAX_PROBLEMS: Final = 20
 _EXIT_TIMEOUT: Final = 3.0
 _NO_CAUSES: Final = DeviceCauses()
@@ -53,7 +63,7 @@ _NO_CAUSES: Final = DeviceCauses()
 class NodeReportWriter:
     """Writes the NodeReport when a write is due, however often it is called.
 
-    ``problem`` is set while writes fail, unless the CRD or the right is missing.
+    ``problem`` is set while writes fail. The exception is a CRD or permission that has been missing from the start.
     """
 
     def __init__(
@@ -94,7 +104,8 @@ class NodeReportWriter:
         at_once = first or _outline(chain) != _outline(self._chain)
         if report := self._due(problems, at_once=at_once, reworded=(causes, chain) != (self._causes, self._chain)):
             conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
-            # Only a new agent removes the candidate: for one that took the node back, it shows why the update failed.
+            # Only an agent's first write removes the ``candidate``. An old agent that has taken the node back leaves
+            # the field, which shows why the upgrade failed.
             status = ReportStatus(
                 **msgspec.structs.asdict(report),
                 conditions=conditions,
@@ -125,6 +136,7 @@ class NodeReportWriter:
         if now < max(self._retry_at, min(self._written_at + interval, self._repeat_at)):
             return None
 
+        # The report stays valid beyond the next heartbeat: for three more, but at least 9 and at most 60 seconds.
         return AgentReport(
             pod_uid=settings.pod_uid,
             renew_time=dt.datetime.fromtimestamp(round(self._clock.now()), dt.UTC),
@@ -188,7 +200,10 @@ def _with_defaults(chain: NodeChain) -> JsonObject:
 
 
 def _outline(chain: NodeChain | None) -> object:
-    """Return what changes when an administrator fixes a step. The rest may change with each pod, and can wait."""
+    """Return the steps at which managers and pools stop. A change in these is written at once.
+
+    They change when an administrator fixes something. The rest of the chain may change with each pod, and can wait.
+    """
     if chain is None:
         return None
     managers = [

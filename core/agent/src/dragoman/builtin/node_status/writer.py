@@ -43,13 +43,13 @@ from dragoman_kit.netlink import Netlink
 from dragoman_kit.timestamps import format_time
 
 _DEBOUNCE, _POLL = 1.0, 1.0
-"""The least seconds between two checks, so that a burst of pods causes one write; and how many more at rest."""
+"""Seconds: the minimum between two checks, so that a burst of pods causes one write; and the extra wait when idle."""
 _RETRY, _REFRESH = 4.0, 60.0
 """Seconds until a write is retried while the API server is away; and until devices are looked at without a change."""
 _SETTLE, _SETTLE_HANDOVER = 2.5, 7.0
 """Seconds that a problem which is normal for a moment must last: in an active agent, and during a start or handover."""
 _OF_EVERY_START: Final = frozenset({"NotRegistered", "RuntimeDisconnected", "PortUnavailable"})
-"""True of any agent that is not active yet."""
+"""The reasons of problems that every agent has until it is active. They are not reported before that."""
 _MAX_PROBLEMS: Final = 10
 
 
@@ -127,7 +127,7 @@ class NodeStatusWriter:
         )
         self.events.announce(problems, self._agent.problems.current())
 
-        # Once the write succeeds, this is no longer true.
+        # "ReportFailed" is not written, because it is no longer true once a write succeeds.
         problems = [problem for problem in problems if problem.reason != "ReportFailed"]
         await self._write_node_config(problems)
         await self.report.write(problems, self._causes, self._diagnosis)
@@ -184,6 +184,7 @@ class NodeStatusWriter:
         path = api_path(PATH, live.now.node, "status")
         body = {"metadata": {"uid": metadata.uid}, "status": msgspec.to_builtins(status)}
         content = metadata.uid, timeless(body["status"])
+        # Having to write the same status again means that another program has changed it. Such writes are slowed down.
         if self._repairs.delay(content, self._clock.monotonic()):
             self._warn.update([f"another program keeps changing the status of NodeConfig {metadata.name}"])
             return

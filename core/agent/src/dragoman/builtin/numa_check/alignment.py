@@ -24,8 +24,8 @@ def mismatches(
 ) -> Iterator[str]:
     """Yield a clause for each container with a distant NIC. ``nics`` has the NUMA node by name.
 
-    The kubelet does not report which of a claim's devices a container uses. So a container that has a NIC nearby is
-    taken not to use those that are near another container.
+    The kubelet does not report which of a claim's devices a container uses. So if a container has a NIC on its own NUMA
+    node, NICs on the NUMA nodes of the pod's other containers are assumed to be theirs, and are not reported.
     """
     pinned: dict[str, set[int]] = {}
     with_claims = [container for container in containers if container.has_claims]

@@ -1,6 +1,6 @@
-"""Checks the node's set-up: the agent's ``mounts``, the container ``runtime``'s use of CDI, and that the kubelet runs.
+"""Checks the node's set-up: the agent's mounts, the container runtime's use of CDI, and that the kubelet runs.
 
-The checks run at start, and again as pods start and the runtime restarts.
+The agent calls ``Preflight.check`` once before it serves, and ``Preflight.run`` then repeats the checks.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from dragoman.model.problems import Problem
 from dragoman.nri.state import NriState
 
 INTERVAL = 5.0
-"""Seconds between runs. A run looks only at namespaces and runtime connections that have not been checked yet."""
+"""Seconds between checks. A pod's namespace or a runtime connection that has passed is not checked again."""
 _SETTLE = 1.0
 """Seconds for the runtime to report that a sandbox whose namespace is gone has stopped."""
 
@@ -42,8 +42,11 @@ class Preflight:
         self._report = report
         self._clock = clock
         self._visible: set[str] = set()
+        """The paths of the pods' network namespaces that the agent has been able to open."""
         self._checked_connection: float | None = None
+        """The start time of the NRI connection for which the runtime has been checked."""
         self._runtime: list[Problem] = []
+        """The problems that the last check of the runtime found."""
         self._kubelet_seen = False
 
     async def run(self) -> None:
@@ -59,9 +62,10 @@ class Preflight:
         self._report([*problems, *self._kubelet()])
 
     def _kubelet(self) -> list[Problem]:
-        """Report a kubelet that has stopped, which does not deregister its plugins.
+        """Report a kubelet that ran before and has stopped.
 
-        One that never ran shows as ``NotRegistered``.
+        The agent's registration does not show this, because a stopping kubelet does not deregister its plugins. If the
+        kubelet has never run, the agent is not registered, which the readiness check reports as ``NotRegistered``.
         """
         socket = self._paths.kubelet_root / "pod-resources" / "kubelet.sock"
         if is_listening(socket):

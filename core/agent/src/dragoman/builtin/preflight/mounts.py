@@ -52,7 +52,10 @@ def sysctl_problems(proc: Path) -> list[Problem]:
 
 
 def _advice(path: Path, *, all_hidden: bool) -> str | None:
-    """Return the fix, or None if only this pod's namespace was removed."""
+    """Return how to make the namespace at ``path`` visible.
+
+    Return None if the path is missing while other pods' namespaces are visible: then it was just removed.
+    """
     if path.is_relative_to("/proc"):
         return "run the agent with hostPID: true (chart: agent.hostPID)" if all_hidden else None
     if path.exists():

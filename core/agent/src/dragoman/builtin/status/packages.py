@@ -28,7 +28,7 @@ async def watch_packages(agent: Components) -> None:
     while True:
         await agent.clock.sleep(_INTERVAL)
         current = _folder_times()
-        # In the middle of an upgrade, a package seems to be removed.
+        # Wait until the folders have been unchanged for one interval: during an upgrade, a package seems to be removed.
         if current != checked and current == previous:
             running = core | {
                 plugin.distribution: plugin.version for plugin in agent.plugins.statuses if plugin.distribution

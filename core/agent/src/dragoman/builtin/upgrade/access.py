@@ -87,7 +87,7 @@ async def api_problems(client: KubeClient, node: str) -> list[Problem]:
         allowed = await asyncio.gather(*(_may(client, node, *right) for right in _RIGHTS))
     except (ApiError, Unavailable) as error:
         if isinstance(error, ApiError) and error.status != HTTPStatus.UNAUTHORIZED:
-            return []  # it offers no reviews; a missing right then shows after the handover
+            return []  # The server does not answer access reviews. A missing right then shows after the handover.
         advice = "check its address (chart: apiServer.host) and the agent's credentials"
         return [Problem(reason="PublishFailed", message=f"the API server cannot be used: {error}", advice=advice)]
 

@@ -1,4 +1,8 @@
-"""Remembers takeovers across restarts, so that a new agent that keeps failing does not make the old one flap."""
+"""Remembers failed takeovers across restarts, so that a new agent waits longer before each further attempt.
+
+In a *takeover*, the new agent of an upgrade takes the node from the old one. If it then fails, it gives the node back
+by exiting. Without a pause, the node would keep changing hands.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,10 @@ from loguru import logger
 from dragoman_kit import files
 
 FIRST_PAUSE, LONGEST_PAUSE = 30.0, 1800.0
-"""Seconds before the next takeover. The first covers several readiness probes, which reset the old agent's failures."""
+"""Seconds before the next takeover.
+
+Even the first pause lasts for several readiness probes, so the kubelet forgets the old agent's failed probes.
+"""
 
 
 class FailedAttempt(msgspec.Struct, frozen=True):

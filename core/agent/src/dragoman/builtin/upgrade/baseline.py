@@ -14,15 +14,21 @@ BLOCKED = "UpgradeBlocked"
 """The reason under which both agents report that the new one does not take over."""
 
 _WORKING = frozenset({"loaded", "disabled", "degraded"})
+"""The states of a plugin that could be loaded."""
 _NODE_KINDS = frozenset({"manager", "link", "provider", "writer"})
+"""The kinds of plugin that work on the node's devices."""
 _PATH_OF = {
     "RuntimeDisconnected": "nriSocket",
     "NotRegistered": "kubeletRoot",
     "CdiDirNotRead": "cdiDir",
     "CdiUnverified": "runtimeSocket",
 }
+"""By a problem's reason, the key in the settings' ``paths`` that can cause it."""
 _RUNTIME_VERDICTS = frozenset({"CdiDirNotRead", "CdiUnverified"})
-"""The same for all agents with the same path, although an older one may not check it."""
+"""Problems that depend only on the runtime and a path.
+
+An old agent with the same path has them too, even if its release does not check for them.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -57,7 +63,7 @@ class Baseline:
     def shares(self, problem: Problem, moved: frozenset[str]) -> bool:
         """Return whether the old agent has the problem too. ``moved``: keys of ``paths`` that differ in the new one."""
         if problem.reason == "CdiDisabled":
-            return True
+            return True  # this is a setting of the runtime, which is the same for both agents
         if _PATH_OF.get(problem.reason) in moved:
             return False
         return problem.reason in self.reasons or (problem.reason in _RUNTIME_VERDICTS and self.paths is not None)
@@ -71,7 +77,7 @@ def lost_plugins(old: Baseline, plugins: Sequence[KnownPlugin]) -> Iterator[Prob
 
         # A manager may have moved to another entry point.
         successors = [new for new in plugins if new.name == before.name or (before.type and new.type == before.type)]
-        # An image that was refused has no entry points.
+        # The plugins of an image that was refused have no entry points, and are known only by their package.
         successors += [
             new for new in plugins if new.distribution and new.distribution == before.distribution and not new.kind
         ]

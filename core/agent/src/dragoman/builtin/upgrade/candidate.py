@@ -31,11 +31,12 @@ _CONNECT_TIMEOUT = 10.0
 _SYNC_TIMEOUT = 3.0
 """Seconds for the list of sandboxes. The runtime sends it only between two requests, which may be slow."""
 _COMPARED = ("kubelet_root", "cdi_dir", "nri_socket", "runtime_socket", "state_dir")
+"""The fields of the settings' ``paths`` that are compared with the old agent's."""
 _FORCE = "or delete the old agent's pod if the change is intended"
 
 
 class _Observer:
-    """Satisfies ``Sandboxes``: follows the running sandboxes, and holds nothing back."""
+    """A passive implementation of ``Sandboxes``, which only records the running sandboxes and never delays a pod."""
 
     def __init__(self) -> None:
         self.running: dict[str, Sandbox] = {}
@@ -73,7 +74,7 @@ class CandidateChecks:
         """Return what would keep this agent from serving, including problems that the old one shares."""
         settings = self._settings
         config = await runtime.reported_config(settings.paths.runtime_socket)
-        # On the host, the folder appears with the first pod.
+        # Check the folder of the namespaces only in a pod. On the host, it is normally missing until a pod starts.
         netns = runtime.netns_folder(config) if "KUBERNETES_SERVICE_HOST" in os.environ else None
         return [
             *self._identity(old),
@@ -93,12 +94,14 @@ class CandidateChecks:
     def _identity(self, old: Baseline) -> Iterator[Problem]:
         """Yield a problem if the driver name or the state folder is not the old agent's."""
         driver, state = self._settings.driver_name, self._settings.paths.state_dir
-        # An old agent that has the new name too waits for a restart. The ledger then decides, as at any restart.
+        # If the old agent has read the new name too, it is only waiting for a restart to apply it. Whether the name
+        # may change then depends on the ledger, as at any restart.
         if old.driver not in {"", driver} and "driverName" not in old.need_restart:
             message = f"driverName is {driver}, but the node is served as {old.driver}"
             advice = "set it back, or drain the node and delete the old agent's pod"
             yield Problem(reason="DriverChanged", message=message, advice=advice)
 
+        # If the old agent does not report its paths, the sign is that nobody holds the lock in this state folder.
         if "stateDir" in moved_paths(self._settings.paths, old) or (old.paths is None and self._is_unlocked(state)):
             message = f"the old agent does not keep its ledger in {state}"
             advice = f"set paths.stateDir (chart: host.stateDir) back, {_FORCE}"
@@ -146,6 +149,7 @@ class CandidateChecks:
         """Accept another CDI folder than the old agent's only if the runtime confirms it."""
         paths = self._settings.paths
         moved = "cdiDir" in moved_paths(paths, old)
+        # If the old agent does not report its paths, look for the CDI files of its prepared devices.
         if old.paths is None and old.holding:
             with contextlib.suppress(DragomanError):
                 moved = not await CdiFolder(paths.cdi_dir, old.driver).present()

@@ -2,6 +2,8 @@
 
 A new agent outside the host's namespace, or without the pods' namespace mounts, would consider every device lost. Mount
 namespaces are not compared, because each container has its own.
+
+A namespace is identified by its *cookie*, a number that the kernel does not reuse until the next boot.
 """
 
 from __future__ import annotations

@@ -3,9 +3,10 @@
 After a handover the old agent *stands by*: it stays ready, so that it can take the node back if the new one fails.
 
 The DaemonSet controller has one timer for each DaemonSet, and keeps the earliest (``updatePod`` in Kubernetes'
-pkg/controller/daemon/daemon_controller.go). Of several new pods that turn ready seconds apart, it so notices only the
-first one become available, and the rollout stalls until some pod changes. An old pod that turns unready is such a
-change, and needs no right to write. Both agents bring it about, because one may be of a release that cannot.
+pkg/controller/daemon/daemon_controller.go). So if several new pods turn ready seconds apart, the controller notices
+only the first one become available, and the rollout stalls until some pod changes. Ending the standby makes the old pod
+unready, which is such a change and needs no permission to write. Both the old and the new agent watch for that moment,
+because the other one may be of a release that lacks this module.
 """
 
 from __future__ import annotations

@@ -1,8 +1,10 @@
 """The conversation between a new agent and the old one, over the old one's control socket.
 
 The new agent asks how the old one serves the node, with the command line's methods, which every release answers. With
-the method ``successor`` (parameter ``problems``) it reports why it does not take over, until one of them exits. The
-first two releases lack that method, and they also turn unready while they are passive.
+the method ``successor`` (parameter ``problems``) it reports why it does not take over, until one of them exits.
+
+The first two releases lack that method. They also turn unready while they are *passive*, that is, after they have
+handed the node over. So whether the method exists tells the new agent whether the old one will stay ready.
 """
 
 from __future__ import annotations

@@ -41,8 +41,10 @@ from dragoman_hookspecs import CheckTakeover, DragomanError
 START_TIMEOUT = 120.0
 """Seconds from the handover until the new agent has to serve."""
 SHORT_START_TIMEOUT = 14.0
-"""The same beside an old agent that is unready while passive. Its probe runs every 10 s, and the third failure counts:
-it has to be active again within 20 s."""
+"""The same, if the old agent is of a release that turns unready once it has handed over.
+
+Its readiness probe runs every 10 s, and the third failure counts. So it must have the node back within 20 s.
+"""
 FAILURE_TIMEOUT = 10.0
 """Seconds for which a started agent may have a problem that the old one did not have."""
 EXIT_TIMEOUT = 2.0
@@ -87,7 +89,9 @@ class Takeover:
         self._backoff = Backoff(1.0, 15.0)
         self._predecessor: Predecessor | None = None
         self._shown: dict[tuple[str, str], Problem] = {}
+        """The problems that are reported now, by reason and message."""
         self._handed_over: asyncio.Future[_Attempt] = asyncio.get_running_loop().create_future()
+        """Gets its result when the old agent has agreed to hand over."""
 
     async def run(self) -> None:
         """Become the active agent, and return when no old one is left. Raises as ``Handover.take``, or ``GaveBack``."""
@@ -147,7 +151,8 @@ class Takeover:
             except NamespaceMismatch as error:
                 problems = [Problem(reason=_NAMESPACES, message=str(error))]
             else:
-                # If the old agent is unready or has a failing plugin, the start may be slow for the same reason.
+                # Give up early if the old agent would turn unready. But if it is unready already or has a failing
+                # plugin, this agent's start may be slow for the same reason, and gets the full time.
                 hurry = not stays_ready and old.ready and all(plugin.state != "degraded" for plugin in old.plugins)
                 timeout = SHORT_START_TIMEOUT if hurry else START_TIMEOUT
                 count = failure.count + 1 if failure else 1
@@ -182,7 +187,8 @@ class Takeover:
             yield Problem(reason="GaveBack", message=message, advice=f"it tries again after {failure.pause:g} s")
 
     def _settings_problems(self) -> Iterator[Problem]:
-        # Never shared: an old agent that has refused the same files still has the settings that were in force.
+        # These block the upgrade even if the old agent has refused the same settings: that one still has its previous
+        # settings in force.
         if error := self._live.file_error:
             yield Problem(reason="SettingsRefused", message=error, advice="correct the settings")
         if error := self._live.node_config_error:
@@ -223,6 +229,7 @@ class Takeover:
             cause = f"it did not start serving within {attempt.timeout:g} s"
             if taking.done():
                 taking.result()
+                # The agent has started. Each poll without a problem moves the deadline on.
                 cause = "; ".join(map(str, self._regressions(attempt.old)))
                 latest = clock.monotonic() + FAILURE_TIMEOUT
                 deadline = min(deadline, latest) if cause else latest
@@ -262,7 +269,10 @@ class Takeover:
         return [problem for problem in problems if not old.shares(problem, moved)]
 
     def _show(self, problems: Iterable[Problem]) -> list[str]:
-        """Report the problems, and return their texts. One that names changing pods keeps its first text."""
+        """Report the problems as blocking the upgrade, and return their texts.
+
+        A problem about network namespaces keeps its first text, because the pod that it names keeps changing.
+        """
         shown = {}
         for problem in problems:
             key = problem.reason, "" if problem.reason in {"NetnsNotVisible", _NAMESPACES} else problem.message

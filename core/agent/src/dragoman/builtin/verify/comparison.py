@@ -44,6 +44,7 @@ class _Evidence:
     link: Attached | None = None
     """The link as the kernel has it now."""
     taken_by_guest: bool = False
+    """Whether a virtual machine in the pod has taken the link's MAC and addresses."""
     verified: Verified | None = None
     """What its manager has found."""
     pods: list[str] = field(default_factory=list)
@@ -60,9 +61,12 @@ class Verification:
         self._clients = clients
         self._sandboxes = sandboxes
         self._ours = clients.settings.driver_name, clients.settings.node
+        """The driver and the DRA pool of this agent's devices."""
         self._found: dict[_Key, _Evidence] = defaultdict(_Evidence)
         self._admin: set[_Key] = set()
+        """The devices with admin access. They are left out of the result."""
         self._unread: dict[str, str] = {}
+        """Why a source could not be read, by its name."""
 
         for row in ledger.allocations():
             key = _Key(row.claim.namespace, row.claim.name, row.key.device, row.key.share_id)
@@ -182,7 +186,7 @@ def _loss(evidence: _Evidence) -> str:
 def _node_differences(evidence: _Evidence) -> Iterator[str]:
     """Yield how the kernel and the kubelet differ from the ledger.
 
-    A device that the kubelet does not list is no difference: it lists only claims that a container references.
+    It is not an error if the kubelet does not list a device, because it lists only claims that a container references.
     """
     if evidence.pods and not evidence.row:
         yield f"the kubelet assigned it to pod {evidence.pods[0]}, but the ledger does not have it"

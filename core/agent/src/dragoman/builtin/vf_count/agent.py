@@ -1,10 +1,12 @@
 """Publishes how many free VFs the node has, so that the scheduler can reject a node with too few at once.
 
-The counts are capacities of the shared device ``vf-count``, one for each resource, if the settings offer that device.
+The counts are capacities of the shared device ``vf-count``, if the settings offer that device. There is one count for
+each *resource*, which is the VFs that have the same attribute ``resourceName``.
 
-The scheduler subtracts what claims have consumed of a capacity. So its value is the free, healthy VFs plus what the
-node's claims have consumed, and a claim that asks for the count changes no slice. Any other claim lowers the value once
-it is prepared. The counts come from the same publication as the VFs and their taints, and are never stored.
+The scheduler subtracts from a capacity what claims have consumed of it. To leave the right remainder, the published
+value is the number of free, healthy VFs plus what the node's claims have consumed. So preparing a claim that asks for
+the count leaves the value as it is, and preparing any other claim for a VF lowers it. The counts are computed whenever
+the VFs and their taints are published, and are never stored.
 
 The settings offer the device on every node, but only a node with VFs publishes it. Cluster Autoscaler measures a node
 that has any slice by its devices alone, and would take a busy node without VFs for idle.
@@ -26,6 +28,7 @@ from dragoman_hookspecs import Capacity, Device, RequestPolicy
 from dragoman_kit.networks import VfCount
 
 _UNLIMITED: Final = 1_000_000
+"""What a shared device adds to a count, since it serves any number of claims."""
 _ONLY_IF_REQUESTED: Final = RequestPolicy(default="0", minimum="0")
 """Without a default, a request consumes all of each capacity that it does not name."""
 
@@ -49,7 +52,8 @@ def amend_devices(published: Mapping[str, Device], rows: Sequence[AllocationRow]
 
     capacity = dict(counter.capacity)
     for name in sorted(free):
-        # A claim that was allocated just before its VFs failed would overdraw a 0, which blocks the whole device.
+        # Leave out a count of 0. A claim that was allocated just before its VFs failed would consume more than that,
+        # and the scheduler would then allocate nothing more of the whole device.
         if total := free[name] + consumed[name]:
             capacity[name] = Capacity(value=str(total), policy=_ONLY_IF_REQUESTED)
     return {counter.name: replace(counter, attributes=attributes, capacity=capacity)}
