@@ -34,7 +34,10 @@ class Distribution:
 
     @property
     def source_folders(self) -> list[Path]:
-        """The folders that hold its package. ``released`` has the module paths of earlier releases."""
+        """The folders that hold its package.
+
+        Beside ``src`` there may be ``released``, whose small modules keep the import paths of earlier releases working.
+        """
         return [self.folder / name for name in ("src", "released") if (WORKSPACE / self.folder / name).is_dir()]
 
     @property
@@ -104,6 +107,7 @@ def _pyproject(folder: Path) -> dict[str, Any]:
 
 
 if __name__ == "__main__":
+    # Plugin names may be separated by commas or by spaces.
     match " ".join(sys.argv[1:]).replace(",", " ").split():
         case ["folders", *selected]:
             sys.stdout.writelines(f"{WORKSPACE / member.folder}\n" for member in in_image(selected))

@@ -5,7 +5,8 @@ a *stop* wherever a manager loses devices: all of them, as when it is disabled, 
 missing. A stop of the second kind explains only a request for one of its ``values``. The later steps are the
 scheduler's and the claim's: a device is selected, is free, and takes the parameters.
 
-Most managers of a node are unused. They have no stop, and the reader words their message, which keeps reports small.
+Most managers of a node are unused. To keep reports small, they have no stop there, and this module words the message
+for them when the report is read.
 """
 
 from __future__ import annotations
@@ -27,7 +28,10 @@ class Step(enum.StrEnum):
     LOADED = "NotLoaded"
     ENABLED = "Disabled"
     SETTINGS_VALID = "SettingsRejected"
-    """Also fails for settings that a later layer replaces. A released reader takes no chain with a further step."""
+    """Also fails for settings that a later layer replaces.
+
+    That case has no step of its own, because released readers reject a chain with a step that they do not know.
+    """
     CONFIGURED = "NotConfigured"
     FOUND = "NotFound"
     IN_POOL = "NoPool"
@@ -105,7 +109,7 @@ class NodeChain(_Record, frozen=True, kw_only=True):
     @classmethod
     def of(cls, status: JsonObject) -> NodeChain | None:
         """Read a NodeReport's status. Return None if it has no usable chain, as from an agent or CRD before 0.1.4."""
-        # After a rollback, the earlier agent renews the report and leaves the chain in it.
+        # After a rollback, the earlier agent renews the report but leaves the old chain in it, so the times differ.
         if status.get("chainTime") != status.get("renewTime"):
             return None
         try:
@@ -118,8 +122,8 @@ class NodeChain(_Record, frozen=True, kw_only=True):
     ) -> Problem | None:
         """Return the first step that fails for a device of one of these managers, in one of these pools.
 
-        ``values`` are attribute values that are asked for, and that no published device has. None means that such
-        devices are published. In order, the reasons are ``NotInstalled``, ``NotLoaded``, ``Disabled``,
+        ``values`` are attribute values that are asked for, and that no published device has. The result is None if
+        such devices are published. In order, the reasons are ``NotInstalled``, ``NotLoaded``, ``Disabled``,
         ``SettingsRejected``, ``NotConfigured``, ``NotFound``, ``NoPool`` and ``NotPublished``.
         """
         of_managers = _stop_of([self._manager(type_) for type_ in managers], values, in_pod=self.in_pod)
@@ -225,4 +229,5 @@ def _position(stop: Stop) -> int:
 
 
 def _letters(name: str) -> str:
+    """Return a name without case and separators, so that a plugin's name can be compared with a manager's type."""
     return re.sub("[-_.]", "", name.lower())

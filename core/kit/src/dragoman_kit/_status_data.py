@@ -10,6 +10,7 @@ import msgspec
 from dragoman_hookspecs import JsonObject, values
 
 _VLAN_LINK = re.compile(r"(.+)\.([1-9][0-9]{0,3})")
+"""The usual name of a VLAN link, such as ``bond0.100``."""
 
 
 class _Part(msgspec.Struct, frozen=True, rename="camel"):

@@ -119,7 +119,7 @@ class NodeCauses:
 
 @functools.lru_cache(maxsize=64)
 def _link_set(names: tuple[str, ...]) -> frozenset[str]:
-    """Return a set that all nodes with the same links share: with 300 VLANs it takes 35 kB."""
+    """Return one set for all nodes with the same links. That saves memory: with 300 VLANs a set takes 35 kB."""
     return frozenset(names)
 
 

@@ -69,7 +69,11 @@ class ReportedDevice:
 
     @property
     def learns_routes(self) -> bool:
-        """Whether its link may have more than ``routes``: from DHCP, from the node, or from an unreported answer."""
+        """Whether its link may have routes beyond ``routes``.
+
+        They can come from DHCP, be inherited from the node, or come from an address provider whose answer the status
+        lacks because it is given only once the link exists.
+        """
         parameters, answer = self.parameters, self.status.addresses
         is_late = answer is None or answer.needs_link
         is_dhcp = values.BOOLEAN.normalise(parameters.get("dhcp")) is True

@@ -17,7 +17,10 @@ __all__ = ["UNUSED", "RequestNodes", "expected", "unused"]
 UNUSED: Final = "DeviceNodesUnused"
 """The reason of the problem that ``unused`` returns."""
 _WITH_OWN_RDMA: Final = (None, "netdev", "sr-iov")
-"""Only for programs written against 0.1.3, which pass any device with its ``deviceManager``."""
+"""The managers whose devices have their own RDMA device; None stands for a device without ``deviceManager``.
+
+This matters only for programs written against 0.1.3, which pass ``expected`` the devices of any manager.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,7 +79,8 @@ def unused(spec: JsonObject, nodes: Iterable[RequestNodes]) -> Problem | None:
 def _reaches_a_container(spec: JsonObject, names: Sequence[str], request: str) -> bool:
     """Return whether some container gets the request's device nodes.
 
-    A privileged container has all nodes of its host. As an init container it is a setup step, and not their user.
+    A privileged container has all device nodes of its host. A privileged init container does not count, because it is
+    a setup step and not the program that needs the nodes.
     """
     main = spec.get("containers") or ()
     for container in (*main, *(spec.get("initContainers") or ())):

@@ -15,11 +15,14 @@ __all__ = ["ATTRIBUTE", "SHARED_VLANS", "name_faults"]
 ATTRIBUTE = "entry"
 """The attribute with the name of a device's entry."""
 SHARED_VLANS = "shared-vlans-"
-"""Begins the name of an entry with all VLANs. It reserves none, and only classes with ``reportAs`` get one."""
+"""Begins the name of the entry whose device offers all VLANs to the VLAN networks of Multus.
+
+That device keeps no VLAN from other devices, and only a class with the parameter ``reportAs`` may use it.
+"""
 
 
 def name_faults(key: str, names: Sequence[str]) -> Iterator[Fault]:
-    """Yield an error for each invalid or repeated name in the list with this JSON key. An empty name is none."""
+    """Yield an error for each invalid or repeated name in the list with this JSON key. Empty names are skipped."""
     first_index: dict[str, int] = {}
     for index, name in enumerate(names):
         if name and (message := dns_label(name)):

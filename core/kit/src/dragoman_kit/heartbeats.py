@@ -37,7 +37,8 @@ class Heartbeat:
         for entry in objects_at(body, "metadata", "managedFields"):
             fields = object_at(entry, "fieldsV1")
             recorded = parse_time(text_at(entry, "time"))
-            # An entry has one time for all its fields. Before 0.1.5, two agents of a node shared an entry.
+            # An entry has one time for all its fields, so that time is usable only if the entry has one renewTime.
+            # Before 0.1.5, two agents of a node shared an entry.
             if recorded is not None and "f:renewTime" in object_at(fields, *keys) and _count_renewals(fields) == 1:
                 return cls(recorded, is_server_time=True)
         return cls(written)

@@ -1,6 +1,8 @@
 """Identify, enter, create and remove network namespaces.
 
 Nothing here forks. setns(2) acts on one thread, and that thread always returns to its original namespace.
+
+A namespace's *cookie* is its device and inode number. It shows whether a path still leads to the same namespace.
 """
 
 from __future__ import annotations

@@ -70,7 +70,10 @@ def numa_token(resource: str) -> str:
 
 
 class VfCount:
-    """The names of a node's count of VFs. The shared ``DEVICE`` has ``ATTRIBUTE`` if its agent counts."""
+    """The names for the shared device through which a node publishes how many VFs it has.
+
+    The device is called ``DEVICE``, and has the attribute ``ATTRIBUTE`` if its agent counts.
+    """
 
     DEVICE: Final = "vf-count"
     ATTRIBUTE: Final = "countsVFs"
@@ -78,6 +81,7 @@ class VfCount:
     @staticmethod
     def capacity(resource_name: str) -> str:
         """Return the name of the capacity that counts the devices with this attribute ``resourceName``."""
+        # A capacity's name is a C identifier of at most 32 characters. A name that had to be changed gets a digest.
         identifier = re.sub("[^A-Za-z0-9]", "_", resource_name)[:28]
         if identifier == resource_name:
             return f"vfs_{identifier}"

@@ -1,7 +1,8 @@
 """Removes what may be a secret from text and JSON data.
 
-Where the end of a value is in doubt, the rest of its line goes too. All patterns take linear time, because plugins and
-users choose the text.
+Secrets are found in two ways: by their *shape*, such as a PEM block or the password in a URL, and as the value of a
+key whose name suggests a secret. Where the end of a value is in doubt, the rest of its line goes too. All patterns take
+linear time, because plugins and users choose the text.
 """
 
 from __future__ import annotations
@@ -24,9 +25,10 @@ _SECRET_KEY: Final = re.compile(
     r"|(?:^[nt]?|[-_.])(?:pass|pwd|auth|sig)$|(?<!settings)[-_]key$)"
     r"|(?<!settings)(?<!capacity)Key$|[a-z](?:Pass|Pwd|Auth)$"
 )
+"""Matches the name of a key that holds a secret. ``settingsKey`` and ``capacityKey`` are known to be harmless."""
 _KEY_WORDS: Final = ("pass", "secret", "token", "credential", "auth", "cookie", "psk", "key", "pwd", "sig", "input_")
 _SHAPE_WORDS: Final = ("-----", "@", "bearer ", "basic ", "eyj", "alias ", "!")
-"""Every match of the patterns has one of these words. Most log lines have none, and skip the search."""
+"""Every secret key and every match of ``_BY_SHAPE`` has one of these words. Text without any skips the search."""
 
 _BY_SHAPE: Final = re.compile(
     r"""
@@ -42,6 +44,8 @@ _BY_SHAPE: Final = re.compile(
     """,
     re.VERBOSE,
 )
+"""Matches a PEM block, ``user:password@`` with or without a scheme, a quoted YAML alias or tag, the credentials of HTTP
+authorization, and a JSON Web Token. After "Basic", a word in lower case is ordinary text."""
 
 _KEY: Final = re.compile(
     r"""
@@ -55,9 +59,12 @@ _KEY: Final = re.compile(
     """,
     re.VERBOSE,
 )
+"""Matches any key with what separates it from its value. Quotes may be escaped, as in JSON inside a string."""
 _END: Final = r"(?=[\s,;)\]}]|\Z)"
 _SIMPLE_VALUE: Final = re.compile(rf"""\s*+b?(\\*+["'])(?P<value>[^"'\\]*+)\1{_END}""")
+"""A quoted value without escapes, whose end is therefore certain."""
 _NO_VALUE: Final = re.compile(rf" ?(?:null|None|[Tt]rue|[Ff]alse)(?=[,}}]|\n|\Z)| ?{REDACTED}(?=; |\n|\Z)")
+"""A value that needs no redaction: null, a boolean, or one that is redacted already."""
 _COMPLAINT: Final = re.compile(
     r" (?:is missing|is required|is not a known key|is locked by the device class|(?P<value_follows>must be"
     r"(?>(?: (?:text|a whole number|a number|a list|an object|true|false|null|or))+), not(?= )))"
@@ -108,7 +115,7 @@ def redact_text(text: str, secrets: Iterable[str] = ()) -> str:
 
 
 def redact_fault(fault: Fault, secrets: Iterable[str] = ()) -> Fault:
-    """Redact a validator's error. One about a secret loses all that it quotes."""
+    """Redact a validator's error. If its path names a secret, everything that its message quotes is removed too."""
     message = _QUOTED.sub(REDACTED, fault.message) if is_secret(fault.path) else fault.message
     return Fault(redact_text(fault.path), redact_text(message, secrets))
 

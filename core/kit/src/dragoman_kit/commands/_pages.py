@@ -22,7 +22,7 @@ from dragoman_kit.json_access import object_at
 _T = TypeVar("_T")
 _PAGE: Final = 250
 _PAGE_OF_SLICES: Final = 50
-"""Each has up to 128 devices."""
+"""A page of ResourceSlices is smaller, because each slice has up to 128 devices."""
 _MAX_UNCOMPRESSED_PAGES: Final = 2
 
 
@@ -61,9 +61,9 @@ def read_pages(cluster: Cluster, kind: ObjectKind, path: str, reduce: Callable[[
 
 
 def read_compressed(cluster: Cluster, kind: ObjectKind, path: str, header: JsonObject) -> Sequence[JsonObject]:
-    """Return the objects, each with ``header``."""
+    """Return the objects, each with the keys of ``header``: its ``apiVersion`` and ``kind``."""
     pages = read_pages(cluster, kind, path, lambda items: _Page([body | header for body in items]))
-    # Callers search short lists again and again.
+    # A short list is decompressed once, because callers search it again and again.
     return _Pages(pages) if len(pages) > _MAX_UNCOMPRESSED_PAGES else list(_Pages(pages))
 
 

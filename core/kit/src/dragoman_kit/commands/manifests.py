@@ -50,7 +50,9 @@ LARGEST: Final = documents.MAX_ALIASED_VALUES
 
 _Cluster = TypeVar("_Cluster", bound=Cluster)
 _KIND: Final = re.compile(rb"""kind["']?\s*:\s*["']?(\w+?)(?:List)?\b""")
+"""Finds the kinds in text that cannot be parsed. ``PodList`` counts as ``Pod``."""
 _TEMPLATE: Final = re.compile(rb"\{\{|\{%")
+"""Finds the start of a Helm or Jinja expression."""
 _CLUSTER_SCOPED: Final = frozenset({"ResourceSlice", "DeviceClass", "DeviceTaintRule", "Node", "Namespace"})
 
 
@@ -71,7 +73,7 @@ class _Origin:
     document: int
     """The index of its document in the file."""
     items: str = ""
-    """The path that leads to it through lists."""
+    """The path from the document to the object if that is an item of a list, such as ``.items[2]``."""
 
     @property
     def source(self) -> str:
@@ -102,9 +104,9 @@ class Contents:
 
     objects: Sequence[Manifest] = ()
     others: Sequence[Manifest] = ()
-    """Mappings that are no Kubernetes objects, such as chart values or JSON patches."""
+    """Mappings that are not Kubernetes objects, such as chart values or JSON patches."""
     skipped: Sequence[str] = ()
-    """The places of all that is no object."""
+    """The places of everything that is not a Kubernetes object."""
     error: str = ""
     """Why the whole file was skipped."""
 
@@ -129,7 +131,7 @@ class File:
         return self.content.replace(b"\0", b"").decode(errors="replace")
 
     def contents(self, kinds: Collection[str] | None) -> Contents:
-        """Return its objects with what ``objects`` skips, and report nothing. Raises ``Unreadable``."""
+        """Return its objects and what the method ``objects`` would skip, without a report. Raises ``Unreadable``."""
         if not self.in_folder or kinds is None:
             return Contents(list(parse(self.content, self.name)))
         with within_limits(self.name):
@@ -306,7 +308,11 @@ def _documents(text: bytes, source: str) -> Iterator[tuple[_Origin, Any]]:
 
 
 def _related(text: bytes, source: str, kinds: Collection[str]) -> Contents:
-    """Read a file from a folder, which may have nothing to do with ``kinds``. Raises ``Unreadable`` only if it has."""
+    """Read a file from a folder, which may have nothing to do with ``kinds``.
+
+    If the file cannot be parsed, this raises ``Unreadable`` only if its text mentions one of the kinds and is not a
+    template. Otherwise the result has the error.
+    """
     objects, others, skipped = [], [], []
     try:
         for origin, document in _documents(text, source):
@@ -324,10 +330,11 @@ def _related(text: bytes, source: str, kinds: Collection[str]) -> Contents:
                         others.append(Manifest(origin.source, item, True, replace(origin, items=f"[{index}]")))
     except Unreadable as error:
         # Dropping the zero bytes lets the patterns match UTF-16 too.
-        narrow = text.replace(b"\0", b"")
-        relevant = any(match[1].decode() in kinds for match in _KIND.finditer(narrow))
-        # Skipping a damaged dump would give a wrong answer, whatever templates its annotations contain.
-        if relevant and (not _TEMPLATE.search(narrow) or b"resourceVersion" in narrow):
+        searchable = text.replace(b"\0", b"")
+        relevant = any(match[1].decode() in kinds for match in _KIND.finditer(searchable))
+        # A file with "resourceVersion" is a dump from a cluster, even if its annotations contain templates. Skipping a
+        # damaged dump would give a wrong answer.
+        if relevant and (not _TEMPLATE.search(searchable) or b"resourceVersion" in searchable):
             raise
         return Contents(error=str(error))
     return Contents(objects, others, [source] if skipped and not objects else skipped)

@@ -172,6 +172,7 @@ class CompactReader(ClusterReader):
 
 
 def _is_optional(kind: ObjectKind) -> bool:
+    """Return whether a working cluster may lack the kind: it comes from a CRD, or it is DeviceTaintRule."""
     group = kind.api_version.rpartition("/")[0]
     is_custom = "." in group and not group.endswith(".k8s.io")
     return is_custom or kind == TAINT_RULES

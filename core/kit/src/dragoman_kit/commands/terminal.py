@@ -33,7 +33,7 @@ def status_line(delay: float = 0.5) -> Iterator[Callable[[str], None]]:
         nonlocal due, shown
         if terminal and (now := time.monotonic()) >= due:
             due, shown = now + _INTERVAL, True
-            # A line that wraps cannot be erased.
+            # Only the end of a long text is shown, because a line that wraps cannot be erased.
             stream.write(_ERASE_LINE + printable(text)[1 - shutil.get_terminal_size().columns :])
             stream.flush()
 

@@ -1,4 +1,8 @@
-"""Finds the pod templates in an object of any kind. The object need not be valid."""
+"""Finds the pod templates in an object of any kind. The object need not be valid.
+
+For the kinds in ``_LAYOUTS``, it is known where the templates are and how many pods they make. Any object is also
+searched for parts that have the *shape* of a pod spec: a list of containers or of resource claims.
+"""
 
 from __future__ import annotations
 
@@ -71,7 +75,7 @@ def pod_templates(body: JsonObject, *, include_missing: bool = False) -> list[Po
     if group in _GROUPS_WITHOUT_PODS:
         return []
 
-    # The group of a built-in kind is easily forgotten.
+    # A built-in kind is recognized even if its apiVersion lacks the group, which authors easily forget.
     layout = _LAYOUTS.get((group or BUILT_IN.get(kind, "").rpartition("/")[0], kind))
     root = _Field(body, "", [])
     known = [template for template in layout(root) if template.body or include_missing] if layout else []
@@ -131,7 +135,7 @@ def _by_shape(root: _Field, known: Collection[str | None]) -> Iterator[PodTempla
         if not isinstance(field.value, dict | list) or field.prefix in known:
             continue
         children = [*field.members().values(), *field.entries()]
-        # A field of a pod beside a known template is misplaced, and no further template.
+        # On the way down to a known template, something like a pod spec is a misplaced field, not another template.
         if not any(prefix and prefix.startswith(field.prefix) for prefix in known):
             if _is_pod_spec(field["spec"]):
                 yield replace(field.template(), partial=True)

@@ -40,7 +40,10 @@ def warn(
 
 
 def record_event(cluster: Cluster, subject: JsonObject, reason: str, message: str, *, is_warning: bool = False) -> None:
-    """Write a new event, as for a state of which the latest one counts. Otherwise like ``warn``."""
+    """Write a new event even if an equal one exists. Use it for a state that readers take from the latest event.
+
+    The arguments and errors are as for ``warn``.
+    """
     type_ = "Warning" if is_warning else "Normal"
     cluster.create(_collection(subject), _event(f"{time.time_ns():x}", subject, type_, reason, message))
 

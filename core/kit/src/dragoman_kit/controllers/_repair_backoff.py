@@ -37,7 +37,10 @@ class RepairBackoff:
         self._content, self._written_at = content, now
 
     def is_over(self, now: float) -> bool:
-        """Return whether the last write has lasted. A caller's own backoff may have doubled the pause."""
+        """Return whether the last write has stayed long enough for the fight to count as over.
+
+        It allows for twice the pause, because a caller's own backoff may delay the next repair that much.
+        """
         return now > self._written_at + 2 * self._pause() + _QUIET_SECONDS
 
     def _pause(self) -> float:

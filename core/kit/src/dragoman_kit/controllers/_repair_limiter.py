@@ -44,8 +44,8 @@ class RepairLimiter:
     seconds apart. An earlier one raises ``ApiRefused`` with status 429, which a ``WorkQueue`` logs and retries, and the
     object gets one event ``RepairDelayed``. A write with new content always passes.
 
-    An update copies other programs' labels and annotations from the stored object, so only those under ``dragoman.dev``
-    count as its content. Use ``apply`` to change others.
+    An ``update`` carries other programs' labels and annotations, which the caller has copied from the stored object. So
+    only those under ``dragoman.dev`` count as its content. Use ``apply`` to change others.
     """
 
     def __init__(self, cluster: Cluster, clock: Callable[[], float] = time.monotonic) -> None:
@@ -100,7 +100,7 @@ class RepairLimiter:
         version = {} if resource_version is None else {"resource_version": resource_version}
         with self._lock:
             last = self._histories.get(path, _History())
-        if uid is not None and uid == last.deleted_uid:  # the caller's cache is behind
+        if uid is not None and uid == last.deleted_uid:  # Already deleted: the caller's cache is behind. No repair.
             self._cluster.delete(path, uid=uid, **version)
             return
 
@@ -118,7 +118,8 @@ class RepairLimiter:
         metadata = stored["metadata"]
         with self._lock:
             history = self._histories.get(path, _History())
-            # A write that changes nothing causes no watch event, so it cannot loop.
+            # A write that changes nothing keeps the resourceVersion. It causes no watch event and so cannot loop, and
+            # is not recorded.
             if metadata["resourceVersion"] not in (history.version, body["metadata"].get("resourceVersion")):
                 if verb == "create" and verb in history.backoffs and not history.backoffs[verb].repeats(content):
                     history.backoffs.pop("delete", None)  # the deletion made room for something new

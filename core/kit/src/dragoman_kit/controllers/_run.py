@@ -22,9 +22,11 @@ def run(
 ) -> None:
     """Start the informers, each once the one before has its list, then the queues. Return when ``stopped`` is set.
 
-    The order bounds memory, and a missing CRD holds back the watches behind it. Raises the error that stops an
-    informer or a queue; ``dragoman controller`` then reports it and calls the hook again.
-    ``until`` is polled once all run, and also ends the call: so costly watches need only run while there is work.
+    Reading one list at a time bounds memory, and an informer whose CRD is missing holds back the later ones. Raises the
+    error that stops an informer or a queue; ``dragoman controller`` then reports it and calls the hook again.
+
+    Once everything runs, ``until`` is polled, and the call also returns when it is true. With that, a controller can
+    run costly watches only while there is work.
     """
 
     def raise_errors() -> None:

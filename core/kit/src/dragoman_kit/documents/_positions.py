@@ -1,4 +1,9 @@
-"""Finds the line and column of a value. The readers keep none, so the text is parsed again when an error needs one."""
+"""Finds the line and column of a value in YAML or JSON text.
+
+The readers keep no positions, so the text is parsed again when an error needs one. A value is named by a path such as
+``spec.items[2].config``. The path may continue into JSON that a string contains, or end in ``@N`` for the character at
+offset N of a string.
+"""
 
 from __future__ import annotations
 
@@ -17,9 +22,12 @@ MAX_BYTES: Final = 4 << 20
 
 _BLANK: Final = " \t\r\n\x85\u2028\u2029"
 _BLANK_ESCAPES: Final = frozenset({*_BLANK, *"tnrNLP"})
+"""What follows the backslash in an escape that stands for a blank."""
 _PROPERTIES: Final = re.compile(r"(?>(?:[&!]\S*+\s++)*)")
+"""The anchor (``&a``) and the tag (``!t``) that may precede a scalar."""
 _ANY: Final = re.compile(".", re.DOTALL)
 _CHARACTER: Final = {"'": re.compile("''|.", re.DOTALL), '"': re.compile(r"\\(?:x..|u.{4}|U.{8}|.)|.", re.DOTALL)}
+"""By the kind of quotes, a pattern for the source of one character, which may be an escape."""
 _INDEX: Final = re.compile(r"\[([0-9]{1,9})\]")
 _OFFSET: Final = re.compile(r"@([0-9]{1,9})")
 
@@ -102,7 +110,7 @@ def _embedded(text: str) -> Any:
 def _in_scalar(text: str, node: Any, offset: int) -> int:
     """Return where a character of a scalar's value is written.
 
-    Indentation and folding change only blanks, so the nth other character of the value is the nth of its source.
+    Indentation and folding change only blanks. So the nth non-blank character of the value is the nth of its source.
     """
     wanted = sum(char not in _BLANK for char in node.value[:offset])
     is_gap = node.value[offset : offset + 1] in _BLANK

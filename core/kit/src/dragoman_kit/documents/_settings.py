@@ -14,14 +14,15 @@ from dragoman_kit.documents._yaml_events import MAX_DEPTH
 _SPACE: Final = r"[\xa0\u2000-\u200a\u202f\u205f\u3000]"
 _INVISIBLE: Final = r"[\xad\u200b\u200e\u200f\u2060]|(?<=[^\n])\ufeff"
 _STRING: Final = r""" "(?>(?:[^"\\\n]++|\\.)*)" | '[^'\n]*+' """
-# Between two words such a space is text. Elsewhere YAML would silently make it part of a key or value.
+# Finds invisible characters and unusual spaces; strings and comments are matched only to skip them. Between two words
+# such a space is text. Elsewhere YAML would silently make it part of a key or value.
 _MISPLACED: Final = re.compile(
     rf"{_STRING} | \#.* | (?P<character> {_INVISIBLE} | (?<!\w){_SPACE} | {_SPACE}(?!\w) )", re.VERBOSE
 )
 _DEEP_KEY: Final = re.compile(
     rf"^[ \t[]*+ (?: (?:[\w-]++ | {_STRING}) [ \t]*+ \. [ \t]*+ ){{{MAX_DEPTH}}}", re.VERBOSE | re.MULTILINE
 )
-"""tomllib needs memory for the square of the number of parts in a dotted key."""
+"""Finds a dotted TOML key with too many parts. tomllib needs memory for the square of their number."""
 _FOREIGN_LINES: Final = {
     r"^```": "remove the Markdown code fence",
     r"^[ \t]*+/[/*]": "remove this comment: JSON has none, and those of YAML and TOML start with #",

@@ -16,9 +16,11 @@ MAX_BYTES: Final = 1 << 30
 """Size of one input."""
 
 _JSON_START: Final = re.compile(r'[\s\x1e]*+(?:---\s++)?(?:\[\s*+)?\{\s*+["}]')
+"""Matches text that begins with a JSON object, or with a list of objects."""
 _RETRY_AS_YAML_BELOW: Final = 1 << 20
 """Characters. A larger text that starts like JSON is a damaged dump, which YAML would only refuse more slowly."""
 _ARCHIVES: Final = (b"\x1f\x8b", b"PK\x03\x04", b"\x28\xb5\x2f\xfd", b"\xfd7zXZ")
+"""The first bytes of gzip, zip, zstd and xz files."""
 
 
 def parse(
@@ -83,7 +85,8 @@ class _Dumper(getattr(yaml, "CSafeDumper", yaml.SafeDumper)):  # type: ignore[mi
         return True
 
 
-# PyYAML leaves y, 1e3 and 08 unquoted, which Go's and YAML 1.2 readers take for a boolean and numbers.
+# PyYAML leaves y, 1e3 and 08 unquoted, which Go's and YAML 1.2 readers take for a boolean and numbers. Declaring them
+# to be floats makes it quote the strings that look like them.
 _Dumper.add_implicit_resolver(
     f"{_scalars.TAG}float",
     re.compile(r"(?:[yYnN]|0o[0-7]+|[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?)\Z"),

@@ -1,7 +1,10 @@
 """Record and restore the settings of a NIC's driver. They all survive a move between network namespaces.
 
-A snapshot has the groups of ``_ethtool.Driver`` under ``ethtool`` and all others under ``driver``, because earlier
-releases fail on a group that they do not know. A setting is written only if it differs: many writes reset the device.
+A *snapshot* is the record of a link's state on the host, from which it is restored after a pod has used it. It has the
+features, private flags, rings and channels (``_ethtool``) under the key ``ethtool``. All other settings are under
+``driver``, because earlier releases fail on a group under ``ethtool`` that they do not know.
+
+A setting is written only if it differs, because many writes reset the device.
 """
 
 from __future__ import annotations
@@ -84,7 +87,8 @@ def restore(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot, *, last_at
     failures: list[str] = []
     ioctl, state = Ioctl(netlink, link.name), snapshot.get("driver", {})
 
-    # What would keep channels and features from being restored. It is tried again, and reported, below.
+    # First remove the pod's ntuple rules, RSS table and RSS contexts, which would keep channels and features from being
+    # restored. Errors are ignored here, because the same settings are restored, and their errors reported, below.
     for name, clear in (("ntuple rules", _steering.delete_other_rules), ("RSS", _steering.reset_rss_table)):
         if name in state:
             with contextlib.suppress(OSError):

@@ -84,7 +84,7 @@ class Driver:
                 self._apply_features(settings.features)
 
     def _apply_private_flags(self, flags: Mapping[str, bool]) -> None:
-        names = self._names(_PRIVATE_FLAG_NAMES)[:32]
+        names = self._names(_PRIVATE_FLAG_NAMES)[:32]  # The ioctl has one word of 32 bits for the flags.
         if unknown := sorted(flags.keys() - names):
             known = ", ".join(names) or "none"
             raise DeviceError(f"link {self._name} has no private flag {unknown[0]!r}; its driver has {known}")
@@ -94,6 +94,7 @@ class Driver:
         self.restore("privateFlags", [bits])
 
     def _apply_counts(self, group: str, counts: Rings | Channels) -> None:
+        # The kernel's structure has eight words: four maximums, and then the four current values.
         reply = self._call(_GET[group], *[0] * 8)
         values = reply[4:]
         # The fields of both classes are in the kernel's order.
@@ -109,6 +110,7 @@ class Driver:
     def _apply_features(self, features: Mapping[str, bool]) -> None:
         names = self._names(_FEATURE_NAMES)
         masks = {name: self._mask(name, names) for name in features}
+        # A feature that is set by its exact name is taken out of the aliases that cover it.
         exact = sum(mask for name, mask in masks.items() if name not in _ALIASES)
         requested = self._get("features")
         bits = _join(requested)
@@ -121,9 +123,10 @@ class Driver:
         # The kernel may ignore a request without an error, so read back what is active.
         changeable, _, active = map(_join, self._features())
         for name, on in features.items():
-            # Fixed features of a group such as "tx" count only if the group has no other.
+            # Of an alias such as "tx", check the features that can be changed; the fixed ones only if there are none.
             mask = masks[name] & changeable or masks[name]
-            if on and name in ("tso", "tcp-segmentation-offload"):  # Its variants can stay on without it.
+            # Variants of TSO can be active while plain TSO is not, so only the plain one proves that it is on.
+            if on and name in ("tso", "tcp-segmentation-offload"):
                 mask &= self._mask("tx-tcp-segmentation", names)
             if mask and bool(active & mask) != on:
                 why = "it depends on another feature" if mask & changeable else "its driver does not allow that"
@@ -160,6 +163,7 @@ class Driver:
         return [words[column : 4 * blocks : 4] for column in range(3)]
 
     def _names(self, string_set: int) -> list[str]:
+        """Return the names in one of the driver's string sets: first ask for their number, then for the names."""
         mask = struct.unpack("=II", struct.pack("=Q", 1 << string_set))
         count = self._call(_GSSET_INFO, 0, *mask, 0)[-1]
         if not count:

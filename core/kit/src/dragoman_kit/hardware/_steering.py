@@ -52,7 +52,10 @@ def write_rss(link: Ioctl, wanted: JsonObject) -> None:
 
 
 def reset_rss_table(link: Ioctl, wanted: JsonObject) -> None:
-    """Return a table that differs to the driver's default. A table that was set pins the number of channels."""
+    """Reset the RSS table to the driver's default, unless it is the wanted one.
+
+    While a table that somebody has set is in force, the kernel refuses to remove the channels that it uses.
+    """
     present = read_rss(link)
     if present["table"] != wanted["table"]:
         link.ethtool(_SRSSH, *to_words(_RSS_HEADER.pack(0, 0, 0, 0, present["transformation"])))
@@ -99,7 +102,7 @@ def read_rules(link: Ioctl) -> dict[str, str]:
 
 
 def delete_other_rules(link: Ioctl, wanted: Mapping[str, str]) -> None:
-    """Delete the rules that are not wanted. They can pin channels, RSS contexts and the feature ``ntuple``."""
+    """Delete the rules that are not wanted. They can block changes of channels, RSS contexts and ``ntuple``."""
     for location, rule in read_rules(link).items():
         if wanted.get(location) != rule:
             link.ethtool(_RULE_DELETE, *_at(int(location)))

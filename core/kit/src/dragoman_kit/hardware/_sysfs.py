@@ -47,6 +47,7 @@ def link_count(sys: Path, device: str) -> int:
     """
     folder = sys / device / "net"
     try:
+        # A folder has two hard links of its own, and one more for each subfolder.
         return max(folder.stat().st_nlink - 2, len(list(folder.iterdir())))
     except FileNotFoundError:
         return 0
@@ -60,10 +61,11 @@ def has_link_elsewhere(sys: Path, device: str) -> bool:
 def name_of(identity: str, snapshot: JsonObject | None) -> str | None:
     """Return the sysfs name of a link's hardware, such as its PCI address, without looking at the link.
 
-    None if neither its identity nor its snapshot shows it, and for a netvsc link, whose VF is another device.
+    ``identity`` is the text by which the link is recognized, such as ``pci:0000:03:00.1``, and ``snapshot`` is its
+    recorded state. The result is None if neither shows the hardware, and for a netvsc link, whose VF is another device.
     """
-    sort, _, value = identity.partition(":")
-    if sort == "pci":
+    identity_type, _, value = identity.partition(":")
+    if identity_type == "pci":
         return value
     device = as_snapshot(snapshot).get("device") if snapshot else None
     folder = Path(device or "")

@@ -1,4 +1,6 @@
-"""Reads, writes and preserves the two settings for an RDMA device's traffic class. A link's device has one port.
+"""Reads, writes and preserves the two settings for an RDMA device's traffic class.
+
+Only port 1 is handled, because the RDMA device of a link has one port.
 
 ``tos`` is rdma_cm's default, in configfs. ``trafficClass`` is a file of NVIDIA's own driver, which can also hold rules
 for single addresses. Nodes usually set them once, at boot. But binding a driver creates a device that has neither, and
@@ -127,7 +129,8 @@ class TrafficClasses:
         if key == TRAFFIC_CLASS:
             yield self._driver_file(device)
             return
-        # The folder is only a view: the value outlives it. One that stayed would keep rdma_cm from being unloaded.
+        # The device's folder in configfs exists only for the access; the kernel keeps the value when it is removed. A
+        # folder that stayed would keep the module rdma_cm from being unloaded.
         folder = self._configfs / device
         with _configfs_lock, contextlib.ExitStack() as stack:
             with contextlib.suppress(FileExistsError):

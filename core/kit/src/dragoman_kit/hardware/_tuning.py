@@ -17,6 +17,7 @@ from dragoman_kit.hardware._ethtool_ioctl import Ioctl, to_bytes, to_words
 _GLINK, _GCOALESCE, _SCOALESCE, _PER_QUEUE, _GLINKSETTINGS, _SLINKSETTINGS = 0x0A, 0x0E, 0x0F, 0x4B, 0x4C, 0x4D
 _SIOCSHWTSTAMP, _SIOCGHWTSTAMP = 0x89B0, 0x89B1
 _COALESCE_WORDS, _ADAPTIVE, _QUEUE_MASK_WORDS = 22, (9, 10), 128
+"""The size of ``struct ethtool_coalesce``, the positions of its two adaptive flags, and the size of a queue mask."""
 _LINK_HEADER = struct.Struct("=IBBBBBBBb32x")
 """``struct ethtool_link_settings`` after its command. The fields at its end must be written as zero."""
 _LINK_FIELDS = ("speed", "duplex", "port", "phy", "autoneg", "mdio", "mdix_state", "mdix", "mask_words")
@@ -47,6 +48,7 @@ class Structure:
 
 
 def _tunable(command: int, number: int, size: int) -> Structure:
+    """Return the structure of a tunable: its number, its type, its size in bytes, and the value."""
     return Structure(command, (number, size.bit_length(), size, 0), (3,))  # The types of 1, 2 and 4 bytes are 1 to 3.
 
 
@@ -68,7 +70,7 @@ FEC = Structure(0x50, [0] * 3, (1,))
 
 
 def write_fec(link: Ioctl, wanted: Sequence[int]) -> None:
-    """Set forward error correction. "None" means that it was never configured, and cannot be written."""
+    """Set forward error correction. The kernel's mode "none" (never configured) cannot be written, so "auto" is."""
     FEC.write(link, [wanted[0] & ~_FEC_NONE or _FEC_AUTO])
 
 
@@ -129,9 +131,9 @@ def read_link_modes(link: Ioctl) -> JsonObject:
 
 
 def write_link_modes(link: Ioctl, wanted: JsonObject) -> None:
-    """Write only if a difference is certain, because that renegotiates the link.
+    """Write the link modes, but only if they certainly differ, because a write makes the link negotiate again.
 
-    Without carrier, most drivers report no speed, and some report other modes.
+    Not every difference is certain: without carrier, most drivers report no speed, and some report other modes.
     """
     present = read_link_modes(link)
     keys = ["autoneg", "mdix"] if wanted["autoneg"] else ["autoneg", "mdix", "speed", "duplex"]

@@ -33,7 +33,7 @@ _BRIDGE_CLASS = "0x06"
 _VF_DRIVERS = {"igb": "igbvf", "ixgbe": "ixgbevf", "i40e": "iavf", "ice": "iavf", "cxgb4": "cxgb4vf"} | {
     driver: driver for driver in ("mlx5_core", "bnxt_en", "be2net", "qede", "sfc", "ionic")
 }
-"""By the driver of their PF."""
+"""The network driver of a VF, by the driver of its PF."""
 
 _Write = Callable[[Path, str], object]
 

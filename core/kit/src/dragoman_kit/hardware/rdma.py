@@ -63,8 +63,11 @@ class Instance:
     """An RDMA device in any network namespace, with the name and character devices that it has now."""
 
     name: str
+    """Its name, such as ``mlx5_0``."""
     parent: str
+    """The sysfs name of its hardware (a PCI address)."""
     nodes: tuple[str, ...]
+    """The paths of its character devices."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -84,7 +87,7 @@ def devices(sys: Path) -> list[RdmaDevice]:
     """
     while True:
         folders = _folders(sys)
-        # Old kernels give rxe the hardware of its link, but only rxe has "parent".
+        # Old kernels show the hardware of its link for an rxe device too. Only rxe has a file named "parent".
         listed = [_read(sys, folder) for folder in folders if _parent(folder) and not (folder / "parent").exists()]
         if folders == _folders(sys):  # Otherwise one was renamed while it was read.
             return listed
@@ -178,7 +181,7 @@ def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
         parents = {_sysfs.name_of(record.prepared.target.identity, record.snapshot)}
 
     candidates = [instance for instance in known if instance.parent in parents or None in parents]
-    # The name decides only if the hardware is unknown, or has further devices for its other links.
+    # The name decides only if the hardware is unknown (None), or has further RDMA devices for its other links.
     if None in parents or len(candidates) > len(names):
         return [instance for instance in candidates if instance.name in names]
     return candidates
@@ -358,7 +361,7 @@ def _own_host_links(sys: Path, folder: Path) -> set[str] | None:
         if not links or not _sysfs.has_link_elsewhere(sys, str(hardware.relative_to(sys))):
             return links
     # The device uses the link of other hardware, as rxe and erdma do, or only some of its hardware's links are in pods.
-    # Netlink comes second, because it makes the driver query each port.
+    # Netlink is only the fallback, because it makes the driver query each port.
     with contextlib.suppress(OSError), _rdma_netlink.connect() as host:
         return _rdma_netlink.port_links(host, folder.name)
     return None

@@ -23,6 +23,7 @@ NO_GUID = "00:00:00:00:00:00:00:00"
 _RTM_GETLINK, _RTM_SETLINK = 18, 19
 _WITH_VFS_WITHOUT_STATS = 0x1 | 0x8
 _ATTRIBUTES_OFFSET = 32
+"""Where the attributes of a link message begin: after the netlink header and ``struct ifinfomsg``, of 16 bytes each."""
 _VFINFO_LIST, _VF_INFO = 22, 1
 _ETH_P_8021AD = 0x88A8
 _CACHED_VFS = 2048
@@ -70,7 +71,9 @@ def read(netlink: Rtnl, pf: str, index: int) -> VfSettings:
 
 
 def write(netlink: Rtnl, pf: str, index: int, wanted: VfSettings, current: VfSettings) -> None:
-    """Change what differs from ``current``, the result of ``read``: many drivers reset the VF at every change.
+    """Write the ``wanted`` settings that differ from ``current``, which is the result of ``read``.
+
+    The others are skipped, because many drivers reset the VF at every write.
 
     Most VF drivers read a new ``mac`` only when they are bound. Raises ``DeviceError`` with the first setting that the
     driver rejects and the kernel's message; earlier ones stay applied.
@@ -105,7 +108,7 @@ def changes(current: VfSettings, wanted: VfSettings) -> list[tuple[str, VfSettin
 
 
 def set_vf(netlink: Rtnl, pf: str | int, index: int, change: VfSettings) -> None:
-    """Write the settings that are not None, in one request, whatever the VF has. Raises ``OSError``."""
+    """Write the settings that are not None in one request, even if the VF already has them. Raises ``OSError``."""
     attributes = dict(_encode(index, change))
     entry = _link(pf) | {"vfinfo_list": nested(IFLA_VF_INFO=nested(**attributes))}
     netlink.request(wire.LINK, _RTM_SETLINK, entry)
@@ -129,7 +132,10 @@ def _link(pf: str | int) -> wire.Entry:
 
 @lru_cache(maxsize=_CACHED_VFS)
 def _decode(item: bytes) -> tuple[int, VfSettings]:
-    """Return the number and settings of a VF. The kernel lists all VFs of a PF, of which hardly any has changed."""
+    """Return the number and settings of a VF.
+
+    The result is cached, because each reply lists all VFs of the PF, and hardly any has changed since the last reply.
+    """
     info = wire.decode_attribute(wire.LINK, _VFINFO_LIST, nlattr.pack(_VF_INFO, item)).get_attr("IFLA_VF_INFO")
     index, link_state = info.get(("link_state", "vf")), _LINK_STATES.get(info.get(("link_state", "link_state")))
     if info.get("ib_node_guid") is not None:

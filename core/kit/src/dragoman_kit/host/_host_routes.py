@@ -1,4 +1,8 @@
-"""The routes, nexthop objects and policy rules in a link's snapshot: which are recorded, and how they are restored."""
+"""The routes, nexthop objects and policy rules in a link's snapshot: which are recorded, and how they are restored.
+
+A *snapshot* is the record of a link's state on the host. It is taken before the link moves into a pod, because the
+kernel deletes the link's routes then, and it is restored when the link returns.
+"""
 
 from __future__ import annotations
 
@@ -17,8 +21,10 @@ _TYPE_UNICAST = 1
 _FLAG_CLONED = 0x200
 _MAIN_TABLE, _LOCAL_TABLE = 254, 255
 _STANDING_TABLES = frozenset({253, _MAIN_TABLE, _LOCAL_TABLE})
+"""The tables default, main and local, which every host has."""
 _IFA_F_NOPREFIXROUTE = 0x200
 _SUBNET_METRIC = {socket.AF_INET: 0, socket.AF_INET6: 256}
+"""The metric of the subnet route that the kernel adds for an address."""
 
 
 def record(
@@ -50,9 +56,10 @@ def _as_recorded(route: Entry) -> Entry:
 
 
 def withdraw(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> None:
-    """Take a link out of its multipath routes, if it may have any: the kernel walks all routes to list those of one.
+    """Take a link out of the host's multipath routes, unless it is known to be in none.
 
-    The snapshot has the kernel's answer from a moment ago, and the view has every hop that was added since.
+    The check saves time, because the kernel walks all routes to list those of one link. It misses nothing: the snapshot
+    has the kernel's answer from a moment ago, and the cache of the host's routes has every hop that was added since.
     """
     recorded = snapshot.get("dead_hops") or any("multipath" in route for route in snapshot["routes"])
     if recorded or (link.up and _view.of(netlink).routes.may_have_hop(netlink, link.index)):
@@ -60,7 +67,10 @@ def withdraw(netlink: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -> None:
 
 
 def _is_automatic(route: Entry, addresses: Sequence[Entry], table: int) -> bool:
-    """Return whether the route returns by itself. The protocol is no proof: NetworkManager adds ``proto kernel``."""
+    """Return whether the kernel adds the route again by itself, so that it need not be recorded.
+
+    The route's protocol does not prove that, because NetworkManager adds routes with ``proto kernel`` too.
+    """
     if route["flags"] & _FLAG_CLONED or route["proto"] == _PROTO_REDIRECT:
         return True
     if route["proto"] not in (_PROTO_KERNEL, _PROTO_RA):

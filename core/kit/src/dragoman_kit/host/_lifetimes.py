@@ -1,7 +1,8 @@
 """Handles the addresses and routes of a link's snapshot that expire: from DHCP, DHCPv6 and router advertisements.
 
-A daemon on the host renews them, and cannot while the link is in a pod. So a pod does not inherit them, and the host
-gets back only what is left of their lifetimes.
+A *snapshot* is the record of a link's state on the host, taken before the link moves into a pod. A daemon on the host
+renews what expires, and cannot while the link is in a pod. So a pod does not inherit such addresses and routes, and the
+host gets back only what is left of their lifetimes.
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ from dragoman_kit.netlink._link_snapshot import LinkSnapshot
 _FOREVER = 0xFFFFFFFF
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 _STAMPS_PER_SECOND, _STAMP_RANGE = 100, 2**32
+"""The kernel stamps an address in hundredths of a second, with a 32-bit number that wraps around."""
 _STAMP_SKEW = 1.0
 """Seconds by which the kernel's tick counter and ``time.monotonic`` may differ."""
 _PROTO_DHCP, _TYPE_UNICAST, _ON_LINK, _NO_PREFIX_ROUTE = 16, 1, 0x4, 0x200

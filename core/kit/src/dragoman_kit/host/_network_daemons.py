@@ -5,7 +5,8 @@ activate the link's profile, and nobody renews its DHCP lease. systemd-networkd 
 the metric of its subnet route. So such a link is left down and without addresses at first.
 
 The agent's container cannot see the host's daemons. They are recognised by the addresses that they made, and by their
-bringing the link up. If that does not happen, the snapshot is restored as usual.
+bringing the link up. If no daemon brings it up, the link is restored as usual from its *snapshot*, the record of its
+state before it left the host.
 """
 
 from __future__ import annotations
@@ -47,9 +48,10 @@ def has_configured(snapshot: LinkSnapshot) -> bool:
 
 
 def hand_over(netlink: Netlink, index: int, snapshot: LinkSnapshot) -> LinkSnapshot | None:
-    """Wait for the daemon, and return the part of the snapshot that it does not restore; None if it is not there.
+    """Wait for the daemon, and return the part of the snapshot that it does not restore; None if no daemon acts.
 
-    Raises ``DeviceError`` for a retry, for up to a minute, while that part has to wait for the link's activation.
+    While that part has to wait until the daemon has activated the link, this raises ``DeviceError``, so that the caller
+    tries again. After a minute it returns the part anyway.
     """
     wanted = _kinds(_its_addresses(snapshot["addresses"]))
     deadline = time.monotonic() + _WAIT_SECONDS

@@ -21,7 +21,9 @@ _ONLINK = 0x4
 _MEMBER = struct.Struct("=I4s")
 """``struct nexthop_grp``: an id, then the weight and reserved bytes."""
 _ROUTE_KEY = ("family", "dst", "dst_len", "tos", "priority")
+"""The attributes that say whether two routes of one table are the same."""
 _SPELLED_OUT = ("nexthop", "oif", "gateway", "via", "multipath", "encap", "encap_type", "flow")
+"""The attributes that describe a route's hops. A route that names a nexthop object must be added without them."""
 _CARRIER_SECONDS, _POLL_SECONDS = 6.0, 0.05
 
 _log = logging.getLogger(__name__)
@@ -99,7 +101,7 @@ def add_route(netlink: Netlink, entry: Entry) -> None:
 
 
 def is_routed(netlink: Netlink, entry: Entry) -> bool:
-    """Return whether a route that was recorded with a nexthop object still exists, or again, with any such object."""
+    """Return whether the host has a route that was recorded with a nexthop object, now over any nexthop object."""
     if "nexthop" not in entry:
         return False
     likely = netlink.table(entry["table"], family=entry["family"], where=_prefilters.may_share_destination(entry))

@@ -1,7 +1,8 @@
 """Keep a link's IPv4 routes ahead of other links' routes with the same destination and metric.
 
-Linux uses the first of such routes and appends new ones, also the subnet routes of addresses. Of two links in one
-subnet, the host would otherwise change to the other when the first returns from a pod.
+Linux uses the first of such routes and appends new ones, also the subnet routes of addresses. So if two links are in
+one subnet and the first returns from a pod, the host would keep using the second. ``record`` notes the order before the
+link leaves, and ``restore`` brings it back.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ def record(netlink: Netlink, index: int, routes: Iterable[Entry]) -> list[RouteO
 
 
 def restore(netlink: Netlink, index: int, recorded: Sequence[RouteOrder]) -> None:
-    """Move each route to the front if one that it preceded is there now. Idempotent. Raises ``OSError``."""
+    """Move each route to the front if a route that used to follow it is first now. Idempotent. Raises ``OSError``."""
     for order, rivals in zip(recorded, _with_same_key(netlink, [order["route"] for order in recorded]), strict=True):
         first = netlink.link_at(rivals[0]["oif"]) if rivals and "oif" in rivals[0] else None
         overtaken = first is not None and first.name in order["before"]
@@ -70,4 +71,5 @@ def _with_same_key(netlink: Netlink, routes: Sequence[Entry]) -> list[list[Entry
 
 
 def _prepend(netlink: Netlink, route: Entry) -> None:
+    # Without NLM_F_APPEND or NLM_F_EXCL, the kernel puts the route before those with the same key.
     netlink.request(wire.ROUTE, _RTM_NEWROUTE, route, _rtnl.NLM_F_CREATE)

@@ -13,14 +13,15 @@ from dragoman_kit.netlink import Entry, Netlink, _prefilters
 
 _UNICAST, _ALL_TABLES = 1, 0
 _DST_LEN, _TYPE = 17, 23
+"""The offsets of the prefix length and the type in a route message."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SubnetUse:
-    """Entries from the kernel that may concern a new address. There can be others among them."""
+    """The host's addresses and routes that may conflict with a new address. They can include harmless ones."""
 
     addresses: tuple[Entry, ...]
-    """Those whose subnet overlaps its subnet, except IPv6 link-local ones, and the node's primary addresses in it."""
+    """Addresses whose subnet overlaps the new one, except IPv6 link-local ones; also the node's primary ones in it."""
     routes: tuple[Entry, ...]
     """The unicast routes of all tables that lead to the address, except unused default routes.
 
@@ -36,7 +37,7 @@ def subnet_use(netlink: Netlink, address: IPv4Interface | IPv6Interface) -> Subn
         holders.update(_uplinks.holders(netlink, primary) if ip_address(primary) in address.network else ())
 
     routes = _routes(netlink, view.routes.links_around(netlink, address), address)
-    # The kernel's own choice counts whatever the view says.
+    # The route that the kernel uses for the address always counts, even if the cache of the host's routes missed it.
     used = _uplinks.route_to(netlink, str(address.ip))
     if used and used["type"] == _UNICAST:
         routes.append(used)
@@ -56,8 +57,9 @@ def _routes(netlink: Netlink, links: Collection[int], address: IPv4Interface | I
         destination, hops = destination_and_hops(message)
         is_new = hops not in seen
         seen.add(hops)
-        differing = (int.from_bytes(destination) ^ number).bit_length()
-        return is_new or (len(destination) == len(packed) and differing <= 8 * len(packed) - message[_DST_LEN])
+        # The route covers the address if they differ only in the bits after the route's prefix.
+        differing_bits = (int.from_bytes(destination) ^ number).bit_length()
+        return is_new or (len(destination) == len(packed) and differing_bits <= 8 * len(packed) - message[_DST_LEN])
 
     if ANY_LINK in links:
         return netlink.table(_ALL_TABLES, where=matters)

@@ -1,7 +1,10 @@
 """Finds the links that the host uses or depends on, such as its uplink, so that no manager gives them to a pod.
 
-All functions look at the calling thread's namespace, and raise ``OSError`` or ``DumpInterrupted``: no answer is not an
-empty one.
+An *upper* link is one that is stacked on another, as a VLAN link is. The *view* is this process's cache of the host's
+addresses and routes (``_view``).
+
+All functions look at the calling thread's namespace. If the kernel cannot be read, they raise ``OSError`` or
+``DumpInterrupted``; they never return an empty result instead, which would make every link look free.
 """
 
 from __future__ import annotations
@@ -23,7 +26,7 @@ _RTM_GETROUTE = 26
 _RTM_F_FIB_MATCH = 0x2000
 _DEAD, _LINK_DOWN = 0x1, 0x10
 _PREFERENCE_RANK = {1: 0, 0: 1, 3: 2}
-"""High, medium and low router preference (RFC 4191)."""
+"""The rank of the kernel's values for high, medium and low router preference (RFC 4191). The lowest rank wins."""
 _NO_ROUTE = (errno.ENETUNREACH, errno.EHOSTUNREACH, errno.EACCES, errno.EINVAL, errno.EAGAIN, errno.EOPNOTSUPP)
 """What a lookup returns without a route, for one that rejects or drops, and on a host without that family."""
 _UNROUTED = ("192.0.0.8", "100:0:0:1::1")
@@ -52,7 +55,7 @@ _endpoints = NodeEndpoints()
 
 
 def set_node_endpoints(endpoints: NodeEndpoints) -> None:
-    """Set what ``host_use`` protects in this process. The agent calls this, so that managers get its answers."""
+    """Set the endpoints whose links ``host_use`` protects. The agent calls this for all managers of its process."""
     global _endpoints  # noqa: PLW0603 - a process serves one node, and no manager may have a rule of its own
     _endpoints = endpoints
 
@@ -65,11 +68,17 @@ def node_endpoints() -> NodeEndpoints:
 def host_use(netlink: Netlink, links: Sequence[LinkInfo], *, other_namespaces: bool = True) -> Mapping[str, HostUse]:
     """Return the links that the host uses, by name. ``links`` are all of its links.
 
-    Essential are the links of the main table's best default routes, of the node's primary addresses and of the routes
-    to the API server, with all they are built on; ports of a bridge, bond or the like; and links under an upper link
-    that Dragoman did not create. Links with another default route, and ports of a VRF, are not essential. Neither is
-    the best default route of an IP family in which the node has no address and no API server.
-    ``other_namespaces`` also looks for upper links there, which costs about 0.5 ms for each new pod.
+    These links are essential:
+
+    - those of the main table's best default routes, of the node's primary addresses and of the routes to the API
+      server, with all that they are built on;
+    - ports of a bridge, bond or the like;
+    - links under an upper link that Dragoman did not create.
+
+    Links with another default route, and ports of a VRF, are used but not essential. So is the link of the best default
+    route of an IP family in which the node has no address and no API server.
+
+    With ``other_namespaces``, upper links are also looked for in pods, which costs about 0.5 ms for each new pod.
     """
     by_index = {link.index: link for link in links}
     defaults = _default_routes(netlink)
@@ -114,7 +123,7 @@ def default_link(netlink: Netlink, links: Sequence[LinkInfo]) -> LinkInfo | None
 
 
 def host_addresses() -> list[str]:
-    """Return the addresses of all links, and the gateways of the default routes. Raises ``DeviceError`` instead."""
+    """Return the addresses of all links, and the gateways of the default routes. Raises only ``DeviceError``."""
     with step("read the node's addresses"), Netlink() as netlink:
         hops = (hop for route in _default_routes(netlink) for hop in route.get("multipath") or [route])
         return [*filter(None, map(_nexthops.gateway_of, hops)), *_view.of(netlink).addresses.read(netlink)]
@@ -143,7 +152,7 @@ def _default_routes(netlink: Netlink) -> Sequence[Entry]:
 
 
 def _kernel_agrees(netlink: Netlink, defaults: Sequence[Entry]) -> bool:
-    """Return whether the kernel chooses the links that these routes predict, so that none hides a route in use."""
+    """Check the cached default routes: return whether the kernel's lookups lead over the links that they predict."""
     for address in _UNROUTED:
         known = [route for route in defaults if route["family"] == _family(address)]
         if not (chosen := route_to(netlink, address)):
@@ -182,7 +191,8 @@ def _node_links(netlink: Netlink, defaults: Sequence[Entry], endpoints: NodeEndp
 def _needed_families(defaults: Sequence[Entry], endpoints: NodeEndpoints) -> dict[int, str]:
     """Return the IP families whose best default route the node may depend on, each with the evidence."""
     servers = [server for server, _ in endpoints.api_servers]
-    # The name of a local proxy resolves in both families, whichever the cluster has.
+    # Loopback addresses count only if there are no others: the name of a local proxy for the API server resolves in
+    # both families, whichever the cluster has.
     remote = [server for server in servers if not ipaddress.ip_address(server).is_loopback]
     evidence = {_family(server): f"the API server is at {server}" for server in remote or servers}
     evidence |= {_family(address): f"the node's address is {address}" for address in endpoints.addresses}

@@ -1,7 +1,9 @@
 """Take one link's hops out of the host's multipath routes, and merge them back.
 
-Linux deletes a whole IPv4 multipath route when one of its links leaves the namespace or loses its driver. Links leave
-and return in any order, so each snapshot answers only for its own hops, and the others are read from the kernel.
+Linux deletes a whole IPv4 multipath route when one of its links leaves the namespace or loses its driver. So
+``withdraw`` takes the link's hops out first, and ``rejoin`` adds them again from the link's *snapshot*, the record of
+its state before it left. Links leave and return in any order, so only the link's own hops are taken from its snapshot,
+and the others are read from the kernel.
 
 The kernel shows a route with one hop as a plain route, without its weight. While that hop is alone, the route therefore
 carries the weight in its ``cwnd`` metric, which TCP ignores unless it is locked (ip-route(8)). Unlike a file, this mark
@@ -22,6 +24,7 @@ from dragoman_kit.netlink import Entry, Netlink, _configure, _prefilters, gatewa
 __all__ = ["withdraw"]
 
 _MARK, _MARK_BASE, _MAX_WEIGHT = "RTAX_CWND", 1_000_000, 256
+"""The metric that holds the mark. Its value is the base plus the weight, which is from 1 to the maximum."""
 _DEAD, _ONLINK = 0x1, 0x4
 _TYPE_UNICAST = 1
 _HOP_ATTRIBUTES = ("gateway", "via", "flow", "encap_type", "encap")
@@ -65,7 +68,10 @@ def _withdraw(netlink: Netlink, present: Entry, index: int, leaving: Collection[
 
 
 def rejoin(netlink: Netlink, index: int, former_index: int, recorded: Entry) -> None:
-    """Merge a link's hops of a route from its snapshot into the host's route. Idempotent. Raises ``OSError``."""
+    """Merge a link's hops of the ``recorded`` route into the host's route. Idempotent. Raises ``OSError``.
+
+    ``former_index`` is the index that the link had when the route was recorded.
+    """
     known = [hop | {"oif": index} if hop["oif"] == former_index else hop for hop in _hops(recorded)]
     own = [hop for hop in known if hop["oif"] == index]
     with _lock:
@@ -127,7 +133,7 @@ def _merge(netlink: Netlink, present: Entry | None, recorded: Entry, hops: list[
     if "prefsrc" in recorded and "prefsrc" not in route:
         route = route | {"prefsrc": recorded["prefsrc"]}
     if "prefsrc" in route and route["prefsrc"] not in _addresses(netlink, 0):
-        # It belongs to a link that is still away, and returns with that link's snapshot.
+        # That source address belongs to a link that is still in a pod, and returns with that link's snapshot.
         route = {key: value for key, value in route.items() if key != "prefsrc"}
 
     if present is None:

@@ -41,13 +41,17 @@ class Exemption:
 
 def between_ports(bridge: str) -> Exemption:
     """Keep the source of bridged packets, which br_netfilter passes to the node's NAT chains."""
-    # notrack would break Services: the reply of a backend on the client's bridge is bridged, and must be translated.
-    # The node's own packets have no link header yet. fib would tell them apart too, but several cloud kernels lack it.
+    # Turning connection tracking off instead would break Services: the reply of a backend on the client's bridge is
+    # bridged, and must be translated. The second match excludes the node's own packets, which have no link header yet.
+    # The nftables expression fib would recognize those too, but several cloud kernels lack it.
     return _keep_source(f"bridge {bridge}", _nft_rules.leaves_by(bridge) + _nft_rules.has_link_header())
 
 
 def from_node(link: str) -> Exemption:
-    """Keep the source of the node's own connections over a link. Without an address, it would get another link's."""
+    """Keep the source of the node's own connections over a link.
+
+    If the link has no address, a masquerade would give these connections the address of another link.
+    """
     return _keep_source(f"link {link}", _nft_rules.leaves_by(link))
 
 

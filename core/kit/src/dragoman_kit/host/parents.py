@@ -133,14 +133,14 @@ class Resolver:
             if not isinstance(choice, str):
                 if choice not in matching:
                     matching[choice] = list(self._matches(entry, choice, links, default_route))
-                own = matches = [replace(match, entry=entry) for match in matching[choice]]
+                kept = matches = [replace(match, entry=entry) for match in matching[choice]]
                 if entry not in self._sharing:
-                    own = [match for match in matches if owners.setdefault(match.link.index, entry) == entry]
-                chosen += own
-                if matches and not own:
+                    kept = [match for match in matches if owners.setdefault(match.link.index, entry) == entry]
+                chosen += kept
+                if matches and not kept:
                     link = matches[0].link
                     problems[entry] = f"its selectors match {link.name}, which belongs to ifaces[{owners[link.index]}]"
-                elif not own:
+                elif not kept:
                     problems[entry] = self.default_route.problem(choice) or "its selectors match no link"
             elif entry in named:
                 chosen.append(Chosen(entry=entry, link=named[entry], name=choice, by_name=True))
@@ -181,7 +181,8 @@ def stable_name(sys: Path, link: LinkInfo) -> str:
 def find(sys: Path, links: Sequence[LinkInfo], name: str) -> LinkInfo | None:
     """Return the link that has a ``Chosen.name`` now. Raises ``OSError``."""
     named = created_links.by_name(links).get(name)
-    # Hardware comes first, because a link can return from a pod under any name.
+    # A name in the form of a PCI address or MAC is looked up as hardware first, because a link can return from a pod
+    # under any name, even that one.
     if named and not _HARDWARE_NAME.fullmatch(name):
         return named
     return next((link for link in links if stable_name(sys, link) == name), named)
@@ -242,7 +243,7 @@ def check_choices(key: str, choices: Sequence[Choice]) -> None:
 
 
 def _pci_address(device: str) -> str | None:
-    """Read the address from the device's path. A lookup by link name could meet a rename."""
+    """Return the PCI address in a device's sysfs path, if any. A lookup by the link's name could race with a rename."""
     path = Path(device)
     name = path.parent.name if path.name.startswith("virtio") else path.name
     return name if pci.is_address(name) else None

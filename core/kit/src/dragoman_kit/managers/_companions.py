@@ -1,4 +1,8 @@
-"""Finds, moves and verifies a host link's *companions*: what goes into a pod with it, above all its RDMA devices."""
+"""Finds, moves and verifies a host link's *companions*: what goes into a pod with it, above all its RDMA devices.
+
+Companions usually move after their link. IPoIB is the exception: moving the RDMA device deletes its link and creates a
+new one, so that device moves first. A *snapshot* is the record of a link's state on the host, used to restore it.
+"""
 
 from __future__ import annotations
 
@@ -134,7 +138,7 @@ class Companions:
         attached = result.attached or record.attached
         assert attached is not None
         assert self._rdma is not None
-        # Earlier releases recorded nothing.
+        # Earlier releases did not record the RDMA devices. Then the present ones count as unchanged.
         before = rdma.from_state(attached.state) or now
         if not now and record.allocation.device.identity.startswith("vmbus:"):
             # Azure withdraws the VF while it services the host. The netvsc link keeps working, so it must stay.
@@ -156,7 +160,7 @@ class Companions:
         return self._rdma.current(record) if self._rdma else []
 
     def _current(self, record: Record) -> list[tuple[Mover, str]]:
-        """Return the present name of each of the record's companions, after its mover."""
+        """Return the mover and the present name of each of the record's companions."""
         target = record.prepared and record.prepared.target
         prepared = target.companions if isinstance(target, Link) else ()
 

@@ -61,8 +61,10 @@ class InPodManager(Generic[S]):
     A subclass lists its devices, creates the link, and names the requests whose links become its ports. The link is
     created once all of those are in the pod, and gets the common parameters as a moved link does. A port that is lost
     rejoins when it returns, and so does one that the pod has removed. New containers wait meanwhile. If the link takes
-    another port's MAC, the claim's status follows. The link is deleted before its ports return to the host. No link
-    without the tag is ever deleted.
+    another port's MAC, the claim's status follows. The link is deleted before its ports return to the host.
+
+    The link carries a *tag* in its alias, which names its manager and allocation. No link without that tag is ever
+    deleted.
 
     ``type`` must be the type in the manager's descriptor. It is part of the tag. With ``redundant``, the link
     works with any one of its ports, so containers can start while others are lost.

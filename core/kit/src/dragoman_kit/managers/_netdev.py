@@ -75,7 +75,7 @@ class NetdevManager(Generic[S]):
         self._set_up: set[str] = set()
         """The tags of the created links that are in use, and so must not be pruned."""
         self.__recorded: set[str] = set()
-        """The tags that a recovery has named. The others in ``_set_up`` may be too new to have a record."""
+        """The tags of the records that ``recover_devices`` got. Others in ``_set_up`` may be too new to have one."""
         self.__movers = movers
         self.__leases = Leases(context.state_dir / "dhcp-leases", context.logger, wait=1.0)
 
@@ -200,7 +200,8 @@ class NetdevManager(Generic[S]):
         named = {tags.tag(self._owner, record.allocation) for record in request.records}
         self.__recorded |= named
         if request.complete:
-            # The agent drops an outdated record without freeing it if another claim has the device in a pod.
+            # Forget the tags whose records have disappeared. The agent drops an outdated record without freeing its
+            # device if another claim has that device in a pod.
             self._set_up -= self.__recorded - named
             self._set_up |= named
             self.__recorded = named
@@ -247,13 +248,13 @@ class NetdevManager(Generic[S]):
 
     def _recover(self, record: Record, present: Mapping[str, LinkInfo]) -> Recovered:
         # This thread cannot see a link that may be in a pod. The agent verifies those itself.
-        away = record.attached is not None or record.snapshot is not None
-        device, there = record.allocation.device, _is_there(record, present)
-        if away or device.effective_link_source is LinkSource.NONE or (there and _is_created(device)):
+        may_be_in_pod = record.attached is not None or record.snapshot is not None
+        device, is_on_host = record.allocation.device, _is_there(record, present)
+        if may_be_in_pod or device.effective_link_source is LinkSource.NONE or (is_on_host and _is_created(device)):
             return Recovered(outcome=Recovery.INTACT)
 
         try:
-            if record.prepared and there:
+            if record.prepared and is_on_host:
                 companions = Companions(self.context.host, self.__movers)
                 prepared, was_created = _host_link.refresh(device, record.prepared, present, companions), False
             else:

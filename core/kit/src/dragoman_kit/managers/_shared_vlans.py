@@ -1,8 +1,11 @@
 """Recognizes and guards the device that all of Multus's VLAN networks on one bridge or trunk share.
 
-It offers every VLAN only so that its entry need not change with the networks. No administrator has granted them, so it
-reserves none against other devices, and a class that merely happens to select it gets none. The mark is in the entry's
-name, because agents before 0.1.4 must offer the device too, and would refuse a new setting.
+That device offers every VLAN only so that its entry in the settings need not change when networks come and go. No
+administrator has granted those VLANs. So the device does not keep other devices from using them, and only a class that
+stands for a Multus definition may use the device.
+
+The device is marked by a prefix in its entry's name. A new setting would not do, because agents before 0.1.4 must offer
+the device too, and would refuse a setting that they do not know.
 """
 
 from __future__ import annotations
@@ -18,7 +21,10 @@ def has_shared_vlans(device: Device) -> bool:
 
 
 def foreign_class_error(request: CheckConfig) -> InvalidConfig | None:
-    """Refuse such a device to a class that names no network, whatever it asks for. A claim cannot set ``reportAs``."""
+    """Refuse such a device to a class that does not stand for a Multus definition.
+
+    The class of a definition is recognized by its parameter ``reportAs``, which a claim cannot set.
+    """
     if not has_shared_vlans(request.device) or request.allocation.parameters.report_as:
         return None
     return InvalidConfig.at(

@@ -1,4 +1,8 @@
-"""``StackedManager``: devices, health, VLANs and bandwidth limits of links on a parent interface."""
+"""``StackedManager``: devices, health, VLANs and bandwidth limits of links on a parent interface.
+
+An *entry*, or ``iface``, is one item of the manager's setting ``ifaces``. It chooses its parents by name or by
+selectors, and may have a name of its own. Each parent of an entry yields one shared device, or one device per link.
+"""
 
 from __future__ import annotations
 
@@ -104,9 +108,10 @@ class StackedManager(NetdevManager[Settings[P]]):
         """Return a device named after its entry or parent and ``suffix``: the shared one, or one for a single link."""
         parent, entry = iface.parent_if_name, entry_name(iface)
         name = tags.device_name(entry or parent, suffix)
-        # Among hundreds of entries with similar names, the short hash of a fitting name would collide.
-        long = entry and len(name) > INTERFACE_NAME_BYTES
-        link = f"{name[:4]}{tags.digest(name, 11)}" if long else tags.fitting_name(entry or parent, suffix)
+        # ``fitting_name`` shortens a name with a short hash, which would collide among hundreds of entries with similar
+        # names. So these get a longer hash: 4 + 11 characters are the 15 that a link's name can have.
+        needs_long_hash = entry and len(name) > INTERFACE_NAME_BYTES
+        link = f"{name[:4]}{tags.digest(name, 11)}" if needs_long_hash else tags.fitting_name(entry or parent, suffix)
         kernel_name = {} if iface.shared else {"kernelIfName": link}
         return Device(
             name=name,
@@ -181,7 +186,7 @@ class StackedManager(NetdevManager[Settings[P]]):
 
         handler = _RECEIVE_HANDLERS.get(self.type)
         for link in links:
-            # A vlan link gets its frames before a bridge sees them.
+            # A port of a bridge can still carry vlan links, because they get their frames before the bridge does.
             if link.index == parent.master and link.kind != "vrf" and (handler or link.kind != "bridge"):
                 return f"parent {parent.name} is a port of {link.kind} {link.name}; use {link.name} as the parent"
             if not handler or iface.vlans or link.lower != parent.index:
@@ -335,7 +340,10 @@ def _first_come(manager: str, devices: Sequence[Device]) -> Iterator[Device]:
 
 
 def _on_selected(device: Device, chosen: parents.Chosen) -> Device:
-    """Publish the parent's present name. The device is named after its stable one, by which hooks find it."""
+    """Return the device of a parent that selectors chose, with the parent's present name in its attributes.
+
+    The parent's stable name (``parents.stable_name``) is kept privately, because the hooks find the parent by it.
+    """
     return replace(
         device,
         attributes={**device.attributes, "parentIfName": chosen.link.name},

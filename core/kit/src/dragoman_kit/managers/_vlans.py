@@ -32,7 +32,9 @@ def find_vlan(links: Iterable[LinkInfo], parent: LinkInfo, id_: int) -> LinkInfo
 
 
 class OnDemandVlans:
-    """The VLAN links of one manager. A user is the tag of a link on top. Thread-safe.
+    """The VLAN links of one manager. Thread-safe.
+
+    A *user* of a VLAN is a link on top of it, and is known by its tag: the text in its alias that names its allocation.
 
     Methods raise ``DeviceError``, ``acquire`` also ``OSError``.
     """
@@ -44,7 +46,7 @@ class OnDemandVlans:
         self._lock = threading.Lock()
         self._users: dict[str, VlanKey] = {}
         self._recorded: set[str] = set()
-        """The users that a recovery has named. The others may be too new to have a record."""
+        """The users that ``recover`` got from records. The others may be too new to have a record."""
         self._created: set[str] = set()
         """The tags of the VLANs that this object has created."""
         self._all_known = False
@@ -144,6 +146,7 @@ class OnDemandVlans:
 
     def _bring_up(self, netlink: Netlink, link: LinkInfo) -> None:
         # The node must not join the pods' VLAN: no ARP replies, no IPv4 input, no router advertisements.
+        # arp_ignore=8 answers for no address. rp_filter=1 drops all input, because no route leads over this link.
         sysctl.write(self._proc, "ipv4", link.name, {"arp_ignore": "8", "rp_filter": "1", "forwarding": "0"})
         if (self._proc / "sys/net/ipv6/conf" / link.name).exists():
             sysctl.write(self._proc, "ipv6", link.name, {"disable_ipv6": "1"})

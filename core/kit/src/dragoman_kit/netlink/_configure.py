@@ -1,4 +1,8 @@
-"""Add addresses, routes, rules and neighbours idempotently, from the entries of a snapshot or of parameters."""
+"""Add addresses, routes, rules and neighbours idempotently.
+
+Each is described by an *entry*: a dict with the fields and attributes of its netlink message (``wire``). Entries are
+built from a claim's parameters, or come from a link's snapshot, the record of its state on the host.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +24,7 @@ _TABLE_MAIN, _PROTO_STATIC, _TYPE_UNICAST = 254, 4, 1
 _SCOPES = {"global": 0, "link": 253, "host": 254}
 _RTNH_F_ONLINK = 0x4
 _RULE_DETACHED = 0x8 | 0x10
+"""Flags that the kernel sets on a rule while its input or output link is missing. A request must not have them."""
 _IPV6_METRIC = 1024
 _TICKS_PER_SECOND = 100
 _CAPABILITIES = "this needs the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN on the host"
@@ -103,7 +108,10 @@ def add_address(netlink: Netlink, index: int, entry: Entry, *, detect_duplicates
 
 
 def _life(entry: Entry) -> Entry | None:
-    """Return the lifetimes of an address that expires or is deprecated. For IPv4 only a flag shows the latter."""
+    """Return the lifetimes of an address that expires or is deprecated, else None.
+
+    A deprecated address gets a preferred lifetime of 0, because for IPv4 only a flag shows that state.
+    """
     life: Entry | None = entry.get("cacheinfo")
     if life is None:
         return None

@@ -22,6 +22,7 @@ from dragoman_kit.netlink._linkinfo import LinkInfo
 from dragoman_kit.netlink._netlink import Netlink
 
 _SYSCALLS = {"x86_64": 321, "aarch64": 280, "riscv64": 280, "loongarch64": 280, "ppc64le": 361, "s390x": 351}
+"""The number of the system call bpf(2) on each architecture."""
 # bpf.h
 _PROG_ATTACH, _PROG_DETACH, _PROG_GET_FD_BY_ID, _OBJ_GET_INFO, _PROG_QUERY = 8, 9, 13, 15, 16
 _LINK_GET_FD_BY_ID, _LINK_GET_NEXT_ID, _LINK_DETACH = 30, 31, 34
@@ -164,17 +165,18 @@ def _xdp_programs(link: LinkInfo) -> list[Program]:
 def _xdp_link(index: int, program: int) -> int:
     """Return the BPF link that holds an XDP program, or 0.
 
-    The kernel does not say which namespace a BPF link's interface index belongs to, so an ambiguous match is none.
+    The kernel does not say which namespace a BPF link's interface index belongs to. So several BPF links can match,
+    and then the result is 0 too.
     """
     matches = []
-    cursor = array.array("I", [0, 0, 0])
-    info = array.array("I", [0] * 6)
+    cursor = array.array("I", [0, 0, 0])  # the id to start after, the next id, and flags
+    info = array.array("I", [0] * 6)  # struct bpf_link_info: word 0 is the type, 2 the program, 4 the XDP interface
     with _ignoring(errno.ENOENT, *_NO_ACCESS):
         while True:
             _call(_LINK_GET_NEXT_ID, cursor)
             cursor[0] = cursor[1]
             with _ignoring(errno.ENOENT, errno.EAGAIN), _opened(_LINK_GET_FD_BY_ID, cursor[0]) as handle:
-                # Other types of link would read leftovers as the address of a buffer.
+                # Cleared first: for other types of BPF link, the kernel would read old content as a buffer's address.
                 info[:] = array.array("I", [0] * len(info))
                 bpf(_OBJ_GET_INFO, struct.pack("=IIQ", handle, 4 * len(info), info.buffer_info()[0]))
                 if (info[0], info[2], info[4]) == (_LINK_TYPE_XDP, program, index):
@@ -186,6 +188,7 @@ def _tcx_programs(index: int) -> list[Program]:
     attached = []
     for hook, number in _TCX_HOOKS.items():
         ids, links = (array.array("I", [0] * _MAX_PROGRAMS) for _ in range(2))
+        # The ``query`` member of ``union bpf_attr``. The kernel fills the two arrays to which it points.
         query = struct.pack("=II8xQI12xQ16x", index, number, ids.buffer_info()[0], len(ids), links.buffer_info()[0])
         with _ignoring(errno.EINVAL, errno.ENOENT):  # No tcx before Linux 6.6.
             bpf(_PROG_QUERY, query)

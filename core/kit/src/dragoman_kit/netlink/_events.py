@@ -32,7 +32,7 @@ def watch_links(
     """Call ``changed()`` after links of the calling thread's namespace changed, until ``stopped`` is set.
 
     With ``default_route``, changes of default routes count too. ``poll`` reads what causes no event: it is called
-    every two seconds, and a new result counts as a change. So do events that the kernel could not deliver.
+    every two seconds, and a new result counts as a change. Events that the kernel could not deliver count as one too.
 
     A burst becomes one call: after ``quiet`` seconds without a change, or ``longest`` seconds after the first one.
     Raises ``OSError`` when the socket fails.
@@ -56,9 +56,10 @@ def watch_links(
 
 
 def may_move_default_route(event: bytes) -> bool:
-    """Return False for a new address and for other routes, which a CNI plugin changes all the time.
+    """Return whether an event may have changed a default route.
 
-    An IPv4 route disappears with its link or address, without an event of its own.
+    That is any event except a new address and a route that is not a default; a CNI plugin causes those all the time.
+    Events of links and of deleted addresses count, because an IPv4 route disappears with them without its own event.
     """
     type_ = int.from_bytes(event[4:6], sys.byteorder)
     return is_default_route(event) if type_ in (_RTM_NEWROUTE, _RTM_DELROUTE) else type_ != _RTM_NEWADDR

@@ -1,7 +1,7 @@
 """``LinkInfo``, and how it is read from the kernel's message.
 
-Hundreds of links are listed at a time, and pyroute2 takes half a millisecond for a whole message. So it gets only the
-attributes in use, and each distinct value once: links have most of theirs in common.
+Hundreds of links are listed at a time, and pyroute2 takes half a millisecond to decode a whole message. So only the
+attributes in use are passed to pyroute2, and the results are cached, because links have most values in common.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ _FIELDS = {
     63: "gso_ipv4_max_size", 64: "gro_ipv4_max_size",
 }  # fmt: skip
 _XDP_HOOKS = {"xdpdrv": "xdp_drv_prog_id", "xdpgeneric": "xdp_skb_prog_id", "xdpoffload": "xdp_hw_prog_id"}
-_CONF = {2: 1, 10: 2}  # By address family.
+_CONF = {2: 1, 10: 2}  # The attribute with the sysctls, by address family: IFLA_INET_CONF and IFLA_INET6_CONF.
 _DOT1Q = 0x8100
 
 SETTABLE_FLAGS = 0x80 | 0x100 | 0x200 | 0x1000 | 0x8000
@@ -36,7 +36,7 @@ OFFLOAD_SIZES = ("gso_max_size", "gro_max_size", "gso_ipv4_max_size", "gro_ipv4_
 """Field names in the order to set them: the kernel copies a general size of up to 64 KiB to the IPv4 one."""
 
 _WORTH_KEEPING = 12
-"""Shorter listings are cheap, and usually a pod's, which must not displace the host's."""
+"""A listing with fewer links is not cached. It is cheap, and usually a pod's, which must not displace the host's."""
 _INFO_OFFSET = 16
 _ATTRIBUTES_OFFSET = 32
 _INFO = struct.Struct("=4xiI")
@@ -100,7 +100,7 @@ class LinkInfo:
 
 
 class ListingParser:
-    """Parses complete listings. Every manager lists all links at each scan, and hardly any has changed."""
+    """Parses complete listings, and caches the last one, because hardly any link changes from one scan to the next."""
 
     def __init__(self) -> None:
         self._previous: dict[_Fields, LinkInfo] = {}
@@ -182,7 +182,7 @@ def _of_kind(info: Any) -> Mapping[str, Any]:
 def parse_sysctls(message: bytes) -> bytes:
     """Return ``IFLA_INET_CONF`` and ``IFLA_INET6_CONF`` of an ``RTM_NEWLINK`` message, concatenated.
 
-    pyroute2 knows only the first half of IPv6's values.
+    The values stay undecoded, because pyroute2 knows only the first half of IPv6's.
     """
     families = nlattr.split(dict(nlattr.split(message, _ATTRIBUTES_OFFSET)).get(_AF_SPEC, b""))
     return b"".join(dict(nlattr.split(data)).get(_CONF[family], b"") for family, data in families if family in _CONF)

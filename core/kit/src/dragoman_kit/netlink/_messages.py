@@ -17,7 +17,10 @@ _IP_LENGTHS = (4, 16)
 
 
 def _compiled(kind: Any) -> Any:
-    """Compile a message class's own attribute table. It would inherit its parent's, if that has been used before."""
+    """Compile a message class's own attribute table.
+
+    Otherwise pyroute2 would use the table of the class's parent, if the parent has been used before.
+    """
     kind().compile_nla_table()
     return kind
 

@@ -54,7 +54,7 @@ class Netlink(_rtnl.Rtnl):
 
     def link(self, name: str) -> LinkInfo | None:
         """Find a link by its name or one of its alternative names."""
-        # Both attributes find both kinds of name, but the first is limited in length.
+        # Either attribute finds names and alternative names alike, but ``ifname`` takes only short ones.
         fits = len(name.encode(errors="surrogateescape")) <= INTERFACE_NAME_BYTES
         return self._link({"ifname" if fits else "alt_ifname": name})
 
@@ -63,7 +63,7 @@ class Netlink(_rtnl.Rtnl):
         return self._link({"index": index})
 
     def sysctl_fingerprint(self, index: int) -> bytes:
-        """Return a link's IPv4 and IPv6 sysctls as the kernel's raw arrays, which are only good for comparing."""
+        """Return a link's IPv4 and then its IPv6 sysctls as the kernel's raw arrays, mainly to detect a change."""
         (message,) = self.request(wire.LINK, _RTM_LINK + 2, {"index": index, "ext_mask": _RTEXT_FILTER_SKIP_STATS})
         return parse_sysctls(message)
 

@@ -182,7 +182,7 @@ class Rtnl:
             length, type_, flags, number, _ = _HEADER.unpack_from(data, offset)
             if number == sequence:
                 yield type_, flags, data[offset : offset + length]
-            offset += max(_HEADER.size, (length + 3) & ~3)
+            offset += max(_HEADER.size, (length + 3) & ~3)  # Messages are padded to a multiple of four bytes.
 
 
 def _open(groups: int) -> socket.socket:
@@ -216,6 +216,7 @@ def _explanation(payload: bytes, flags: int, *, done: bool) -> str:
     """Find the kernel's own explanation (extended acknowledgement, ``NLMSGERR_ATTR_MSG``)."""
     if not flags & _NLM_F_ACK_TLVS:
         return ""
+    # The attributes follow the error code and, in NLMSG_ERROR, a copy of the request: only its header if "capped".
     offset = _HEADER.size + 4
     if not done:
         echoed = _HEADER.unpack_from(payload, offset)[0]

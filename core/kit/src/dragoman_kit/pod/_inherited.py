@@ -1,4 +1,7 @@
-"""Adapt the addresses, routes and rules in a link's snapshot to the pod that inherits them."""
+"""Adapt the addresses, routes and rules that a link had on the host to the pod that inherits them (``inherit``).
+
+They come from the link's snapshot, which was taken before the link left the host.
+"""
 
 from __future__ import annotations
 
@@ -19,16 +22,20 @@ def address(entry: Entry, snapshot: LinkSnapshot, parameters: Parameters) -> Ent
     if "routes" not in parameters.inherit and any(
         _configure.is_subnet_route(host_route, entry) for host_route in snapshot["routes"]
     ):
-        # NetworkManager added the subnet route in the kernel's place. That route stays behind, so the kernel must.
+        # NetworkManager had told the kernel to add no subnet route, and added one itself. The pod does not inherit
+        # that route, so the kernel must add its own.
         result["flags"] &= ~_IFA_F_NOPREFIXROUTE
     return result
 
 
 def route(entry: Entry, former_index: int, local: Collection[str]) -> Entry:
-    """Return a host route without a source that the pod lacks and without hops over other links."""
+    """Return a host route without hops over other links, and without a source address that is not in ``local``.
+
+    ``former_index`` is the index that the link had on the host.
+    """
     result = {key: value for key, value in entry.items() if key != "prefsrc" or value in local}
     if entry["table"] == numbers.MAIN_TABLE and entry["proto"] not in owners.PROTOCOLS:
-        result["proto"] = numbers.STATIC  # It would pass for a route of the workload.
+        result["proto"] = numbers.STATIC  # With its own protocol, it would be mistaken for a route of the workload.
     if "multipath" in entry:
         result["multipath"] = [hop for hop in entry["multipath"] if hop["oif"] == former_index]
     return result

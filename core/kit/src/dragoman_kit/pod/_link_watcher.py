@@ -22,6 +22,7 @@ from dragoman_kit.netlink._subscription import DELLINK, LINKS, Subscription
 from dragoman_kit.pod._attached import find_attached
 
 _FAMILY = 16
+"""The offset of the address family in a link message: the first byte after the 16-byte netlink header."""
 _MAX_EVENTS = 4096
 """More than the socket's queue holds, so only a pod that changes its links without pause reaches it."""
 
@@ -61,8 +62,8 @@ class LinkWatcher:
         if not records:
             self.close()
             return {}
-        complete = self._events is not None
-        if complete:
+        was_subscribed = self._events is not None
+        if was_subscribed:
             self._places = {key: place for key, place in self._places.items() if key in records and key not in reread}
         else:
             self._places = {}
@@ -74,8 +75,11 @@ class LinkWatcher:
         if from_events is None:
             self.close()  # the next poll starts over
             return {key: LinkChanges(states=self._read(key, record), complete=False) for key, record in records.items()}
-        # Events replace a reading: it may be newer than they are, but then another event follows.
-        return {key: LinkChanges(states=history, complete=complete) for key, history in (states | from_events).items()}
+        # If a link was read above and also has events, only the events are reported. The reading may be newer than
+        # the last event, but then the kernel sends a further event, which the next poll reports.
+        return {
+            key: LinkChanges(states=history, complete=was_subscribed) for key, history in (states | from_events).items()
+        }
 
     def close(self) -> None:
         """Close the socket."""
@@ -87,7 +91,8 @@ class LinkWatcher:
         """Read a link's state in its pod, and remember its place, by which its events are recognised."""
         assert record.netns is not None
         with (
-            contextlib.suppress(DeviceError),  # the pod has ended, or has copied the identity
+            # The pod has ended, or it has given the tag or MAC that identifies the link to several links.
+            contextlib.suppress(DeviceError),
             step("read a link in its pod"),
             netns.opened(record.netns) as handle,
             Netlink.inside(handle) as pod,

@@ -83,6 +83,7 @@ def move_in(
         inside = stack.enter_context(Netlink.inside(handle))
 
         def in_pod(probe_on: int | None) -> PodLink:
+            """Return the configurer of the moved link. ``probe_on`` is a host link that sends its conflict probes."""
             link = _in_pod(inside, name)
             return PodLink(inside, link, snapshot, parameters, target, handle, host.proc, probe_on, gateways, pod_name)
 

@@ -23,12 +23,14 @@ _PROBES, _PROBE_SECONDS = 3, 0.1
 _CARRIER_SECONDS, _POLL_SECONDS = 8.0, 0.1
 
 _ARP_REQUEST = struct.pack("!HHBBH", 1, 0x0800, 6, 4, 1)
+"""The start of an ARP request: Ethernet, IPv4, addresses of 6 and 4 bytes, operation 1."""
 _MAX_ADDRESSES, _MAX_ANSWERS = 16, 64
 _ICMPV6, _SOLICITATION, _ADVERTISEMENT = 58, 135, 136
 _ROUTER, _OVERRIDE = 0x80, 0x20
 _SOURCE_MAC_OPTION, _TARGET_MAC_OPTION = b"\x01\x01", b"\x02\x01"
 _ALL_NODES = ipaddress.ip_address("ff02::1").packed
 _SOLICITED_NODES = ipaddress.ip_address("ff02::1:ff00:0").packed[:13]
+"""The prefix of the multicast group to which a solicitation goes. The last three bytes of the address follow."""
 
 
 class AddressConflict(DeviceError):
@@ -99,7 +101,11 @@ def _ethernet_link(target: Netns, index: int) -> LinkInfo:
 def _answers(
     target: Netns, link: LinkInfo, addresses: Sequence[str], sources: Mapping[int, bytes]
 ) -> list[tuple[str, str]]:
-    """Return each address with each MAC that claims it. ``sources`` are the sender's, by length; a probe has none."""
+    """Ask for the addresses by ARP or neighbour solicitation, and return each with each MAC that claims it.
+
+    ``sources`` has the sender's packed address for each family, by its length in bytes. Without one, the request is a
+    probe, which has only zeros as its source.
+    """
     answers: set[tuple[str, str]] = set()
     with _sockets(target, link, addresses) as sockets:
         for _ in range(_PROBES):
@@ -112,11 +118,12 @@ def _answers(
                     _send_icmp(socket, source, _SOLICITED_NODES + ip[13:], _SOLICITATION, bytes(4) + ip + option)
 
             for protocol, payload, sender in receive(list(sockets.values()), _PROBE_SECONDS):
-                # Redundant routers name one virtual MAC, in frames from their own.
+                # The MAC is read from the message and not from the frame, because redundant routers all name one
+                # virtual MAC in frames that come from their own MACs.
                 if protocol == ARP:
-                    claimed, mac = payload[14:18], payload[8:14]
+                    claimed, mac = payload[14:18], payload[8:14]  # the sender's addresses
                 else:
-                    claimed = payload[48:64]
+                    claimed = payload[48:64]  # the advertisement's target address; its first option follows
                     mac = payload[66:72] if payload[64:66] == _TARGET_MAC_OPTION else sender
                 if claimed in sockets and len(answers) < _MAX_ANSWERS:
                     answers.add((str(ipaddress.ip_address(claimed)), mac.hex(":")))
@@ -167,6 +174,7 @@ def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterato
         if any(ip.version == 4 for ip in ips):
             sockets[4] = stack.enter_context(PacketSocket(link.name, ARP, {}))
         if any(ip.version == 6 for ip in ips):
+            # Byte 6 of an IPv6 packet is its next header, and byte 40 is the ICMPv6 type.
             sockets[6] = stack.enter_context(PacketSocket(link.name, IPV6, {6: _ICMPV6, 40: _ADVERTISEMENT}))
             sockets[6].join(link.index, _group_mac(_ALL_NODES))
         yield {ip.packed: sockets[ip.version] for ip in ips}
@@ -175,9 +183,11 @@ def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterato
 def _send_icmp(socket: PacketSocket, source: bytes, group: bytes, type_: int, body: bytes) -> None:
     length, start = 4 + len(body), bytes([type_, 0])
     check = checksum(source + group + struct.pack("!II", length, _ICMPV6) + start + body)
+    # IP version 6, and the hop limit 255 that neighbour discovery requires.
     header = struct.pack("!IHBB", 6 << 28, length, _ICMPV6, 255) + source + group
     socket.send(header + start + check + body, _group_mac(group))
 
 
 def _group_mac(group: bytes) -> bytes:
+    """Return the Ethernet address of an IPv6 multicast group (RFC 2464, section 7)."""
     return b"\x33\x33" + group[12:]

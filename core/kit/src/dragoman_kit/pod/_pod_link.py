@@ -1,4 +1,8 @@
-"""Apply the common parameters to a link that has just been moved into a pod."""
+"""Apply the common parameters to a link that has just been moved into a pod.
+
+Addresses and routes have two sources besides DHCP. *Written* ones are in the claim's parameters. *Inherited* ones are
+those that the link had on the host; they come from its *snapshot*, the record of its state before the move.
+"""
 
 from __future__ import annotations
 
@@ -65,7 +69,7 @@ class PodLink:
         if self.parameters.rate_limit:
             _shaping.apply(self.netlink, self.link, self._snapshot["identity"], self.parameters.rate_limit)
 
-        # Only these steps run inside: a thread started there would keep the namespace alive.
+        # Only these steps run in the pod's namespace, because a thread started there would keep the namespace alive.
         with netns.entered(self.handle):
             self._set_driver()
             table = self._join_vrf()
@@ -133,7 +137,7 @@ class PodLink:
             _ethtool.Driver(self.netlink, self.link.name).apply(self.parameters.ethtool)
 
     def _join_vrf(self) -> int:
-        """Return the table for routes that name none."""
+        """Put the link into its VRF, if it has one. Return the table for the routes that name no table."""
         if (vrf := self.parameters.vrf) is None:
             return numbers.MAIN_TABLE
         with step(f"put link {self.link.name} into VRF {vrf.name}"):
@@ -175,7 +179,8 @@ class PodLink:
         with step(f"bring link {self.link.name} up"):
             self.netlink.set_link(self.link.index, up=True)
         if mtu := self.parameters.interface_sysctl_ipv6.get("mtu"):
-            # Getting carrier resets it to the link's MTU. Reading the link makes the kernel finish that first.
+            # The kernel resets the IPv6 MTU to the link's MTU when the link gets carrier. Reading the link makes the
+            # kernel finish that first, and then the value is written again.
             self.netlink.link_at(self.link.index)
             with netns.entered(self.handle):
                 sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
@@ -202,6 +207,7 @@ class PodLink:
             return False
         if not route["dst_len"] and not route.get("priority"):
             return not self.parameters.keep_cluster_routes
+        # Routes of length 1 count as default routes: two of them cover all addresses.
         return self.parameters.confine_routes and route["dst_len"] <= 1
 
     def _routes(self, table: int) -> list[Entry]:
@@ -213,7 +219,7 @@ class PodLink:
         return _configure.in_order(entry | {"table": table} if self.parameters.vrf else entry for entry in routes)
 
     def _prepare_cluster_link(self, routes: Sequence[Entry]) -> None:
-        """Prepare the pod's cluster link. This comes before the default route changes, for a pod that already runs."""
+        """Prepare ``eth0`` for this link's routes, before the default route changes: the pod may be running already."""
         parameters = self.parameters
         has_default = parameters.dhcp_default_route or any(not route["dst_len"] for route in routes)
         if has_default or parameters.keep_cluster_routes or parameters.confine_routes:
@@ -234,7 +240,8 @@ class PodLink:
             raise DeviceError(f"the manager of link {self.link.name} does not support dhcp")
 
         identity = self._snapshot["identity"]
-        # A created link gets a new random MAC each time, or shares its parent's, so its claim identifies it.
+        # A link that Dragoman created gets a new random MAC each time, or shares its parent's. So the DHCP server
+        # must recognize it by a client ID, which is derived from the tag that names its claim.
         by_claim = identity.startswith("tag:") and not self.parameters.mac
         leased = LeasedLink(
             identity=identity,
@@ -283,7 +290,7 @@ class PodLink:
     def _route_by_source(self) -> None:
         """Set up source routing. The written rules come first, and so win over derived ones of the same priority."""
         with step(f"set up source routing for link {self.link.name}"):
-            is_pinned = self.parameters.dhcp_default_route is not None  # by its DHCP client
+            is_pinned = self.parameters.dhcp_default_route is not None  # The DHCP client then fills the link's table.
             if self.parameters.source_routing:
                 link_tables.enable(self.netlink, self.link)
             elif self.parameters.keep_cluster_routes and not is_pinned:
@@ -299,7 +306,11 @@ class PodLink:
         return range(int(first), int(last) + 1)
 
     def _announce(self, addresses: Sequence[Entry], *, now: bool) -> None:
-        """Announce where the kernel could not: after a probe, and on hardware, which comes up without carrier."""
+        """Announce the addresses to the neighbours in the two cases in which the kernel has not done so.
+
+        The kernel announces only when the link comes up. With ``now``, the addresses were added later, after a conflict
+        probe. Hardware has no carrier yet at that moment, so its addresses are announced once it has.
+        """
         if not (now or self.link.kind is None) or not _neighbours.is_ethernet(self.link):
             return
 

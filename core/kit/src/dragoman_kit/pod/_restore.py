@@ -1,4 +1,9 @@
-"""Return a link from a pod to the host and restore its snapshot."""
+"""Return a link from a pod to the host and restore its *snapshot*: the record of its state before it left the host.
+
+The pod may have renamed the link, so it is found by its *identity*, such as its PCI address. A link that Dragoman
+created has the identity ``tag:…``, after the tag in its alias. ``outside`` is a netlink handle on the host, and
+``inside`` one in the pod.
+"""
 
 from __future__ import annotations
 
@@ -106,7 +111,10 @@ def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) 
 
 
 def _delete_copy(outside: Netlink, snapshot: LinkSnapshot) -> None:
-    """Delete the link's copy on the host, which its manager creates if an old ledger lacks the attachment."""
+    """Delete a second link with the same name and tag on the host.
+
+    The manager creates one if the ledger is outdated and does not say that the link is in a pod.
+    """
     other = outside.link(snapshot["name"]) if snapshot["identity"].startswith("tag:") else None
     if other and identity.matches(snapshot["identity"], other):
         outside.delete_link(other.index)
@@ -155,8 +163,8 @@ def _is_away(snapshot: LinkSnapshot, host: HostPaths) -> bool | None:
         return hardware.has_link_elsewhere(host.sys, device)
     if snapshot["kind"] is not None:
         return False
-    sort, _, address = snapshot["identity"].partition(":")
-    return bool((host.sys / "bus/pci/devices" / address / "driver").exists()) if sort == "pci" else None
+    identity_type, _, address = snapshot["identity"].partition(":")
+    return bool((host.sys / "bus/pci/devices" / address / "driver").exists()) if identity_type == "pci" else None
 
 
 def _find(netlink: Netlink, snapshot: LinkSnapshot) -> LinkInfo | None:
@@ -175,12 +183,12 @@ def _restore(
 ) -> None:
     """Restore the snapshot on a link that is on the host. A step that fails does not stop the others."""
     failures: list[str] = []
-    named = link.name == snapshot["name"] or _rename(outside, link, snapshot)
-    if not named and parameters and link.name == parameters.pod_if_name:
+    has_own_name = link.name == snapshot["name"] or _rename(outside, link, snapshot)
+    if not has_own_name and parameters and link.name == parameters.pod_if_name:
         # The kernel has returned it under the pod's name, which may be that of another link that waits to get it back.
         outside.set_link(link.index, up=False)
         outside.set_link(link.index, ifname=SPARE_NAME)
-    name = snapshot["name"] if named else _find_name(outside, snapshot)
+    name = snapshot["name"] if has_own_name else _find_name(outside, snapshot)
     link = replace(link, name=name)
 
     # First, because an XDP program limits the MTU, the channels and the features.
@@ -212,7 +220,7 @@ def _restore(
 
     if failures:
         raise DeviceError(f"link {snapshot['name']} is back on the host, but Dragoman cannot {'; '.join(failures)}")
-    if not named and not snapshot["identity"].startswith("tag:"):
+    if not has_own_name and not snapshot["identity"].startswith("tag:"):
         raise ForeignLink(
             f"link {snapshot['name']} is back on the host as {name}: a foreign link has taken its name; rename that one"
         )
@@ -230,7 +238,7 @@ def _restore_attributes(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot
                 try:
                     outside.set_link(link.index, **_change(key, value))
                 except OSError as error:
-                    # Then no pod has changed it either: an ipvlan link follows its parent's MAC.
+                    # If the MAC cannot be set, no pod has changed it either: an ipvlan link follows its parent's MAC.
                     if (key, error.errno) != ("mac", errno.EOPNOTSUPP) or not snapshot["identity"].startswith("tag:"):
                         raise
 
@@ -247,14 +255,15 @@ def _offer_to_daemon(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot) -
     """
     if not _network_daemons.has_configured(snapshot):
         return None
-    if link.up:  # It has taken the link already, and does not bring it up again after our rename.
+    if link.up:  # The daemon has taken the link already, and does not bring it up again after our rename.
         outside.set_link(link.index, up=True)
     return _network_daemons.hand_over(outside, link.index, snapshot)
 
 
 def _restore_up_state(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, failures: list[str]) -> None:
     if dead_hops := snapshot.get("dead_hops"):
-        # The kernel takes a hop only over a link that is up. It carried no traffic, so a failure is not worth a retry.
+        # These are hops of multipath routes that were unusable in the snapshot. The kernel accepts a hop only over a
+        # link that is up. They carried no traffic, so a failure is not worth a retry.
         with contextlib.suppress(OSError):
             outside.set_link(link.index, up=True)
             _restore_network(outside, link, snapshot | {"routes": dead_hops}, [])
@@ -263,7 +272,10 @@ def _restore_up_state(outside: Netlink, link: LinkInfo, snapshot: LinkSnapshot, 
 
 
 def _add_the_rest(outside: Netlink, link: LinkInfo, rest: LinkSnapshot) -> None:
-    """Add what the daemon does not know. It may not fit the link's new addresses, and then never will."""
+    """Add the addresses, routes and neighbours that the network daemon does not configure.
+
+    Failures are only logged: these may not fit the addresses that the daemon has set, and a retry would not help.
+    """
     failures: list[str] = []
     _restore_network(outside, link, rest, failures)
     if failures:

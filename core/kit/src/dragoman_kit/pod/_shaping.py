@@ -41,6 +41,7 @@ def apply(inside: Netlink, link: LinkInfo, key: str, rates: RateLimit) -> None:
         _add_bucket(inside, ifb.index, rates.ingress, rates.ingress_burst, mtu)
         inside.set_link(ifb.index, up=True)
         _add(inside, _RTM_NEWQDISC, index=link.index, parent=_INGRESS, handle=_INGRESS_HANDLE, kind="ingress")
+        # ``info`` has the filter's priority, 1, in its upper half and the protocol in its lower half.
         place = {"index": link.index, "parent": _INGRESS_HANDLE, "info": 1 << 16 | socket.htons(_ETH_P_ALL)}
         _add(inside, _RTM_NEWTFILTER, **place, kind="u32", options=_redirect_all(ifb.index))
 
@@ -81,7 +82,8 @@ def remove(target: Netns, key: str) -> None:
 
 
 def _ifb_name(key: str) -> str:
-    # A link's tag and its identity are the same key: running pods have ifb links that are named after the tag.
+    # Callers pass a link's tag, or its identity ``tag:TAG``. Both must lead to the same name, because running pods
+    # have ifb links that are named after the bare tag.
     return f"ifb-{tags.digest(key.removeprefix('tag:'), 8)}"
 
 
@@ -110,13 +112,14 @@ def _add_bucket(netlink: Netlink, index: int, bits_per_second: int, burst: int |
 def _token_bucket(rate: int, burst: int) -> wire.Entry:
     """Return the options of tbf for a rate in bytes per second."""
     queue = min(burst + max(int(rate * _QUEUE_SECONDS), _MIN_QUEUE_BYTES), _U32)
-    # pyroute2 calls the link layer reserved. Without one, the kernel expects a table of transmission times.
+    # pyroute2's name for the field ``linklayer`` is ``rate___reserved``. If that is not set, the kernel expects a
+    # table of transmission times.
     parameters = {"rate": min(rate, _U32), "rate___reserved": _LINKLAYER_ETHERNET, "limit": queue}
     return nested(TCA_TBF_PARMS=parameters, TCA_TBF_RATE64=rate, TCA_TBF_BURST=burst)
 
 
 def _redirect_all(index: int) -> wire.Entry:
-    """Return the options of a u32 filter whose one key has an empty mask."""
+    """Return the options of a u32 filter that redirects to link ``index``. Its empty mask matches every packet."""
     redirect = nested(TCA_MIRRED_PARMS={"action": _ACT_STOLEN, "eaction": _EGRESS_REDIRECT, "ifindex": index})
     action = nested(TCA_ACT_KIND="mirred", TCA_ACT_OPTIONS=redirect)
     return nested(TCA_U32_SEL={"keys": ["0x0/0x0+0"]}, TCA_U32_ACT=nested(TCA_ACT_PRIO_1=action))

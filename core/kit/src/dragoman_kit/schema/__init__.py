@@ -1,8 +1,9 @@
 """Validates JSON data against dataclasses, with pydantic: settings, parameters and the specs of custom resources.
 
-Keys are the ``json_key`` of the field names; unknown keys are refused. Values may have any spelling that
-``dragoman_hookspecs.values`` defines, such as ``"3"`` for an ``int``. Lists become tuples or frozensets. Every error
-has its path and is redacted, including those that a ``__post_init__`` raises as ``InvalidConfig``.
+A key is its field's name in camel case (``dragoman_hookspecs.json_key``); unknown keys are refused. Values may have any
+spelling that ``dragoman_hookspecs.values`` defines, such as ``"3"`` for an ``int``. Lists become tuples or frozensets.
+Every error has the path of its key, and possible secrets are removed from its message. That also holds for the errors
+that a ``__post_init__`` raises as ``InvalidConfig``.
 """
 
 from dragoman_kit.schema._annotations import annotations_at, field_types, keys, types_at

@@ -1,4 +1,6 @@
-"""The part of the host view that knows which links have routes that concern an address, even in a full BGP table.
+"""The part of the *host view*, a cache of the host's network state, that knows which links have routes to an address.
+
+Callers use it to ask the kernel for the routes of only those links, which stays fast even with a full BGP table.
 
 The index names too many links rather than too few, and the routes themselves always come from the kernel. So it need
 not notice removals, which the kernel does not always report, and it keeps only the first bits of a destination.
@@ -21,14 +23,17 @@ ANY_LINK = 0
 
 # rtnetlink.h
 _RTM_GETROUTE, _UNICAST = 26, 1
+# Offsets in a route message.
 _FAMILY, _DST_LEN, _TYPE, _ATTRIBUTES = 16, 17, 23, 28
+# Attribute numbers.
 _DST, _OIF, _GATEWAY, _MULTIPATH, _VIA, _NH_ID = 1, 4, 5, 9, 18, 30
 _WANTED = nlattr.Selector({_DST, _OIF, _GATEWAY, _MULTIPATH, _VIA, _NH_ID}, _ATTRIBUTES)
 _KEPT_BITS = {4: 16, 16: 32}
-"""By the size of an address."""
+"""How many leading bits of a destination are kept, by the size of the address in bytes: IPv4 and IPv6."""
 _MAX_NEW_HOPS = 1024
 
 Hops = tuple[bytes | None, ...]
+"""The raw attributes that describe a route's next hops, as ``destination_and_hops`` returns them."""
 
 
 class RouteIndex(Part):
@@ -91,7 +96,7 @@ class RouteIndex(Part):
         elif event.type == DELLINK and event.message[_FAMILY] != socket.AF_BRIDGE:
             self._destinations.pop(link_index(event.message), None)
             self._routers.pop(link_index(event.message), None)
-        return self._new_hops <= _MAX_NEW_HOPS  # or those of removed routes would pile up
+        return self._new_hops <= _MAX_NEW_HOPS  # False reloads the index, so the hops of removed routes do not pile up.
 
     def _add(self, message: bytes) -> None:
         if message[_TYPE] != _UNICAST or not _prefilters.is_ip(message):

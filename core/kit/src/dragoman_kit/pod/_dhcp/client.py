@@ -20,11 +20,14 @@ from dragoman_kit.pod._packets import BROADCAST, IPV4, PacketSocket, PortSocket,
 
 _DISCOVER, _OFFER, _REQUEST, _DECLINE, _ACK, _NAK, _RELEASE = range(1, 8)
 _SERVER_PORT, _CLIENT_PORT, _UDP = 67, 68, 17
+# The IP and UDP headers together, and the shortest BOOTP message (RFC 1542, section 2.1).
 _HEADER_BYTES, _MIN_BYTES = 28, 300
 _BROADCAST_FLAG = 0x8000
 _NO_ADDRESS, _EVERYONE = "0.0.0.0", "255.255.255.255"  # noqa: S104 - nothing listens on it
 _BOOTREPLY, _COOKIE = b"\x02", bytes([99, 130, 83, 99])
+# Where the fields of a message are (RFC 2131, figure 1). The options begin after the magic cookie.
 _YIADDR, _SNAME, _FILE, _MAGIC, _OPTIONS = slice(16, 20), slice(44, 108), slice(108, 236), slice(236, 240), 240
+# Option codes (RFC 2132; classless routes: RFC 3442).
 _PAD, _MASK, _ROUTER, _LEASE_TIME, _OVERLOAD, _TYPE, _SERVER_ID, _MESSAGE = 0, 1, 3, 51, 52, 53, 54, 56
 _RENEWAL_TIME, _REBINDING_TIME, _CLASSLESS_ROUTES, _END = 58, 59, 121, 255
 _REQUESTED = [_MASK, _CLASSLESS_ROUTES, _ROUTER, _LEASE_TIME, _RENEWAL_TIME, _REBINDING_TIME]
@@ -68,13 +71,14 @@ class Acquisition:
     began: float = field(default_factory=time.monotonic)
     backoff: timing.Backoff = field(default_factory=timing.Backoff)
     xid: int = field(default_factory=_new_xid)
-    """Stays until an offer is taken, so that one call can take the offer that the previous call asked for."""
+    """The transaction ID. It stays until an offer is taken, so a call can take an offer that the last one asked for."""
     secs: int = 0
-    """That of the latest DHCPDISCOVER. The DHCPREQUEST must repeat it (RFC 2131, section 3.1)."""
+    """The field ``secs`` of the latest DHCPDISCOVER. The DHCPREQUEST must repeat it (RFC 2131, section 3.1)."""
 
 
 def open_socket(name: str, guest_mac: str | None = None) -> PacketSocket:
     """Open a socket for DHCP on a link of the calling thread's namespace, or for the guest that has taken the link."""
+    # The bytes of a reply, by offset: IPv4 without options, the protocol UDP, and both bytes of the destination port.
     replies = {0: 0x45, 9: _UDP, 22: 0, 23: _CLIENT_PORT}
     if guest_mac:
         return PortSocket(name, IPV4, replies, bytes.fromhex(guest_mac.replace(":", "")))
@@ -137,7 +141,7 @@ class Client:
             to, mac = _EVERYONE, BROADCAST
 
         def request() -> None:
-            # Counted from the renewal time, it continues across attempts and across agents.
+            # ``secs`` counts from the lease's renewal time, so it continues across attempts and across agents.
             secs = timing.secs(lease.renew_at, time.monotonic())
             self.socket.send(self._packet(xid, _REQUEST, lease.ip, to, secs=secs, **self._wishes()), mac)
 

@@ -1,4 +1,10 @@
-"""The DHCP client of one link: a thread that gets a lease, renews it, and keeps the pod in line with it."""
+"""The DHCP client of one link: a thread that gets a lease, renews it, and keeps the pod in line with it.
+
+Each lease is stored in a file, from which the next agent continues. It is stored as not *applied* before its address
+and routes are added, and as applied afterwards. That distinguishes interrupted work, which is finished, from what the
+pod's workload has removed, which stays removed. A *guest* is a KubeVirt virtual machine that has taken over the link;
+for a guest, the lease is only renewed.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +39,7 @@ _WARNING_INTERVAL = 60.0
 _DECLINE_DELAY = 10.0  # RFC 2131, section 3.1
 _ON_LINK = 0x4
 _LAST_SECONDS = 10.0
-"""What the pod's routes are within this time of a lease's end counts as what they were when it ended."""
+"""If a renewal fails this close to the lease's end, the rank of the link's default route is noted for later."""
 _NO_ANSWER = (
     "no DHCP server answered yet; the link stays up and the client keeps trying. A spanning-tree port forwards after "
     "30 to 50 s; if it takes longer, check the cable, the VLAN and the server"
@@ -68,7 +74,9 @@ class Renewal(threading.Thread):
         self.bound = threading.Event()
         self.stopped = threading.Event()
         self._applied = applied
+        """Whether the lease's address and routes were put on the link; None if that is unknown."""
         self._precedence = precedence
+        """The rank of the link's default route among the workload's when the last lease ended."""
         self._logger = logger
         self._began = time.monotonic()
         self._acquisition: Acquisition | None = None
@@ -118,7 +126,8 @@ class Renewal(threading.Thread):
 
     def _failed(self, error: Exception) -> float:
         """Report a failed attempt, and return the seconds until the next."""
-        if not isinstance(error, TimeoutError):  # Silence after a conflict or a refusal usually has that cause.
+        # A timeout does not replace the problem: if a conflict or a refusal came before, that is usually its cause.
+        if not isinstance(error, TimeoutError):
             self.problem = f"the DHCP client keeps trying: {getattr(error, 'strerror', None) or error}"
 
         now = time.monotonic()
@@ -129,6 +138,7 @@ class Renewal(threading.Thread):
             return 0  # The acquisition's backoff spaces the messages, and an offer may still arrive.
 
         self._warn(error)
+        # Retry more often near the lease's end. Without a lease, retry less often the longer the client has tried.
         delay = abs(self.lease.expires_at - now) / 4 if self.lease else (now - self._began) / 30
         least = _DECLINE_DELAY if isinstance(error, _neighbours.AddressConflict) else _MIN_DELAY
         return min(max(delay, least), _MAX_DELAY)
@@ -212,7 +222,8 @@ class Renewal(threading.Thread):
         """Take a lease's address and routes off the link."""
         if self._applied is not False:
             self._note_precedence(inside, lease)
-        # Stored first: the next agent would take the missing address of a valid lease for the workload's change.
+        # Stored first. After a crash, the next agent would otherwise find a valid lease without its address, and
+        # conclude that the workload has removed the address.
         self._store_as_ended(lease)
         self._remove_address(inside, lease)
         # The kernel keeps the routes if the link has another IPv4 address.
@@ -239,7 +250,7 @@ class Renewal(threading.Thread):
         self._store(new, applied=True)
 
     def _extend(self, inside: Netlink, old: Lease, new: Lease) -> None:
-        """Update lifetime and routes. What the workload has removed stays so, unless the server changes it."""
+        """Update the lifetime and the routes. What the workload has removed returns only if the server changes it."""
         interrupted = self._applied is False
         if interrupted or self._has_address(inside, new):
             self._add_address(inside, new)
@@ -276,7 +287,8 @@ class Renewal(threading.Thread):
         try:
             lease_file.write(self.path, stored)
         except OSError as error:
-            # A running pod follows its lease even on a full disk. A new one waits: no later agent would renew it.
+            # A running pod follows its lease even on a full disk. A new pod must wait, because the next agent would not
+            # renew a lease that has no file.
             if not self.bound.is_set():
                 raise
             self._logger.error("the DHCP lease of %s cannot be stored in %s: %s", lease.ip, self.path, error)  # noqa: TRY400 - no traceback needed
@@ -293,7 +305,7 @@ class Renewal(threading.Thread):
 
     @property
     def _metric(self) -> int:
-        # The server's default route must not take the pod off the cluster network unasked.
+        # So high that the server's default route does not take the pod off the cluster network unasked.
         return numbers.FALLBACK_METRIC + self.link.index
 
     def _route_entries(self, lease: Lease) -> list[Entry]:
@@ -312,7 +324,10 @@ class Renewal(threading.Thread):
         return [entry for entry in self._route_entries(lease) if _key(entry) not in present]
 
     def _add_routes(self, inside: Netlink, lease: Lease, old: Lease | None, *, own: bool) -> None:
-        """Replace the server's routes. With ``own``, also add the claim's, which went with the previous address."""
+        """Replace the routes from the DHCP server.
+
+        With ``own``, also add the routes of the claim's parameters, which the kernel removed with the previous address.
+        """
         removed = self._removed_by_workload(inside, old) if old and self._applied else []
         wanted = [route for route in self._route_entries(lease) if route not in removed]
         default = next((route for route in wanted if not route["dst_len"]), None)

@@ -1,9 +1,13 @@
-"""The routing of a pod. Everything is derived from what the kernel has; only an ended lease stores a record.
+"""The routing of a pod that has several links: which tables, rules and metrics Dragoman uses there.
+
+The modules derive what they need from the pod's kernel state. The only stored record is the rank that a default route
+had when its DHCP lease ended (``withholding``). In all of them, ``inside`` is a netlink handle in the pod's namespace.
+The *workload* is what runs in the pod, and a *written* route or rule is one from the claim's parameters.
 
 The main table belongs to the workload. Dragoman adds routes to it, but does not change, copy or hide the workload's.
-``owners`` tells these from the *given* routes, which came from the container runtime or from Dragoman. Where a given
-route is wrong for some packets, a *detour* takes them round that one route (``detours``). ``changes`` has the steps
-that follow an attach, a new lease or a detach. Below, N is the index of a link.
+``owners`` distinguishes the workload's routes from the *given* routes, which came from the container runtime or from
+Dragoman. Where a given route is wrong for some packets, a *detour* takes them round that one route (``detours``).
+``changes`` has the steps that follow an attach, a new lease or a detach. Below, N is the index of a link.
 
 Tables::
 

@@ -1,4 +1,8 @@
-"""Brings the tables and rules of a pod in line after a link has come, changed or left."""
+"""Brings the tables and rules of a pod in line after a link has come, changed or left.
+
+``inside`` is a netlink handle in the pod, and ``index`` is that of the link. *Written* routes come from the claim's
+parameters. The package's docstring lists the tables and rules.
+"""
 
 from __future__ import annotations
 
@@ -57,6 +61,7 @@ def undo(inside: Netlink, parameters: Parameters, inherited_rules: Iterable[Entr
 
 
 def _wants_default(rules: Iterable[Entry]) -> bool:
+    """Return whether a link's table needs a default route, because a rule sends the link's bound sockets there."""
     return any("oifname" in rule for rule in rules)
 
 
@@ -74,7 +79,7 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
     if lease_ip:
         given_ips = {lease_ip, *(rule.get("src") for rule in rules)}
         addresses = [address for address in addresses if address.get("local", address["address"]) in given_ips]
-    # Before 0.1.5 a pinned link had such rules too, which go here.
+    # Before 0.1.5, a link without source routing could have rules for its addresses too. This call removes those.
     link_tables.set_sources(inside, index, addresses if link_tables.is_source_routed(rules) else ())
     if confinement.is_confined(inside, index):
         confinement.take_routes(inside, index, addresses, routes)
@@ -95,7 +100,11 @@ def _update_link(inside: Netlink, index: int, routes: Sequence[Entry], *, lease_
 
 
 def _share_routers(inside: Netlink, index: int) -> None:
-    """Leave the choice of a router to the main table, where a leased default route would hide those of a peer."""
+    """Remove the routes through a gateway from the table of a link that has a default route from DHCP.
+
+    The link shares its subnet with another link, whose routers these copies would hide. Without the copies, the main
+    table chooses the router.
+    """
     routes = [route for route in entries.routes_of(inside, index) if route["family"] == socket.AF_INET]
     is_leased = any(route["proto"] == numbers.LEASED_DEFAULT for route in routes)
     if is_leased and not _wants_default(link_tables.rules(inside, index)):

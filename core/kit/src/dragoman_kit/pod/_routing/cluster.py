@@ -25,15 +25,18 @@ from dragoman_kit.pod._routing.numbers import (
 from dragoman_kit.pod._routing.owners import Owners
 
 _REMOVAL = 50 * DEMOTION
-"""Puts a route behind the demoted ones of all links that a pod can have."""
+"""Added to the metric of a removed default route, to put it behind the demoted routes of all other links."""
 _LINK_LOCAL = "169.254.0.0/16"
 """Node-local DNS caches listen there."""
 _POD_RANGE_LENGTHS = {socket.AF_INET: 16, socket.AF_INET6: 48}
-"""No API tells the pod range of every CNI plugin. Their defaults have these sizes, or fill such a part first."""
+"""The prefix length by which the cluster's pod range is guessed from the pod's own address.
+
+No API reports that range for every CNI plugin. Their default ranges have these sizes, or fill such a part first.
+"""
 
 
 def all_networks(inside: Netlink, known: Iterable[str]) -> list[entries.Subnet]:
-    """Return the cluster's networks: the known ones, and those that the pod shows. Raises ``OSError``."""
+    """Return the cluster's ``known`` networks, the link-local one and the guessed pod range. Raises ``OSError``."""
     networks = [ipaddress.ip_network(network) for network in (*known, _LINK_LOCAL)]
     if cluster := inside.link(CLUSTER_LINK):
         for address in filter(subnets.is_routable, inside.addresses(cluster.index)):
@@ -43,9 +46,10 @@ def all_networks(inside: Netlink, known: Iterable[str]) -> list[entries.Subnet]:
 
 
 def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
-    """Route these networks and the pod range as the cluster's default route does, for as long as a link is there.
+    """Add routes to the cluster's networks through the gateway of ``eth0``, while link ``index`` is in the pod.
 
-    Replies need no list: the cluster's link is pinned, so probes work from any address. Raises ``OSError``.
+    Replies from the address of ``eth0`` also leave over ``eth0`` (``pins``), so the kubelet's probes work even from an
+    address outside ``networks``. Raises ``OSError``.
     """
     cluster = inside.link(CLUSTER_LINK)
     if cluster is None or cluster.index == index:
@@ -57,7 +61,8 @@ def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
         if not by_family:
             return
 
-        # The metric loses every tie, and names the link with which the route goes.
+        # This high metric loses against any other route to the network. It also encodes a link's index: ``prune``
+        # deletes the route once that link has left the pod.
         metric = FALLBACK_METRIC + (cluster.index if removed else index)
         for network in all_networks(inside, networks):
             if default := by_family.get(entries.family_of(network)):
@@ -67,10 +72,11 @@ def keep(inside: Netlink, index: int, networks: Iterable[str]) -> None:
 
 
 def pin(inside: Netlink, index: int) -> None:
-    """Fill the table of a link that is not Dragoman's. Raises ``OSError``."""
+    """Copy the routes of the cluster's link into its own table, which ``pins`` uses for replies. Raises ``OSError``."""
     routes = entries.routes_of(inside, index)
     wanted = link_tables.copies(routes, index)
-    # Not for IPv6: where that finds no route, it chooses a source address and looks again, so everything would leak.
+    # The removed default route is copied only for IPv4. If IPv6 finds no route, it chooses a source address and looks
+    # again, so all of the pod's traffic would reach the copy.
     for route in _defaults(inside, index, REMOVED_TABLE):
         if route["family"] == socket.AF_INET:
             wanted.append(link_tables.copy(route, table_of(index)))

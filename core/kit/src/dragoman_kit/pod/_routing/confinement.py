@@ -1,8 +1,9 @@
 """``confineRoutes``: a link's routes serve its own addresses, and connections that the pod opens beyond the cluster.
 
-The routes move from the main table to the link's own, as with the CNI plugin sbr, and rules lead to them (``detours``).
-So every route of the workload wins, even a less specific one such as a VPN's. Three kinds of packets are exempt from
-the detours, and go where they would without the link:
+The routes move from the main table to the link's own, as with the CNI plugin sbr. Rules called *detours* lead to them,
+but only in place of a *given* route, which is one from the container runtime or from Dragoman (``detours``). So every
+route that the workload added wins, even a less specific one such as a VPN's. Three kinds of packets are exempt from the
+detours, and go where they would without the link:
 
 - those from the address of another link, which are mostly replies;
 - those to the cluster's networks;
@@ -30,7 +31,10 @@ _BYPASS_TABLE = 3_000_000
 
 
 def enable(inside: Netlink, link: LinkInfo, cluster_networks: Iterable[Subnet], ephemeral_ports: range) -> None:
-    """Mark a link as confined. Call ``take_routes`` and ``update`` next. Raises ``OSError``."""
+    """Mark a link as confined, and add the exemptions. Call ``take_routes`` and ``update`` next. Raises ``OSError``.
+
+    The mark is a rule that leads to an empty table, whose number encodes the link's index.
+    """
     own = [subnets.subnet(address) for address in inside.addresses(link.index)]
     rules = []
     for family in numbers.FAMILIES:
@@ -40,7 +44,8 @@ def enable(inside: Netlink, link: LinkInfo, cluster_networks: Iterable[Subnet], 
             if first <= last:
                 rules.append(_exemption(family, {"ip_proto": socket.IPPROTO_UDP, "sport_range": f"{first}:{last}"}))
     for network in cluster_networks:
-        # The pod range is a guess, which must not cut the pod off from its neighbours.
+        # The cluster's pod range is only a guess. If it contains the link's own subnet, exempting it would cut the pod
+        # off from the other hosts of that subnet.
         has_neighbours = any(entries.contains(network, subnet) for subnet in own)
         if not has_neighbours:
             rules.append(_exemption(entries.family_of(network), entries.selector("dst", network)))
@@ -58,7 +63,8 @@ def is_confined(inside: Netlink, index: int) -> bool:
 def take_routes(inside: Netlink, index: int, addresses: Iterable[Entry], written: Iterable[Entry] = ()) -> None:
     """Move a link's given routes to its own table. Raises ``OSError``.
 
-    A subnet of ``addresses`` stays if it is also ``written`` as a route. So does the pod's default route.
+    Two kinds stay in the main table: the pod's default route, and the route to a subnet of ``addresses`` that is also
+    among the ``written`` routes of the claim's parameters.
     """
     routes = [route for route in link_tables.given_routes(inside, index) if not _is_autoconfigured(route)]
     own = set(map(subnets.subnet, addresses))
@@ -137,9 +143,9 @@ def _wanted_rules(inside: Netlink, owners: Owners, confined: Collection[int], pr
 
         # If a confined link has the default route, replies have no other way, and are better off with the detours.
         default_link = next(map(entries.link_of, filter(_is_pod_default, in_main)), 0)
-        unless = {"suppress_ifgroup": owners.group(default_link)} if default_link in confined else {}
+        unless_over_confined = {"suppress_ifgroup": owners.group(default_link)} if default_link in confined else {}
         for selectors in (*_stored_selectors(present, family), *_other_sources(inside, owners, confined, family)):
-            rule = _exemption(family, selectors if "dst" in selectors else selectors | unless)
+            rule = _exemption(family, selectors if "dst" in selectors else selectors | unless_over_confined)
             if rule not in wanted:
                 wanted.append(rule)
 
@@ -187,6 +193,7 @@ def _detours(inside: Netlink, owners: Owners, routes: Sequence[Entry], in_main: 
 
 
 def _outranks(route: Entry, other: Entry) -> bool:
+    """Return whether ``route`` would take traffic from ``other`` if both were in the main table."""
     if not entries.contains(entries.destination(other), entries.destination(route)):
         return False
     return other["dst_len"] < route["dst_len"] or ("gateway" in route and metric(route) <= metric(other))

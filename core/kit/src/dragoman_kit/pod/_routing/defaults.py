@@ -25,9 +25,10 @@ _log = logging.getLogger(__name__)
 
 
 def make_room(inside: Netlink, index: int, entry: Entry, former: Precedence | None = None) -> Entry:
-    """Return the default route to add, after demoting others if no lower metric is free. Raises ``OSError``.
+    """Return the default route ``entry`` with the metric and table with which to add it. Raises ``OSError``.
 
-    The route may have to stay out of the main table: see ``withholding``, which also explains ``former``.
+    If no lower metric is free, the routes of other links are demoted first. The route may have to stay out of the main
+    table: see ``withholding``, which also explains ``former``.
     """
     table = entry["table"] or MAIN_TABLE
     present = _listed(inside).get((entry["family"], table), [])
@@ -39,9 +40,9 @@ def make_room(inside: Netlink, index: int, entry: Entry, former: Precedence | No
 
     follows_peer = False
     if others:
-        first = entries.link_of(others[0])
-        may_follow = _yields_to_peer(entry, others[0]) and first != owners.cluster
-        follows_peer = may_follow and first in subnets.peers(inside, index)
+        leading_link = entries.link_of(others[0])
+        may_follow = _yields_to_peer(entry, others[0]) and leading_link != owners.cluster
+        follows_peer = may_follow and leading_link in subnets.peers(inside, index)
     ranked = entry
     if follows_peer:
         ranked = entry | {"priority": metric(others[0])}
@@ -60,9 +61,9 @@ def make_room(inside: Netlink, index: int, entry: Entry, former: Precedence | No
 
 
 def _yields_to_peer(entry: Entry, first: Entry) -> bool:
-    """Return whether a new default route goes behind ``first``, if their links are in one network.
+    """Return whether a new default route goes behind ``first``, the best route so far, if their links share a subnet.
 
-    The first link keeps the route, unless a later one asks for metric 0 at another router.
+    The earlier link stays first, unless the new route explicitly asks for metric 0 at another router.
     """
     if numbers.LEASED_DEFAULT in (entry.get("proto"), first["proto"]):
         return False

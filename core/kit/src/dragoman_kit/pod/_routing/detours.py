@@ -9,8 +9,9 @@ the detour round the route to 192.0.2.0/24 over link 3::
     lookup main suppress_prefixlength 24                    so does any more specific route
     to 192.0.2.0/24 lookup 2000002                          what remains is that route
 
-The kernel decides this for each packet, so nobody has to watch the workload. Two cases look like the given route: one
-that replaces it over the same link, and a main table that has no route to the destination at all.
+The kernel decides this for each packet, so nobody has to watch the workload. The rules cannot distinguish two cases
+from the given route, so the detour applies to them too: the workload has replaced that route over the same link, or the
+main table has no route to the destination at all.
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ from dragoman_kit.pod._routing.entries import Subnet
 from dragoman_kit.pod._routing.numbers import MAIN_TABLE
 
 _UNSET = 0xFFFFFFFF
+"""The value of a rule's ``suppress_`` attribute that is not set: -1 as an unsigned number."""
 _KEYS = ("table", "src", "dst", "sport_range", "suppress_prefixlen", "suppress_ifgroup")
 
 
@@ -47,7 +49,8 @@ class Detour:
 
 def rules(detours: Sequence[Detour], common: Entry) -> list[Entry]:
     """Return the rules for detours of one family, each with the keys of ``common``. The longest prefix comes first."""
-    # If one link has the default route and all other rivals, one rule lets the routes over other links win.
+    # If all rivals are over one link, and one of them is the default route, a single ``suppress_ifgroup`` rule without
+    # a destination serves all detours.
     groups = {detour.rival.group if detour.rival else None for detour in detours}
     is_one_rule = len(groups) == 1 and any(detour.rival and not detour.rival.length for detour in detours)
 
@@ -81,7 +84,8 @@ def replace(inside: Netlink, present: Sequence[Entry], wanted: Sequence[Entry]) 
     """Replace rules by others, which come last in their priority. Raises ``OSError``."""
     for rule in wanted:
         inside.add_rule(rule, append=True)
-    # The kernel deletes the first match, which is the old rule. Those that let the workload's routes win go last.
+    # An old rule may equal a new one. The kernel deletes the first match, which is the old rule. The rules that look
+    # into the main table are deleted last, because they let the workload's routes win.
     for rule in sorted(present, key=lambda rule: rule["table"] == MAIN_TABLE):
         inside.delete_rule(rule)
 

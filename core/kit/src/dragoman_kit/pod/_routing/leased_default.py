@@ -16,10 +16,14 @@ def set_default(
     had_router: bool,
     precedence: Precedence | None = None,
 ) -> None:
-    """Follow the router of a lease. A new router takes the rank of the previous one. Raises ``OSError``.
+    """Make ``wanted`` the link's default route from DHCP, or remove that route if it is None. Raises ``OSError``.
 
-    ``had_router``: the previous lease has demoted the route of the cluster's link, so only the workload can have put
-    it first again. ``precedence`` is what the route had when the previous lease ended.
+    A new router takes the rank of the previous one. With ``is_preferred``, a new route goes before the default routes
+    of the pod's other extra links; otherwise it goes behind them.
+
+    ``had_router`` means that the previous lease had a router too, and so has demoted the route of ``eth0``. If that
+    route is first again, the workload has put it there, and no route is added. ``precedence`` is the rank that the
+    link's route had among the workload's default routes when the previous lease ended.
     """
     with entries.LOCK:
         pins.pin(inside, index)

@@ -24,7 +24,10 @@ def enable(inside: Netlink, link: LinkInfo) -> None:
 
 
 def enable_after_main(inside: Netlink, link: LinkInfo) -> None:
-    """Give a link the table of ``enable``, but as a pinned link. Call ``update`` next. Raises ``OSError``."""
+    """Send the sockets that are bound to a link to its table, but only if the main table has no route for them.
+
+    This is for ``keepClusterRoutes`` without source routing. Call ``update`` next. Raises ``OSError``.
+    """
     served = _families_with_default(entries.routes_of(inside, link.index), link.index)
     for family in numbers.FAMILIES:
         rule = _rule(link.index, family, oifname=link.name, priority=numbers.AFTER_MAIN)
@@ -64,7 +67,7 @@ def given_routes(inside: Netlink, index: int) -> list[Entry]:
 
 
 def add_defaults(inside: Netlink, index: int, gateways: Sequence[str]) -> None:
-    """Add the default routes that the link lacks. They are no copies, so they outlast every update."""
+    """Add default routes to a link's table where it lacks them. They are not marked as copies, so updates keep them."""
     for gateway in gateways:
         entry = _configure.route_entry(Route(destination="default", gateway=gateway, table=table_of(index)))
         if entry["family"] not in _families_with_default(entries.routes_of(inside, index), index):

@@ -1,4 +1,7 @@
-"""The numbers of tables, protocols, priorities and metrics. Running pods have them, so they never change."""
+"""The numbers of routing tables, protocols, rule priorities and metrics. The package's docstring explains each.
+
+They must never change, because a new agent has to recognize what an earlier one left in running pods.
+"""
 
 import socket
 
@@ -12,7 +15,7 @@ REMOVED_TABLE = 1_999_999
 FIRST_LINK_TABLE = 2_000_000
 FIRST_MARK_TABLE = 3_000_000
 
-# Protocols, which name the origin of a route or rule. No routing daemon has those from 218.
+# Protocols, which name the origin of a route or rule. Those from 218 on are Dragoman's; no routing daemon uses them.
 KERNEL = 2
 BOOT = 3
 STATIC = 4
@@ -24,10 +27,12 @@ LEASED_DEFAULT = 220
 PIN = 221
 CONFINEMENT = 222
 
+# Rule priorities around 32766, which is that of the kernel's rule for the main table.
 BEFORE_MAIN = 32765
 AFTER_MAIN = 32767
 
 IPV6_METRIC = 1024
+"""The metric that the kernel gives to an IPv6 route that names none."""
 DEMOTION = 100_000
 """Added to the metric of a default route that makes way. It can be undone without a record of what was done."""
 FALLBACK_METRIC = 100 * DEMOTION

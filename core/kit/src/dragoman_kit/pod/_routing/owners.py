@@ -1,10 +1,11 @@
-"""Tells a pod's *given* routes, which came from the container runtime or from Dragoman, from those of its workload.
+"""Distinguishes a pod's *given* routes, which came from the container runtime or from Dragoman, from its workload's.
 
 A route over a link that the workload created, such as a tunnel, is the workload's, and so is one without a link. On
 Dragoman's links the protocol decides: ``ip route`` and VPN clients leave it at ``boot``, and routing daemons have their
 own. The runtime also uses ``boot``, so on its links only the last default route counts as given.
 
-Each given link gets an interface group of its own. That marks it, and lets a rule recognize the routes over it.
+A *given link* is one from the runtime or from Dragoman. Each gets an interface group of its own, whose number is a base
+plus the link's index. The group marks the link, and lets a rule recognize the routes over it.
 """
 
 from __future__ import annotations
@@ -33,7 +34,10 @@ def mark_attached(inside: Netlink, link: LinkInfo) -> None:
 
 
 def mark_runtime_links(inside: Netlink) -> None:
-    """Mark the links of other network plugins. Only the first call does: later, the workload may have created some."""
+    """Mark the links of other network plugins.
+
+    Once any link is marked, this does nothing, because links that have appeared since may be the workload's.
+    """
     with entries.LOCK:
         links = inside.links()
         if any(link.group == _RUNTIME_GROUPS + link.index for link in links):

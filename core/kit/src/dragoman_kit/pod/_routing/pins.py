@@ -1,9 +1,12 @@
 """*Pins* a link: keeps the packets from its addresses, which are mostly replies, off the given routes of other links.
 
 A *given* route is one that the workload did not add (``owners``). Nobody has asked for source routing on a pinned link,
-so it gets rules that go round only such routes (``detours``), and the workload's routes win. These links are pinned:
-both sides of ``keepClusterRoutes``, a link with ``dhcpDefaultRoute`` and those that it displaces, and the later links
-of one subnet.
+so the workload's routes must still win. The link therefore gets *detours*: rules that lead to its own table only in
+place of a given route (``detours``). These links are pinned:
+
+- a link with ``keepClusterRoutes``, and ``eth0`` beside it;
+- a link with ``dhcpDefaultRoute``, and the links whose default route it displaces;
+- a link that joins a subnet in which the pod already has a link.
 """
 
 from __future__ import annotations
@@ -73,7 +76,7 @@ def _detours(inside: Netlink, owners: Owners, index: int, winners: dict[Subnet, 
     """Yield a pinned link's detours round those ``winners`` over other links whose destination its table covers."""
     table = numbers.table_of(index)
     routes = inside.table(table)
-    # A default route with this metric has given way to the workload's.
+    # A default route with exactly this metric is withheld in favour of one of the workload's (``withholding``).
     reached = [entries.destination(route) for route in routes if entries.metric(route) != numbers.FALLBACK_METRIC]
     is_leased = any(route["proto"] == numbers.LEASED_DEFAULT for route in entries.routes_of(inside, index))
 

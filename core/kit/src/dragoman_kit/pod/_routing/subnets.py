@@ -1,4 +1,8 @@
-"""Links of one pod that are in the same subnet, and the ARP settings that keep their addresses apart."""
+"""Finds the links of one pod that are in the same subnet, and keeps their addresses apart in ARP.
+
+By default, Linux answers ARP on any link for the addresses of all its links. With two links in one subnet, other hosts
+could then learn the wrong link's MAC for an address.
+"""
 
 from __future__ import annotations
 
@@ -11,8 +15,11 @@ from dragoman_kit.netlink import Entry, Netlink, nlattr
 
 _SCOPE_LINK = 253
 _AF_INET, _IFLA_INET_CONF = 2, 1
-_ARP_SETTINGS = {18: 2, 19: 1}
-"""``arp_announce`` and ``arp_ignore`` by their numbers in ip.h: use, and answer for, only the link's own addresses."""
+_ARP_SETTINGS = {
+    18: 2,  # arp_announce=2: in a request, prefer a source address of the sending link
+    19: 1,  # arp_ignore=1: answer only for addresses of the receiving link
+}
+"""The wanted value of each setting, by the setting's number (``IPV4_DEVCONF_*`` in linux/ip.h)."""
 
 
 def is_routable(address: Entry) -> bool:
@@ -26,29 +33,31 @@ def subnet(address: Entry) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
 
 
 def host(address: Entry) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
-    """Return an address as a network of its own."""
+    """Return an address as a network with only that address: a /32 or a /128."""
     return ipaddress.ip_network(address.get("local") or address["address"])
 
 
 def peers(inside: Netlink, index: int) -> set[int]:
     """Return the other links that have an address in a subnet of this one."""
-    addresses = [entry for entry in inside.addresses(0) if is_routable(entry)]
+    addresses = [entry for entry in inside.addresses(0) if is_routable(entry)]  # index 0: of all links
     own = {subnet(entry) for entry in addresses if entry["index"] == index}
     return {entry["index"] for entry in addresses if entry["index"] != index and subnet(entry) in own}
 
 
 def separate_arp(inside: Netlink, indexes: Iterable[int]) -> None:
-    """Keep links from answering ARP for each other, as Linux does by default. A mode other than 0 stays.
+    """Make each of these links use, and answer for, only its own addresses in ARP.
 
-    Netlink, unlike /proc/sys, works from any thread and needs no writable mount.
+    A setting that is no longer at its default of 0 is left as it is. The settings are written through netlink, which
+    unlike /proc/sys works from any thread and needs no writable mount.
     """
     for index in indexes:
         with contextlib.suppress(OSError):  # another link may leave the pod at any time
-            present = inside.sysctl_fingerprint(index)  # begins with the values of IPv4, numbered from 1
+            # The fingerprint begins with the link's IPv4 settings: an array of 32-bit values, from setting number 1 on.
+            current_settings = inside.sysctl_fingerprint(index)
             changes = [
                 nlattr.pack(number, struct.pack("=I", value))
                 for number, value in _ARP_SETTINGS.items()
-                if struct.unpack_from("=I", present, 4 * (number - 1)) == (0,)
+                if struct.unpack_from("=I", current_settings, 4 * (number - 1)) == (0,)
             ]
             if changes:
                 inside.set_link(index, af_spec=nlattr.pack(_AF_INET, nlattr.pack(_IFLA_INET_CONF, *changes)))

@@ -1,17 +1,18 @@
 """Decides whether a link's default route enters the main table beside default routes of the workload.
 
-A withheld route goes into the link's own table. Even behind the workload's route, it would carry the sockets that are
-bound to its link, and everything once a tunnel fails. ::
+A route that must not enter is *withheld*: it goes into the link's own table. In the main table, even behind the
+workload's route, it would carry the sockets that are bound to its link, and all traffic once a tunnel fails. A *given*
+link or route is one from the container runtime or from Dragoman (``owners``). ::
 
     the workload's default route                the link's route
     has the same or a lower metric              is withheld
     leads into a tunnel                         is withheld
-    is a backup over eth0                       returns
-    is unreachable, or uses another given link  returns only if it was in force when its lease ended
+    is a backup over eth0                       enters
+    is unreachable, or uses another given link  enters only if it was in force when its DHCP lease ended
 
-The last kind may be a kill switch. Once the link's route has gone, a pod that relied on it looks the same as a pod
-whose VPN had replaced it and is now down. So the DHCP client records a ``Precedence`` before it removes an address. A
-lost link gives no such chance.
+The last kind may be a *kill switch*: a route that keeps traffic from leaking while a VPN is down. Once the link's route
+has gone, a pod that relied on that route looks the same as a pod whose VPN had replaced it and is now down. So the DHCP
+client records a ``Precedence`` before it removes an address. If the link itself is lost, nothing is recorded.
 """
 
 from __future__ import annotations
@@ -48,7 +49,10 @@ def precedence(inside: Netlink, index: int) -> Precedence | None:
 
 
 def must_withhold(inside: Netlink, owners: Owners, entry: Entry, former: Precedence | None) -> bool:
-    """Return whether a default route with its final metric must stay out of the main table. Raises ``OSError``."""
+    """Return whether a default route with its final metric must stay out of the main table. Raises ``OSError``.
+
+    ``former`` is what was recorded when the link's previous lease ended, if anything.
+    """
     given, of_workload = _main_defaults(inside, owners, entry["family"])
     passable: Sequence[int] = ()
     if former and _tunnels(inside, owners).issuperset(former.tunnels):

@@ -41,6 +41,7 @@ def join_vrf(inside: Netlink, index: int, vrf: Vrf) -> int:
     """
     link = inside.link(vrf.name)
     if link is None:
+        # Derived from the name, and in a range below Dragoman's other tables (``numbers``).
         table = vrf.table or 10_000 + zlib.crc32(vrf.name.encode()) % 1_000_000
         with contextlib.suppress(FileExistsError):  # Another link of the pod may be attached at the same time.
             inside.add_link(vrf.name, "vrf", vrf_table=table)
