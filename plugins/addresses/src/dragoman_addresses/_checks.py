@@ -25,7 +25,7 @@ LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024}
 """The longest lists that the CRD accepts."""
 _OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec", "status")
 _NOT_CREATED = "9999-12-31T23:59:59Z"
-"""A pool that is not in the cluster yet will be newer than those of a dump."""
+"""The creation time for a pool that is not in the cluster yet. It makes that pool newer than all pools of a dump."""
 
 
 def register(request: RegisterChecks) -> None:
@@ -123,6 +123,7 @@ def _errors(body: JsonObject, pool: JsonObject) -> list[Fault]:
     faults = [Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in body if key not in _OBJECT_KEYS]
     if not (name := pool["metadata"]["name"]):
         faults.append(Fault("metadata.name", "is required, and must be a string"))
+    # After a generateName, the x stands for the suffix that the API server adds.
     elif message := pool_name_error(name if body["metadata"].get("name") else f"{name}x"):
         faults.append(Fault("metadata.name", message))
 

@@ -1,6 +1,7 @@
 """Finds the node that is down and still has the address that a pod waits for, for ``dragoman explain`` and ``status``.
 
-That can be the pod's stable address, an address that it requests, or any address of a pool that is full.
+That can be the pod's *stable* address, which a reservation keeps for it across restarts; an address that the pod
+requests; or any address of a pool that is full.
 """
 
 from __future__ import annotations
@@ -70,7 +71,11 @@ def _holders(request: ExplainSubject, parameters: JsonObject, body: JsonObject) 
 
 
 def _is_exhausted(status: JsonObject) -> bool:
-    """Return whether a pool has nothing left to give. Running nodes return free addresses when none is unclaimed."""
+    """Return whether a pool has nothing left to give.
+
+    That is also so if no address is *unclaimed*, which means outside all nodes' blocks. Running nodes then return their
+    free addresses, so those that stay in blocks are in use or on a node that is down.
+    """
     return status.get("free") == 0 or status.get("unclaimed") == 0
 
 
@@ -80,8 +85,10 @@ def _reservations(request: ExplainSubject, parameters: JsonObject, pool: Pool) -
     if not (ipam_claim or pool.stable or machine_instance(request.subject)):
         return
     for reservation in map(Reservation, request.objects.list(ADDRESS_RESERVATIONS) or ()):
-        is_near = reservation.pool == pool.name and reservation.namespace == request.subject["metadata"]["namespace"]
-        if is_near and _belongs_to_subject(reservation.owner, request, ipam_claim):
+        is_candidate = (
+            reservation.pool == pool.name and reservation.namespace == request.subject["metadata"]["namespace"]
+        )
+        if is_candidate and _belongs_to_subject(reservation.owner, request, ipam_claim):
             yield reservation
 
 
@@ -90,6 +97,7 @@ def _belongs_to_subject(owner: Owner, request: ExplainSubject, ipam_claim: str) 
         return owner == machine_instance(request.subject)
     if owner.kind == IPAM_CLAIM:
         return owner.name == ipam_claim
+    # Only a StatefulSet's pod has an ordinal. The remaining kind of owner is a claim.
     candidates = request.claims if owner.ordinal is None else [request.subject]
     return any(body["metadata"]["name"] == owner.instance for body in candidates)
 

@@ -38,7 +38,8 @@ def explain_duplicates(request: ExplainSubject) -> Iterator[Cause]:
         return
 
     warnings = list(_warned(request))
-    # Only a suspicion justifies reading all claims, and only all of them show which links lead to one network.
+    # A duplicate can only be confirmed with all claims of the cluster, because those show which links lead to one
+    # network. Reading them is costly, so it needs a suspicion: a warning, or a duplicate among the nearby objects.
     if not (warnings or _duplicates(request, own, request.nearby)):
         return
 
@@ -90,7 +91,7 @@ def explain_pool_names(request: ExplainSubject) -> Iterator[Cause]:
     wanted = set()
     for parameters in _parameters(request):
         match parameters:
-            # The pool of a definition has a generated name.
+            # Skip the pool of a Multus definition, which sets reportAs. Its name is generated, so it is never misspelt.
             case {"addressFrom": {"pool": str(name)}} if "reportAs" not in parameters:
                 wanted.add(name)
 
@@ -150,7 +151,10 @@ def _readable(request: ExplainSubject, objects: ObjectReader) -> list[Usage]:
 
 
 def _warned(request: ExplainSubject) -> Iterator[Cause]:
-    """Yield the controller's warnings about the pod. It sees all namespaces, but its event outlives the duplicate."""
+    """Yield the controller's warnings about the pod.
+
+    The controller sees all namespaces, which the user may not. But its event can outlive the duplicate.
+    """
     metadata = request.subject["metadata"]
     for event in request.nearby.list(EVENTS, metadata["namespace"]) or ():
         if event.get("reason") == REASON and event["involvedObject"].get("uid") == metadata.get("uid"):

@@ -22,7 +22,7 @@ from dragoman_kit.documents import to_yaml
 
 
 def _kept(body: JsonObject) -> list[Usage]:
-    """Return the stable addresses of an AddressReservation object."""
+    """Return the stable addresses of an AddressReservation object, which it keeps for a pod across restarts."""
     reservation = Reservation(body)
     owner, node = reservation.owner, next((holder.node for holder in reservation.holders), "")
     pod, claim = ("", owner.name) if owner.ordinal is None else (owner.instance, "")

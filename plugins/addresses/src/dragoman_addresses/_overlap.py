@@ -34,7 +34,10 @@ class _Piece(NamedTuple):
 
 
 def overlaps(pools: Sequence[Footprint]) -> dict[str, str]:
-    """Return why pools are refused, by name. ``pools`` come oldest first, and a refused one displaces no other."""
+    """Return why pools are refused, by name.
+
+    ``pools`` come oldest first. A pool that is itself refused is no reason to refuse a newer one.
+    """
     refusals: dict[str, str] = {}
     for group in _groups(pools):
         if len(group) > 1:

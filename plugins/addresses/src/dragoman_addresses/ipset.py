@@ -1,7 +1,10 @@
 """Sets of IP addresses as sorted intervals, so that an IPv6 /64 costs no more than a /24.
 
-An address is an integer. IPv4 addresses are numbered above all IPv6 addresses, and the bits above both spell the name
-of the address's network. So all families and networks fit in one set, and equal numbers mean a conflict.
+An address is an integer, its *number*. IPv4 addresses are numbered above all IPv6 addresses, and the bits above both
+spell the name of the address's network. So all families and networks fit in one set, and equal numbers mean a conflict.
+
+A *network* here is an AddressPool's ``spec.network``: the name of a layer 2 network, which lets separate networks use
+the same IP addresses. The default network has the empty name, so ``on_network(address, "")`` is the bare IP address.
 """
 
 from __future__ import annotations
@@ -12,7 +15,9 @@ from collections.abc import Iterable, Iterator
 from operator import attrgetter
 
 _IPV4 = 1 << 129
+"""The bit that marks an IPv4 address. It leaves a gap after the last IPv6 address, so the families never touch."""
 _NETWORK = 1 << 130
+"""The lowest bit of the network's name."""
 START, STOP = attrgetter("start"), attrgetter("stop")
 
 
@@ -153,6 +158,7 @@ class IpSet:
     def networks(self, size: int) -> Iterator[range]:
         """Yield every network of ``size`` addresses (a power of two) that lies completely in the set."""
         for interval in self.intervals:
+            # Begin at the interval's start, rounded up to a multiple of ``size``.
             for start in range(interval.start + -interval.start % size, interval.stop - size + 1, size):
                 yield range(start, start + size)
 

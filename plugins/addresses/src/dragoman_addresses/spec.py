@@ -165,7 +165,7 @@ class Pool:
 
     name: str
     network: str
-    """The layer 2 network on which its addresses are numbered. Empty for the default network."""
+    """The name of the layer 2 network that its addresses are on. Empty for the default network."""
     subnets: tuple[Subnet, ...]
     usable: Mapping[int, IpSet]
     """The addresses that it may assign, by IP family."""
@@ -177,7 +177,9 @@ class Pool:
     detect_conflicts: bool
     allow_overlap: bool
     stable: bool
+    """Whether a recreated pod or claim gets its earlier addresses again."""
     whereabouts: WhereaboutsSpec | None
+    """Set if the pool shares its ranges with the IPAM plugin whereabouts."""
     low: bool = False
     """Whether the controller reports that few addresses are outside the nodes' blocks."""
     reserved: tuple[int, ...] = ()
@@ -298,6 +300,7 @@ def read_pool(body: JsonObject) -> Pool:
     reserved = _numbers(status.get("reserved") or (), pool.network)
     if "otherGateways" in status and status.get("observedGeneration") == body["metadata"].get("generation", 0):
         pool = replace(pool, other_gateways=_numbers(status["otherGateways"] or (), pool.network))
+    # The status has the network that the controller last saw. A size shows that it has accepted the pool at all.
     renamed = bool(status.get("size")) and status.get("network", "") != (body["spec"].get("network") or "")
 
     annotations = body["metadata"].get("annotations")

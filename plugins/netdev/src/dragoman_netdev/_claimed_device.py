@@ -20,7 +20,9 @@ from dragoman_netdev.parameters import uses_vfio
 NEGOTIATION_SECONDS = 30.0
 """How long hardware may take to get its carrier after it was brought up."""
 _VALID_SECONDS = 120.0
+"""How long a report holds unless it is renewed."""
 _RETURN_SECONDS = 10.0
+"""How long the last report of an unhealthy device holds while the device returns from its pod to the host."""
 
 
 class RdmaPorts(NamedTuple):
@@ -71,7 +73,7 @@ class ClaimedDevice:
         if report.health is Health.HEALTHY:
             self._started_at = -math.inf
 
-        # A loss that this report itself shows was not missed.
+        # Count the outages that no report has shown. If this report turns unhealthy, it shows one of the losses itself.
         shows_loss = _is_unhealthy(report) and not _is_unhealthy(before)
         missed = max(self._losses - shows_loss, 0)
         self._last, self._losses = report, 0
@@ -135,6 +137,7 @@ class ClaimedDevice:
         return not (self._is_negotiating(now) or self._device.depends_on or link.kind == "tun")
 
     def _is_negotiating(self, now: float) -> bool:
+        # Only a virtual link has a kind.
         is_hardware = self.has_rdma or (self._link is not None and self._link.kind is None)
         return is_hardware and now < self._started_at + NEGOTIATION_SECONDS
 

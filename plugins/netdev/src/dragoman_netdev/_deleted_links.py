@@ -26,6 +26,7 @@ class _DeletedLink:
     kind: str
     identity: str
     entry: str
+    """The name of the entry in the settings whose selectors chose the link."""
     selectors: str
     """A digest of the selectors that its ``entry`` had."""
 
@@ -55,7 +56,10 @@ class DeletedLinks:
             (self._folder / f"{device}.json").unlink()
 
     def causes(self, links: Sequence[LinkInfo], offered: Sequence[Device]) -> list[Problem]:
-        """Forget the links that are back, and return a cause for each other whose selectors have not changed."""
+        """Forget the links that are back, and return a problem for each link that is still missing.
+
+        A link is left out if the selectors of its entry have changed, because the settings may no longer want it.
+        """
         names, identities = {present.name for present in links}, {nic.identity for nic in offered}
         problems = []
         for device, link in self._read():

@@ -1,6 +1,9 @@
 """Watches the health of claimed devices, most of which are in pods, where a scan of the host cannot see them.
 
 Links send events, and RDMA ports have to be polled. ``ClaimedDevice`` turns their states into health reports.
+
+A device is *due* when it is new, and again every ``_RENEW_SECONDS``. Nothing cached is trusted for a due device: its
+link is read again, the name of its RDMA device is looked up again, and its report is sent even if it is unchanged.
 """
 
 from __future__ import annotations
@@ -41,6 +44,11 @@ class HealthWatch:
     """
 
     def __init__(self, mover: RdmaMover, rdma_only: RdmaOnly) -> None:
+        """Both arguments serve to read RDMA ports.
+
+        ``mover`` finds the RDMA device that goes with a link, and reads the ports of any RDMA device. ``rdma_only``
+        finds an RDMA device that has no link.
+        """
         self._mover = mover
         self._rdma_only = rdma_only
         self._lock = threading.Lock()
@@ -57,6 +65,7 @@ class HealthWatch:
         with self._lock:
             for record in filter(_needs_watch, records):
                 known = self._devices.get(record.allocation.device.name)
+                # Start anew only if the device is unknown, or the record shows it in another pod than is watched.
                 if known is None or record.netns not in (None, known.record.netns):
                     self._devices[record.allocation.device.name] = ClaimedDevice(record)
 
@@ -83,7 +92,8 @@ class HealthWatch:
 
                 due = set(devices) if renewal.has_passed(now) else added
                 if port_poll.has_passed(now) or due:
-                    # A port goes down before the event that the pod has set its link down, so that link is read too.
+                    # When a pod sets its link down, the RDMA port can be down before the link's event arrives. Read the
+                    # link of a changed port at once, or the pod's own action would be reported as an outage.
                     due |= self._update_ports(devices, due)
                 reports = [device.final_report() for device in removed] + _reports(links, devices, due, now)
                 if reports:
@@ -101,7 +111,11 @@ class HealthWatch:
         return changed
 
     def _read_ports(self, device: ClaimedDevice, last_name: str) -> RdmaPorts:
-        """Read a device's ports. Try its last RDMA name first: udev may change it, but looking it up costs far more."""
+        """Read the ports of a device's RDMA device.
+
+        ``last_name`` is the name that the RDMA device had before, or "". It is tried first, because a lookup costs far
+        more. The lookup is still needed if that fails, because udev may have renamed the device.
+        """
         record = device.record
         with contextlib.suppress(DeviceError):  # the pod has ended
             if last_name and (states := self._mover.port_states(last_name, record.netns)):
@@ -123,6 +137,7 @@ def _needs_watch(record: Record) -> bool:
 
 
 def _reports(links: LinkWatcher, devices: Mapping[str, ClaimedDevice], due: set[str], now: float) -> list[HealthReport]:
+    """Pass the changes of links on to their devices, and return the reports that have changed or are due."""
     with_link = {name: device.record for name, device in devices.items() if device.has_link}
     for name, changes in links.poll(with_link, reread=due).items():
         devices[name].link_changed(changes, now)

@@ -29,7 +29,7 @@ Write = Callable[[Path, str], object]
 
 _LINK_SECONDS = 10.0
 _TRAFFIC_CLASSES = "traffic_classes"
-"""In the snapshot of the link: those of the NIC's RDMA device, which unbinding deletes too."""
+"""The key under which the link's snapshot has the traffic classes of the NIC's RDMA device. Unbinding deletes them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -159,7 +159,10 @@ class Nic:
         return "" if same else f"{self._address} is now another card ({function.vendor}:{function.device})"
 
     def _require_unused(self, netlink: Netlink, *, only_essential: bool) -> LinkInfo | None:
-        """Return the link, if there is one, unless unbinding the driver would take something from the host or a pod."""
+        """Return the NIC's link, if it has one. Raise if unbinding the driver would take it from the host or a pod.
+
+        With ``only_essential``, a use by the host counts only if the node depends on it, as on its default route.
+        """
         what = f"cannot unbind NIC {self._address}"
         if (self._folder / "virtfn0").is_symlink():
             raise DeviceError(f"{what}: that would delete its VFs; remove them first")

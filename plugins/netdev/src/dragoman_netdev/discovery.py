@@ -43,7 +43,7 @@ class _Nic:
 
     @property
     def vf(self) -> LinkInfo | None:
-        """The VF that accelerates a netvsc link, and follows it into a pod."""
+        """The VF that accelerates this link and follows it into a pod, if this is Hyper-V's virtual NIC (netvsc)."""
         vfs = (twin for twin in self.twins if twin.parent_bus == "pci" and hardware.is_netvsc(self.link))
         return next(vfs, None)
 
@@ -133,8 +133,9 @@ def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:
         return True
     if not (link.mac or "").strip("0:"):
         raise DeviceError("it has neither a PCI address nor a MAC address to be recognised by")
-    # Hardware keeps its identity when a VLAN on top of it inherits the MAC.
-    # A master takes its port's MAC too, but there the agent has the better reason to report.
+    # A link that is known by its MAC must be the only one with that MAC. There are two exceptions. Hardware is still
+    # recognised by its permanent MAC when a VLAN on top of it inherits the address. And a master takes its port's MAC,
+    # but the agent withholds such a port anyway, and reports a better reason.
     rivals = [other for other in nic.twins if other.index != link.master]
     if twins := [other.name for other in rivals if other.permanent_mac or not link.permanent_mac]:
         raise DeviceError(f"it is recognised by its MAC address, which {twins[0]} also has; give it one of its own")

@@ -18,6 +18,7 @@ from dragoman_kit.host import Selector, is_representor
 from dragoman_netdev.settings import by_entry, fitting, with_entry
 
 _NETWORK_CLASS = "0x02"
+"""How the PCI class code of a network controller begins."""
 
 
 def device_name(address: str) -> str:
@@ -71,7 +72,8 @@ def with_function(sys: Path, device: Device, function: pci.PciDevice) -> Device:
 def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> tuple[list[Device], list[str]]:
     """Return the selected functions without a link, and the reason for each that cannot be offered.
 
-    ``held`` has the addresses of those that claims have under vfio. Core keeps publishing them as they were.
+    ``held`` has the PCI addresses that claims have under vfio. They are left out, because the agent keeps publishing a
+    claimed device as it was.
     """
     selecting = [selector for selector in selecting if not selector.needs_link]
     devices, problems = [], []
@@ -87,7 +89,8 @@ def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> 
     for address in _rdma_without_link(sys) if selecting else ():
         add(address, _rdma_device)
 
-    # Such a NIC may belong to a virtual machine or to the host's own DPDK program, so vendor IDs are not enough.
+    # A NIC on vfio may belong to a virtual machine or to the host's own DPDK program. So only a selector that names its
+    # PCI address or a vfio driver can select it, and vendor IDs are not enough.
     selecting = [
         selector for selector in selecting if selector.pci_addrs or any(map(pci_drivers.is_vfio, selector.drivers))
     ]

@@ -1,7 +1,10 @@
 """The hooks of the netdev manager, which gives a pod a whole NIC or RDMA device of the host.
 
-A claim uses its device in one of three ways: as a link, which the kit's base class moves and restores; through vfio;
-or as an RDMA device without a link. It has a plan only if vfio is involved, as the claim's driver or the host's.
+A claim uses its device in one of three ways: as a link, which the base class ``NetdevManager`` moves and restores;
+through vfio; or as an RDMA device without a link.
+
+A NIC *rests on vfio* if the host keeps it bound to vfio-pci between claims. A device's *plan* records its driver and
+link before the claim. The plan is empty unless the claim wants vfio, or the NIC rests on vfio.
 """
 
 from __future__ import annotations
@@ -154,6 +157,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         if is_rdma_only(request.record.allocation.device):
             return self._rdma_only.detach(request.record, request.netns)
         state, snapshot = super().detach_device(request), request.record.snapshot
+        # A virtual link has a kind, and no hardware device behind it.
         if state.get("gone") and snapshot and snapshot["kind"] and not snapshot.get("device"):
             self._deleted.add(request.record.allocation.device, name=snapshot["name"], kind=snapshot["kind"])
         return state

@@ -36,7 +36,11 @@ class Grant:
     """The allowed destination ports."""
 
     def admits(self, address: str, protocol: str, port: int, members: Callable[[PodQuery], Set[Member]]) -> bool:
-        """Return whether it allows a connection. ``address`` is the far end's in canonical form, or "" if unknown."""
+        """Return whether the grant allows a connection.
+
+        ``address`` is the far end's in canonical form, or "" if unknown. ``members`` returns the addresses of the pods
+        that a query selects.
+        """
         if self.protocol not in (None, protocol) or not (self.ports is None or port in self.ports):
             return False
         if self.blocks is not None:

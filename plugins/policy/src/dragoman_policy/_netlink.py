@@ -17,7 +17,7 @@ from dragoman_kit.netlink import Rtnl, nftables
 
 T = TypeVar("T")
 
-SOCK_DIAG, NETFILTER = 4, 12
+SOCK_DIAG, NETFILTER = 4, 12  # the protocols NETLINK_SOCK_DIAG and NETLINK_NETFILTER
 MESSAGE_HEADER_BYTES: Final = 16
 NO_SUBSYSTEM: Final = (errno.EPROTONOSUPPORT, errno.EINVAL)
 """The kernel lacks the protocol, or the part of netfilter that a request is for."""

@@ -24,7 +24,10 @@ _UNSUPPORTED: Final = re.compile(r"Could not process rule: No such file|not supp
 
 
 class Unsupported(DeviceError):
-    """The kernel has refused rules as it does when it lacks a feature. Only in an empty namespace is that a proof."""
+    """The kernel has refused rules with an error that suggests a missing feature.
+
+    In a pod, the error can have other causes, such as a deleted table. It is a proof only in an empty namespace.
+    """
 
 
 class Nftables:

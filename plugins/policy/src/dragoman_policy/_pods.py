@@ -15,7 +15,10 @@ from dragoman_policy._peers import PortName, canonical
 _NETWORKS: Final = "k8s.v1.cni.cncf.io/networks"
 _STATUS: Final = "k8s.v1.cni.cncf.io/network-status"
 _CONVERTED: Final = "multus"
-"""The name of the claim that replaces Multus's annotation in a converted pod. Unlike a label, it cannot be removed."""
+"""The name of the claim by which Dragoman serves a pod's Multus annotation. Such a pod is *converted*.
+
+A converted pod is recognised by this claim, because a label could be removed from it.
+"""
 
 
 class ContainerPort(NamedTuple):

@@ -72,8 +72,8 @@ class Policy:
     faults: tuple[Fault, ...] = ()
     """Its mistakes.
 
-    A rule with a mistake is left out. After one in the rest of the spec, the policy isolates every pod that it may have
-    meant, and has no rules.
+    A rule with a mistake is left out. If the mistake is elsewhere in the spec, the policy has no rules, and isolates
+    every pod that it may have meant.
     """
 
     @property
@@ -110,6 +110,7 @@ def read_policy(body: JsonObject) -> Policy:
         spec = _closed(object_at(data))
 
     isolated = {Direction(policy_type.lower()) for policy_type in spec.policy_types}
+    # Kubernetes' default for a policy without policyTypes.
     if not isolated:
         isolated = {Direction.INGRESS, Direction.EGRESS} if spec.egress else {Direction.INGRESS}
 
@@ -170,6 +171,7 @@ def _networks(annotations: JsonObject, namespace: str, faults: list[Fault]) -> I
             continue
 
         for entry in filter(None, map(str.strip, text.split(","))):
+            # The checks of ``rules`` return an error message, so a valid name gives a false result.
             if key == FOR_CLASSES and not rules.dns_subdomain(entry):
                 yield class_network(entry)
             elif key == FOR_DEFINITIONS and (definition := _definition(entry, namespace)):

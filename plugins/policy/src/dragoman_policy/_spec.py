@@ -19,6 +19,7 @@ Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 MAX_PORT = 65535
 
 _PORT_NAME = re.compile(r"(?=.*[a-z])(?!.*--)[a-z0-9](?:[-a-z0-9]{0,13}[a-z0-9])?")
+"""A port's name as Kubernetes allows it: up to 15 characters, with a letter, and single hyphens only inside."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,7 +77,7 @@ def _span(network: Network) -> Span:
 
 def _network(text: str, path: str = "") -> Network:
     try:
-        if "%" not in text:
+        if "%" not in text:  # Python would accept an IPv6 zone, as in fe80::%eth0/64
             return ipaddress.ip_network(text.strip(), strict=False)
     except ValueError:
         pass

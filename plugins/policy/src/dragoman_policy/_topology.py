@@ -1,11 +1,14 @@
 """An in-memory index of the pods on all extra networks, which answers queries for a policy's peers. Does no I/O.
 
+A *query* selects pods by their networks, namespace and labels. Its *answer* has their addresses, called *members*.
+
 The caller stores pods, claims and namespaces in a ``Topology``, which joins them into ``Endpoint`` records, one for
 each link of a pod. Pods are indexed by *terms*, such as a label or an address. A watched query is filed under its
 *anchor*, the rarest terms that it requires. So a change costs time only for the queries that it can concern.
 
 Several pods may have the same address, because a status lingers, two networks use one range, or an annotation is
-forged. ``Topology.answer`` keeps such a pod from getting another's access.
+forged. Their endpoints are the *holders* of that *shared* address. ``Topology.answer`` keeps one holder from getting
+another's access.
 """
 
 from __future__ import annotations
@@ -66,7 +69,8 @@ class _Segment(NamedTuple):
         """Return whether a holder of the address is on this segment, perhaps under another network's name."""
         if holder.device:
             return bool(holder.networks & self.networks) or (self.wire is not None and holder.device.wire == self.wire)
-        # Any tenant can forge Multus's annotation, which must not shut out the peers behind a router.
+        # Any tenant can forge Multus's annotation. So it counts only for an address in this segment's subnets, or it
+        # could shut out a peer that is behind a router.
         return bool(holder.networks & self.networks) and any(ip_address(address) in subnet for subnet in self.subnets)
 
 
@@ -150,8 +154,8 @@ class Topology:
     def answer(self, query: PodQuery) -> Answer:
         """Return the addresses of the pods that a query selects.
 
-        An address that two claims report on one network is a member only if the query selects both. So its next pod
-        never has the access of the previous one, however long that pod's status lingers.
+        An address that two claims report on one network is a member only if the query selects both. So the address's
+        next pod never has the access of the previous pod, however long the previous pod's status lingers.
         """
         members: set[Member] = set()
         for endpoint in self.select(query):
@@ -177,7 +181,8 @@ class Topology:
     def _counts(self, member: Member, query: PodQuery, network: str, segments: Sequence[_Segment]) -> bool:
         """Return whether a member with a shared address counts as a peer on the links of a network.
 
-        The address belongs to its holder on the network, or else on the same wire. Without either, it is routed.
+        The address belongs to its holder on the network, or else to its holder on the same wire. Without either holder,
+        its packets come through a router, and the member counts.
         """
         address = member.address
         on_network = self.holders(address, frozenset([network]))
@@ -202,7 +207,7 @@ class Topology:
             yield from self._endpoints[key]
 
     def _anchor(self, query: PodQuery) -> Sequence[_Term]:
-        """Return terms of which every selected endpoint has one. Of the choices, it is that with the fewest pods."""
+        """Return terms such that every selected endpoint has one of them. It picks the terms with the fewest pods."""
         choices = [*_required("label", query.pods), *_required("namespace label", query.namespaces)]
         if query.namespace:
             choices.append([("namespace", query.namespace)])

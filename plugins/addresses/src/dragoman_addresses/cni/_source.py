@@ -39,6 +39,7 @@ class Source:
 def source_error(text: str) -> str | None:
     """Return why no node can serve this source, or None."""
     source = Source.of(text)
+    # The checks of ``rules`` return an error message, or None for a valid name.
     is_valid = (
         source.pool_type in _POOL_TYPES and len(source.pools) <= 2 and not any(map(rules.dns_subdomain, source.pools))
     )

@@ -1,6 +1,7 @@
 """Runs a CNI IPAM plugin's ADD and DEL, and keeps a journal so that every ADD is undone wherever the agent dies.
 
-The journal has one file for each lease. It is written before ADD, and removed after DEL.
+A *lease* is the assignment of addresses to one device of a claim. The journal has one file for each lease. It is
+written before ADD, and removed after DEL.
 """
 
 from __future__ import annotations
@@ -64,7 +65,10 @@ class Journal:
 
     @contextlib.contextmanager
     def _locked(self, invocation: Invocation) -> Iterator[int]:
-        """Lock the file for the plugin's process, which outlives a killed agent: DEL must not overtake its ADD."""
+        """Lock the lease's file, and yield the descriptor for the plugin's process to inherit.
+
+        That process outlives a killed agent, and keeps the lock. So the next agent's DEL cannot overtake its ADD.
+        """
         deadline = time.monotonic() + invocation.timeout
         with self._path(invocation.container_id).open("rb") as file:
             while not _try_lock(file.fileno()):

@@ -27,7 +27,8 @@ _SCOPES = {0: "global", 253: "link", 254: "host"}
 _ON_LINK_SECONDS = 300.0
 """The least timeout for an ADD on a link in a pod.
 
-The daemon of the plugin ``dhcp`` goes on when the plugin is killed, so an earlier retry would get a second lease.
+The plugin ``dhcp`` leaves its work to a daemon, which goes on when the plugin is killed. With a shorter timeout, the
+retry would get a second DHCP lease.
 """
 
 
@@ -54,7 +55,7 @@ class Invocation:
     def run(self, command: str, netns: str, lock: int, cancelled: threading.Event | None = None) -> bytes:
         """Run ADD or DEL and return the output. The plugin inherits the descriptor ``lock``. Raises ``DeviceError``.
 
-        A run that can be ``cancelled`` holds nothing up, and gets at least five minutes.
+        A run that can be ``cancelled`` is in the background, where no hook waits for it. It gets at least five minutes.
         """
         environment = os.environ | {
             "CNI_COMMAND": command,
@@ -65,7 +66,7 @@ class Invocation:
             "CNI_PATH": str(Path(self.binary).parent),
         }
         try:
-            # Not a pipe: ``communicate`` does not go on writing after its first timeout.
+            # A file and not a pipe, because ``communicate`` does not go on writing its input after its first timeout.
             with _anonymous_file() as config:
                 config.write(json.dumps(self.config).encode())
                 config.seek(0)
@@ -100,7 +101,10 @@ class Invocation:
 
 
 def _anonymous_file() -> IO[bytes]:
-    """Prefer memory, which needs no writable folder. A Python built for an old glibc, such as conda's, cannot."""
+    """Return a file in memory, which needs no writable folder, or else a temporary file.
+
+    A Python that was built for an old glibc, such as conda's, lacks ``memfd_create``.
+    """
     if hasattr(os, "memfd_create"):
         return os.fdopen(os.memfd_create("cni-config"), "w+b")
     return tempfile.TemporaryFile()

@@ -3,6 +3,8 @@
 ADD runs when a claim is prepared, or once the link is in the pod if the plugin needs it, as ``dhcp`` does. DEL gets the
 same configuration from the ``journal``, even if the settings have changed. From CNI 0.4.0 on, it also gets ADD's result
 as ``prevResult``.
+
+A *lease* is the agent's record of the addresses that one device of a claim gets from a provider.
 """
 
 from __future__ import annotations
@@ -62,7 +64,7 @@ class CniProvider:
 
     @hookimpl
     def recover_addresses(self, request: RecoverAddresses) -> None:
-        """Release what no lease names, and restore the journal if the state folder was lost."""
+        """Run DEL for the journal's entries that have no lease, and restore entries lost with the state folder."""
         if request.cluster is not None and self._guest_warnings is None:
             self._guest_warnings = _GuestWarnings(self._context, request.cluster)
 
@@ -124,7 +126,7 @@ class CniProvider:
             for address in assigned.addresses:
                 add_address(netlink, link.index, address_entry(address), detect_duplicates=False)
             for entry in in_order(map(route_entry, assigned.routes)):
-                # A default route learnt from the wire must not take the pod off the cluster network unasked.
+                # A high metric, because a default route from the plugin must not replace that of the cluster network.
                 fallback = {"priority": FALLBACK_METRIC + link.index}
                 add_route(netlink, link.index, fallback | entry, append=True)
             source_routing.update(netlink, link.index, gateways=assigned.gateways)

@@ -75,7 +75,8 @@ class Accounting:
         self._count_queue.add("address usage", after=self._pause)
 
     def _pool_changed(self, name: str, old: PoolRecord | None, new: PoolRecord | None) -> None:
-        # Comparing all pools again for each status written here would make the cost quadratic.
+        # Ignore the echo of a status that was written here. Each count compares all pools, so recounting after every
+        # write would make the cost quadratic.
         _, status = self._statuses.get(name, (None, None))
         if not (old and new and old.body.get("spec") == new.body.get("spec") and new.body.get("status", {}) == status):
             self._count_soon()

@@ -1,8 +1,11 @@
 """Sends the controller's requests to nodes as annotations on their AddressBlocks, because nodes do not watch pools.
 
-There are two requests. ``WANTED``: the pool is low, so return this block's free addresses. ``SHARED_POOL``: the pool
-has come to be shared with whereabouts, so record the addresses in use there. Either can wrongly seem due while a
-claim's status lags, so a request waits a moment.
+An AddressBlock is a small part of a pool that one node has claimed. There are two requests:
+
+- ``WANTED``: the pool is running low, so return this block's free addresses.
+- ``SHARED_POOL``: the pool is now shared with the IPAM plugin whereabouts, so record the addresses in use there.
+
+Either can wrongly seem due while a claim's status lags, so a request waits a moment.
 """
 
 from __future__ import annotations
@@ -32,7 +35,11 @@ class _Request(NamedTuple):
 
 
 class BlockRequests:
-    """The writer of the annotations. Each is written once in a block's life, so overlapping pools do not take turns."""
+    """The writer of the annotations.
+
+    An annotation that a block already has is never rewritten. Otherwise two pools that overlap would keep replacing
+    each other's name in it.
+    """
 
     def __init__(self, cluster: Cluster, logger: logging.Logger, watches: Watches) -> None:
         self._cluster = cluster

@@ -1,8 +1,9 @@
 """Finds addresses that are in use twice on one network, and those that a pool must therefore not assign.
 
-An address from a pool names its network. Any other has only its link, and the same network can have other link names on
-other nodes. So such an address counts against every pool's network, unless something shows that it is on another.
-Two networks are taken for one where their pods share a link.
+A *usage* is one address of one device. An address from a pool names its network, and is *numbered* on it (see
+``ipset``). Any other address has only its link, and the same network can have other link names on other nodes. So such
+an address counts against every pool's network, unless the ``Wiring``, which knows where links lead, shows that it is on
+another. Two networks are taken for one where their pods share a link.
 """
 
 from __future__ import annotations
@@ -78,7 +79,8 @@ class Conflicts:
 
     ``nodes`` has the addresses of each node, by name. ``networks`` has the present network of each pool, by name.
 
-    If ``usages`` are only those of some addresses, pass the ``wiring`` that all show.
+    ``wiring`` is inferred from ``usages`` by default. A caller that passes only some of the cluster's usages must also
+    pass the wiring that was inferred from all of them.
     """
 
     def __init__(
@@ -172,7 +174,8 @@ class Conflicts:
 def _on_one_wire(first: Usage, second: Usage, wiring: Wiring) -> bool:
     """Return whether two pooled addresses on links of the same name are on the same wire.
 
-    Links of one name may lead to other wires on other nodes, unless both definitions are for all nodes.
+    Links of one name may lead to different wires on different nodes. They are taken for one wire if both addresses come
+    from Multus definitions that apply to all nodes, or if some node reaches both networks over one link.
     """
     if all(usage.definition and not usage.has_node_tag for usage in (first, second)):
         return True
@@ -217,7 +220,10 @@ def source_of(usage: Usage) -> str:
 
 
 def failed_over_from(holders: Collection[Usage | str], down: DownNode) -> NodeState | None:
-    """Return a node that is down, if at most one of an address's holders is left without the pods of such nodes."""
+    """Return the node that is down, if a failover explains a duplicate address.
+
+    That is so if at most one holder of the address remains, once the pods on nodes that are down are left out.
+    """
     states = (down(holder.node) for holder in holders if isinstance(holder, Usage))
     nodes = [node for node in states if node]
     if len(holders) - len(nodes) > 1:
@@ -226,7 +232,10 @@ def failed_over_from(holders: Collection[Usage | str], down: DownNode) -> NodeSt
 
 
 def unless_off(node: NodeState) -> str:
-    """Return the clause that qualifies such a duplicate. The node may only be cut off, so it is still reported."""
+    """Return the clause that qualifies a duplicate with a pod on a node that is down.
+
+    The node may only be cut off, and its pod still running. That is why the duplicate is reported all the same.
+    """
     return f"unless node {node.name}, which is {node.summary}, is off"
 
 

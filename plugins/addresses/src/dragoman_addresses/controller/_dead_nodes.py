@@ -1,8 +1,11 @@
 """Frees the AddressBlocks of nodes that count as shut down, once no claim or pod holds their addresses.
 
+An AddressBlock is a small part of a pool that one node has claimed. ``_shutdown`` decides which nodes count as shut
+down.
+
 A node whose Node object is gone may still run its pods, and Kubernetes deletes their objects and claims within a
-minute. So its grace period begins only then. The period is measured in memory: a controller that is down frees nothing,
-and one that restarts waits longer.
+minute. So a block's grace period begins only once no claim holds its addresses. The period is measured in memory: a
+controller that is down frees nothing, and one that restarts waits longer.
 
 The caches only say where to look. The node's pods, their claims and pools, and the Node are read again before a block
 is deleted.
@@ -34,6 +37,7 @@ from dragoman_kit.claims import claim_names
 from dragoman_kit.controllers import Index, WorkQueue
 
 _ALL = "the blocks of dead nodes"
+"""The only key of the expiry queue, whose every pass covers all nodes."""
 
 
 class DeadNodes:
@@ -131,7 +135,7 @@ class DeadNodes:
         if (claims := self._claims_of_pods(node)) is None:
             return
         for block in _not_held(expired, claims, node, self._read_pools):
-            # For each block, so that the node cannot have come back and started a pod since.
+            # Read the Node again before each deletion, in case it has come back and started a pod meanwhile.
             delay = self._shutdowns.release_delay(read_node(self._cluster, node))
             if now - self._unused_since[block.uid] >= delay:
                 self._free(block)
@@ -139,7 +143,10 @@ class DeadNodes:
                 self._unused_since[block.uid] = now
 
     def _claims_of_pods(self, node: str) -> list[ClaimRecord] | None:
-        """Read the claims of a node's pods. Returns None if a pod has lost one, so that nothing shows its addresses."""
+        """Read the claims of a node's pods.
+
+        Returns None if a pod's claim is gone or no longer allocated, because then nothing shows that pod's addresses.
+        """
         records = []
         for pod in self._cluster.list(api_path("/api/v1/pods", fields={"spec.nodeName": node})):
             if has_ended(pod):
@@ -195,7 +202,7 @@ def _not_held(
     read_pools: Callable[[], Iterable[StoredPool]],
 ) -> list[BlockRecord]:
     """Return those of a node's blocks in which none of the claims can have an address."""
-    # Without networks, because that of a truncated status is only a guess.
+    # Compare bare IP addresses. If a claim's status was truncated, the network of its addresses is only a guess.
     held = {ipset.on_network(usage.address, "") for claim in claims for usage in claim.usages if usage.pool}
     unheld = [block for block in blocks if held.isdisjoint(ipset.on_network(address, "") for address in block.network)]
 

@@ -1,6 +1,6 @@
 """Reports addresses that are used twice on one network: as an event for each pod, a problem, and a metric.
 
-``_conflicts`` finds them. Only the segments of the address space that have changed are searched again.
+``_conflicts`` finds them. Only the *segments* that have changed are searched again, each of which is 256 addresses.
 """
 
 from __future__ import annotations

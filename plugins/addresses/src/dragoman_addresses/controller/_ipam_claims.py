@@ -79,8 +79,10 @@ class IpamClaims:
         claim = self._claims.get(f"{namespace}/{owner.name}")
         if claim is None or claim["metadata"]["uid"] != owner.uid:  # the cache may lag
             claim = find(self._cluster, ipam_claim_path(namespace, owner.name))
-            self._queue.add(name, after=_RECHECK_SECONDS)  # A first list does not show what was deleted before it.
+            # Check again later, because the watch has no event for a claim that is deleted before its first list.
+            self._queue.add(name, after=_RECHECK_SECONDS)
 
+        # A reservation that was restored from a backup has the UID of the original claim, which no claim has now.
         if claim and claim["metadata"]["uid"] == owner.uid:
             self._write_status(claim, reservation)
         elif reservation.is_restored and claim is None:

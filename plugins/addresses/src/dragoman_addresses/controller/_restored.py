@@ -1,7 +1,10 @@
 """Repairs the AddressReservations and AddressBlocks that a backup tool such as Velero has recreated from manifests.
 
-Such a tool drops UIDs and owner references. So a reservation comes back with a holder that is long gone, and its block
-comes back without the reservation. Either would keep the restored pod from its address for ever.
+A reservation keeps a pod's addresses across restarts, and names the pod that has them now as its *holder*. It owns one
+block for each address, which keeps nodes from assigning that address.
+
+A backup tool drops UIDs and owner references. So a reservation comes back with a holder that is long gone, and its
+block comes back without the reservation. Either would keep the restored pod from its address for ever.
 """
 
 from __future__ import annotations
@@ -49,7 +52,7 @@ class RestoredObjects:
     def _drop_old_holders(self, reservation: Reservation) -> None:
         """Remove the holders whose pods are gone from a reservation that has just been restored.
 
-        No node need confirm this: the original could be deleted only once its holders had released it.
+        No node has to confirm this, because the original object could be deleted only after its holders released it.
         """
         running = [holder for holder in reservation.holders if has_pod(self._cluster, reservation.namespace, holder)]
         tidied = reservation.with_holders(running)

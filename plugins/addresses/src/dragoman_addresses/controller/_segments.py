@@ -1,8 +1,9 @@
 """Indexes the addresses of claims, Nodes and blocks by segment, so that a change costs the same in any size of cluster.
 
-A segment is 256 IP addresses, on all networks together, and its key is its first address on the default network. Counts
-and duplicates depend only on what is in one segment, and on the ``Wiring``. So each part of the controller keeps its
-results by segment, and computes only those again that its ``Changes`` name.
+A *segment* is 256 IP addresses, on all networks together. Its key is its first address on the default network. Counts
+and duplicates depend only on what is in one segment, and on the ``Wiring``, which knows which links lead to which
+networks. So each part of the controller keeps its results by segment, and recomputes only the segments that its
+``Changes`` name.
 
 The wiring matters only in a *mixed* segment: one with addresses of several networks, or from no pool.
 """
@@ -43,7 +44,7 @@ class Changes:
             self._notify()
 
     def take(self) -> set[int]:
-        """Return and forget the keys. Read the segments afterwards."""
+        """Return and forget the keys. The caller reads the segments only after this, so that it misses no change."""
         keys = self._keys.copy()
         self._keys.difference_update(keys)
         return keys
@@ -117,14 +118,16 @@ class Segments:
             self._by_pool.update(name, old, new)
 
             # Update the wiring, and then name the mixed segments whose results it may change.
-            everywhere, nodes = False, set()
+            concerns_all_nodes, nodes = False, set()
             # Adding comes first, so that a fact which both versions show never disappears.
             for claim, step in ((new, 1), (old, -1)):
                 for usage in claim.usages if claim else ():
-                    everywhere |= self._wiring.count(usage, step)
+                    concerns_all_nodes |= self._wiring.count(usage, step)
                     if usage.pool:
                         nodes.add(usage.node)
-            self._changed([key for key, unpooled_on in self._mixed.items() if everywhere or unpooled_on & nodes])
+            self._changed(
+                [key for key, unpooled_on in self._mixed.items() if concerns_all_nodes or unpooled_on & nodes]
+            )
 
     def _pool_changed(self, name: str, _old: PoolRecord | None, new: PoolRecord | None) -> None:
         """Name the segments of a pool's addresses if its network has changed."""

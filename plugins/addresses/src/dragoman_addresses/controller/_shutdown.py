@@ -1,7 +1,8 @@
 """Decides when a node counts as shut down, so that its blocks and stable addresses may go to other nodes.
 
-That is at once if it is out of service and not ready, and after a grace period if its Node object is gone. A node that
-is only unreachable may still run its pods, and one that is ready has an agent to release its addresses.
+A node counts as shut down at once if it has the out-of-service taint and is not ready, and after a grace period if its
+Node object is gone. In no other case: a node that is only unreachable may still run its pods, and one that is ready has
+an agent to release its addresses.
 
 Even then an address stays while its Pod object exists, because a node that boots starts such a pod with the address in
 its ledger.
@@ -40,7 +41,10 @@ class Shutdowns:
     def __init__(self, watches: Watches, grace: float) -> None:
         self._grace = grace
         self._last_reports: dict[str, _LastReport | None] = {}
-        """By node name. None if the node has been back under its present taint, so that lifting the taint is final."""
+        """By node name. None if the node has reported again while it is still tainted.
+
+        Such a node no longer counts as shut down once the taint is lifted.
+        """
         watches.subscribe(watches.nodes, self._node_changed)
 
     def is_shut_down(self, node: NodeRecord) -> bool:

@@ -1,7 +1,10 @@
 """The controller's care of AddressReservations, in which pods and virtual machines keep stable addresses.
 
-It deletes a reservation whose owner is gone, and removes a holder whose node is shut down. It also keeps one
-AddressBlock for each reserved address.
+A *stable* address is one that its *owner*, such as a StatefulSet's pod, gets again after it is recreated. The
+reservation's *holder* is the node and pod that have the address now.
+
+The controller deletes a reservation whose owner is gone, and removes a holder whose node is shut down. It also keeps
+one AddressBlock for each reserved address, which keeps nodes from assigning that address.
 
 The caches only say where to look. Whatever would free an address is first confirmed with the API server.
 """
@@ -78,7 +81,7 @@ class Reservations:
             self._queue.add(new_owner.name, after=BATCH_SECONDS)
 
     def _node_changed(self, node: str, old: NodeRecord | None, new: NodeRecord | None) -> None:
-        # A Node that comes back needs no look now: each reservation has its next one queued.
+        # A Node that comes back needs nothing here, because each of its reservations already has a check queued.
         if new is None or self._shutdowns.is_shut_down(new):
             for name, reservation in self._reservations.snapshot().items():
                 if any(holder.node == node for holder in reservation.holders):
@@ -87,19 +90,19 @@ class Reservations:
     def _reconcile(self, name: str) -> None:
         reservation, blocks = self._reservations.get(name), list(self._blocks.get(name, {}).copy().values())
         self._match_blocks(name, reservation, blocks)
-        former = self._missing.pop(name, None)
+        was_missing = self._missing.pop(name, None)
         if reservation is None:
             return
 
         version, spec = reservation.body["metadata"]["resourceVersion"], reservation.body["spec"]
-        if "lease" in spec and not spec.get("nodeName"):  # an administrator removed it
+        if "lease" in spec and not spec.get("nodeName"):  # an administrator has removed the holder's node name
             reservation.with_holders(reservation.holders).write(self._cluster)
             return
 
-        since = former[1] if former and former[0] == version else time.monotonic()
+        since = was_missing[1] if was_missing and was_missing[0] == version else time.monotonic()
         waited = time.monotonic() - since
         missing = [self._check_holder(reservation, holder, waited) for holder in reservation.holders]
-        # ``IpamClaims`` watches the owners of these.
+        # ``IpamClaims`` watches the owner of an IPAMClaim's reservation, so that owner needs no polling here.
         is_watched = reservation.owner.kind == IPAM_CLAIM and not reservation.is_restored
         if not missing and not is_watched:
             missing.append(self._check_owner(reservation, waited))
@@ -111,7 +114,8 @@ class Reservations:
         if not any(_differences(cached, blocks)):
             return
 
-        # Each block is older than this read, and its reservation older still.
+        # The cache may lag, so read the reservation. A block is created after its reservation, and these blocks were
+        # seen before this read. So if the read does not show a block's reservation, that has really been deleted.
         reservation = read_reservation(self._cluster, name)
         orphans, uncovered = _differences(reservation, blocks)
         for block in orphans:
@@ -158,13 +162,13 @@ class Reservations:
             retention = 0
         elif owner.kind == IPAM_CLAIM:
             unwanted = find(self._cluster, ipam_claim_path(namespace, owner.name)) is None
-        elif owner.ordinal is None:
+        elif owner.ordinal is None:  # the owner is a ResourceClaim
             unwanted = find_claim(self._cluster, namespace, owner.name) is None
         elif (stateful_set := self._stateful_set(namespace, owner.name)) is None and reservation.is_restored:
             # A restore brings the StatefulSet last.
             unwanted = find_pod(self._cluster, namespace, owner.instance) is None
         elif stateful_set and owner.ordinal in _ordinals(stateful_set):
-            # A pod that runs without it has another template or pool by now.
+            # The reservation has no holder. If its pod runs all the same, that has another template or pool by now.
             pod = find_pod(self._cluster, namespace, owner.instance) or {}
             unwanted = (pod.get("status") or {}).get("phase") == "Running"
         else:

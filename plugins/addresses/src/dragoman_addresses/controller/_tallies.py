@@ -2,6 +2,8 @@
 
 The address space is divided into *segments* of 256 addresses (see ``_segments``). A pool's ``Tally`` keeps a count for
 each of them, so that a change of one address recounts one segment.
+
+An address is *unclaimed* if it is neither reserved nor in a *block*, the part of a pool that a node has claimed.
 """
 
 from __future__ import annotations
@@ -79,13 +81,13 @@ class Tallies:
         changed_keys = IpSet.of(changed)
         all_keys = IpSet.of(self._segments.occupied() if len(known) < len(pools) else ())
         due: defaultdict[int, list[str]] = defaultdict(list)
-        shared = {}
+        ip_pools_by_pool = {}
         for name, pool in pools.items():
             keys = _keys_within(pool, changed_keys if name in known else all_keys)
             if keys or name not in known:
-                shared[name] = self._ip_pools(pool)
+                ip_pools_by_pool[name] = self._ip_pools(pool)
             if name not in known:
-                keys |= {segment_of(address) for ip_pool in shared[name] or () for address in ip_pool.entries}
+                keys |= {segment_of(address) for ip_pool in ip_pools_by_pool[name] or () for address in ip_pool.entries}
             for key in keys:
                 due[key].append(name)
 
@@ -93,8 +95,8 @@ class Tallies:
             with self._segments.read(key) as segment:
                 occupancy = _occupancy(segment)
                 for name in names:
-                    _recount(self.by_pool[name], key, segment, occupancy, shared[name])
-        return set(shared)
+                    _recount(self.by_pool[name], key, segment, occupancy, ip_pools_by_pool[name])
+        return set(ip_pools_by_pool)
 
 
 def _counts_alike(old: Pool, new: Pool | None) -> bool:

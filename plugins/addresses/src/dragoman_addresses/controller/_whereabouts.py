@@ -1,7 +1,8 @@
 """The controller's work for pools that share their ranges with the IPAM plugin whereabouts.
 
-It watches whereabouts' IPPools, so that a pool's counts include what whereabouts has assigned. It also keeps an entry
-there for each stable address, so that whereabouts does not assign one while no node holds it.
+whereabouts lists the addresses in use as *entries* of its IPPool objects. The controller watches those, so that a
+pool's counts include what whereabouts has assigned. It also keeps an entry there for each *stable* address, one that a
+reservation keeps for a pod across restarts, so that whereabouts does not assign it while no node holds it.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ class IpPoolCache:
         self._is_started = False
         self._changed = changed
         self._uncounted: set[str] = set()
-        """Cached IPPools that a refusal has hidden."""
+        """The cached IPPools that a refusal of the watch has taken out of the counts. They later count as new."""
         self._informer: Informer[IpPool] = Informer(
             cluster,
             IP_POOLS,
@@ -81,7 +82,7 @@ class KeptEntries:
         self._cluster = cluster
         self._context = context
         self._watches = watches
-        # Nodes add these entries, so one can appear in any IPPool.
+        # Exclude no IPPool from the reads: nodes add these entries, so one can appear in any IPPool.
         reader = IpPoolReader(cluster, container_id(context.driver_name, KEPT), max_excluded=0)
         self._entries = Whereabouts(cluster, KEPT, context.driver_name, time.monotonic, reader, self._update_soon)
         self._queue: WorkQueue[str] = WorkQueue(self._update, context.logger)

@@ -62,7 +62,8 @@ class Wiring:
         vlans = set(self._vlans.get(network) or {0})
         if usage.link.vlan and vlans.isdisjoint((0, usage.link.vlan)):
             return False
-        # A named network that this node reaches through another link. The default one stands for many.
+        # If this node reaches the network through another link, this link is taken to lead elsewhere. That does not
+        # hold for the default network, whose empty name may stand for many wires.
         return not (network and network in self._on_node.get(usage.node, ()))
 
 

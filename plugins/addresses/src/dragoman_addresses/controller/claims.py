@@ -2,7 +2,8 @@
 
 The controller and the commands learn from these who has which address, which costs the nodes no extra write.
 
-An agent cuts parts of an entry's ``data`` that is too large, so each fact has a second source that is never cut.
+An agent cuts parts of a status entry's ``data`` if that is too large. So each fact has a second source that is never
+cut, such as the claim's allocation or the entry's ``networkData``.
 """
 
 from __future__ import annotations
@@ -40,13 +41,13 @@ class Usage:
     """One address of one device."""
 
     address: int
-    """Numbered on its pool's network. An address from no pool is numbered on the default network."""
+    """As ``ipset`` numbers it, on its pool's network. An address from no pool is on the default network."""
     source: str
     """``static``, ``dhcp``, ``link`` (inherited or autoconfigured), or a provider's type."""
     pool: str = ""
     """The AddressPool that it is from, if any."""
     state: JsonObject = field(default_factory=dict, hash=False)
-    """The state of its lease, if it is from a pool."""
+    """What the pool provider has stored with the address, such as the name of its reservation."""
     link: Link | None = None
     """None for a device that leads nowhere."""
     node: str = ""
@@ -67,7 +68,10 @@ class Usage:
 
 
 def usages(claim: JsonObject, network_of_pool: Callable[[str], str] = lambda _: "") -> tuple[Usage, ...]:
-    """Return a claim's addresses. ``network_of_pool`` serves entries that have lost their provider's answer."""
+    """Return a claim's addresses.
+
+    ``network_of_pool`` returns a pool's network. It is asked for an entry from which the provider's answer was cut.
+    """
     of_claim: list[Usage] = []
     for entry in (claim.get("status") or {}).get("devices") or ():
         # The API server does not validate this data, and one malformed entry must not stop the controller.
@@ -115,6 +119,7 @@ def _of_device(
 
 
 def _has_node_tag(claim: JsonObject) -> bool:
+    """Return whether the claim has a ``nodeTag`` device, which restricts a Multus definition to some nodes."""
     entries = (entry for entry in claim["status"]["devices"] if entry.get("device") != VfCount.DEVICE)
     reported = (StatusData.decode(entry.get("data")) for entry in entries)
     return any(data and data.manager == "nodeTag" for data in reported)
@@ -123,9 +128,10 @@ def _has_node_tag(claim: JsonObject) -> bool:
 def _sources(config: JsonObject, assigned: Sequence[str], ips: Sequence[str]) -> dict[int, str]:
     """Return the source of each address of a device. ``assigned`` are the provider's, and ``ips`` the link's."""
     provider = str(next(iter(config.get("addressFrom") or ()), ""))
-    # What else the pod has came from the provider only if its answer was cut, or needed the link.
-    other = "dhcp" if config.get("dhcp") else provider if provider and not assigned else "link"
-    sources = {address: other for address in map(ipset.number, ips) if not ipset.ip(address).is_link_local}
+    # A further address on the link is from the provider only if ``assigned`` is empty. That happens if the provider's
+    # answer was cut, or if the provider assigns only once the link is in the pod.
+    default_source = "dhcp" if config.get("dhcp") else provider if provider and not assigned else "link"
+    sources = {address: default_source for address in map(ipset.number, ips) if not ipset.ip(address).is_link_local}
     sources |= dict.fromkeys(map(ipset.number, config.get("addresses") or ()), "static")
     return sources | dict.fromkeys(map(ipset.number, assigned), provider)
 

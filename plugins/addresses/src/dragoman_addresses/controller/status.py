@@ -1,4 +1,8 @@
-"""Builds an AddressPool's ``status``: its counts of addresses, and conditions such as Ready and Low. Does no I/O."""
+"""Builds an AddressPool's ``status``: its counts of addresses, and conditions such as Ready and Low. Does no I/O.
+
+A *block* is a small part of the pool that one node has claimed. An address is *reserved* if a node, or a claim with
+another source of addresses, already uses it.
+"""
 
 from __future__ import annotations
 
@@ -107,7 +111,7 @@ def pool_status(
         **{name: min(count, LARGEST_COUNT) for name, count in asdict(counts).items()},
         **({"network": network} if network else {}),
         **({"reserved": [str(ipset.ip(address)) for address in reserved[:MAX_RESERVED]]} if reserved else {}),
-        # Also if it is empty: nodes take it for the sign that the pool was compared with the others.
+        # Written even if it is empty, because nodes take it as the sign that the pool was compared with the others.
         **({} if isinstance(pool, RefusedPool) else {"otherGateways": gateways}),
         "conditions": [
             {

@@ -36,7 +36,10 @@ class Interest:
     """All addresses that the node uses, numbered on the default network."""
 
     def holders(self, ip_pools: Iterable[IpPool | None]) -> dict[str, dict[int, str]]:
-        """Return who has the entries that concern the node, by IPPool. The pods of others make no difference."""
+        """Return the container ID of each entry that concerns the node, by IPPool and address.
+
+        Other entries are left out, so that the pods of other nodes cause no pass.
+        """
         by_ip_pool = {}
         for ip_pool in filter(None, ip_pools):
             own = ip_pool.of_node(self.container_id)

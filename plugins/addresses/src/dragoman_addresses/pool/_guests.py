@@ -1,8 +1,8 @@
 """Lets a KubeVirt virtual machine, a *guest*, keep its addresses when it migrates to a new pod.
 
 The addresses are kept in an AddressReservation. Both pods have the same VirtualMachineInstance as their owner, so its
-UID names the reservation. A restart creates another instance, which is why the reservation ends with its last holder.
-No object of KubeVirt is read.
+UID names the reservation. A restart creates another instance, with another UID. So the reservation is of no use once no
+pod holds it, and ends then. No object of KubeVirt is read.
 """
 
 from __future__ import annotations
@@ -105,7 +105,7 @@ class GuestLink:
         return self.request.allocation.parameters.pod_if_name
 
     def _arrives_with_addresses(self) -> bool:
-        """Return whether a guest migrates into the pod, unless it gains this interface by doing so."""
+        """Return whether a guest migrates into the pod, and already has this interface in the pod that it leaves."""
         labels = object_at(self.pod, "metadata", "labels")
         if _TARGET_LABEL not in labels:
             return False

@@ -1,7 +1,8 @@
 """Finds the AddressReservation in which a device of a stable pool keeps its addresses.
 
-The reservation's name is a hash of what stays the same when the pod and its claim are recreated: the pool, the owner
-(a StatefulSet's pod or a claim that the user has named), and the device's place in the claim.
+A *stable* pool gives a recreated pod its earlier addresses. The reservation's name is a hash of what stays the same
+when the pod and its claim are recreated: the pool, the owner (a StatefulSet's pod or a claim that the user has named),
+and the device's place in the claim.
 """
 
 from __future__ import annotations
@@ -30,7 +31,7 @@ class Identity(NamedTuple):
     blank: Reservation
     """The reservation as it would be created, without addresses or a holder."""
     instance: str = ""
-    """The ``instance`` of its ``Holder``."""
+    """What the source and the target of a migration have in common. It becomes ``Holder.instance``."""
     is_of_kubevirt: bool = False
     """Whether KubeVirt has chosen the name of its IPAMClaim, so that the user cannot name another."""
 
@@ -55,6 +56,7 @@ def identify(cluster: Cluster, pods: StartingPods, request: AssignAddresses, dri
 
     pool = request.lease.source
     digest = hashlib.sha256(repr((driver, pool, namespace, owner.kind, owner.instance, device)).encode()).hexdigest()
+    # The owner's name is cut, so that the whole fits the 253 characters of an object's name.
     name = f"{namespace}.{owner.instance[:150].rstrip('.-')}.{digest[:12]}"
     return Identity(new_reservation(name, pool, namespace, owner, device))
 
@@ -95,9 +97,10 @@ def stateful_set_member(pod: JsonObject) -> Owner | None:
     """Return a pod's place in the StatefulSet that owns it, or that is going to adopt it.
 
     A pod from a backup starts before its StatefulSet exists, without an owner but with that controller's label.
-    A tenant can write the label as well as an owner reference. Either reaches only the reservations of its namespace.
+    A tenant can forge that label, but also an owner reference. Either reaches only reservations of its own namespace.
     """
     name, labels = pod["metadata"]["name"], pod["metadata"].get("labels") or {}
+    # A StatefulSet names its pods SET-ORDINAL.
     if not (parts := re.fullmatch(r"(?P<set>.+)-(?P<ordinal>0|[1-9][0-9]{0,9})", name)):
         return None
 

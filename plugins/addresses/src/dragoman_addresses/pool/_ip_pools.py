@@ -37,7 +37,10 @@ class IpPool:
 
     body: JsonObject
     prefix: str
-    """What its name has before the subnet: the network's name, and for a node slice the node's."""
+    """What its name has before the subnet: the network's name, and for a node slice the node's.
+
+    A *node slice* is the part of a range that whereabouts gives to one node, with an IPPool of its own.
+    """
     subnet: range
     entries: Mapping[int, JsonObject]
     """Its ``spec.allocations``, by address."""
@@ -117,6 +120,7 @@ class IpPoolReader:
                     self._seen.clear()
                 if error.status not in _TOO_LONG or path == IP_POOLS:
                     raise
+                # The URL was too long for a proxy, so try again with half as many names.
                 self._max_excluded = min(self._max_excluded, len(self._seen)) // 2
 
     def path(self, pools: Sequence[Pool]) -> str:

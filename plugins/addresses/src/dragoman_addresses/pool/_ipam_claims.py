@@ -34,7 +34,7 @@ from dragoman_hookspecs import ApiRefused, AssignAddresses, Cluster, DeviceError
 API_VERSION = "k8s.cni.cncf.io/v1alpha1"
 IPAM_CLAIMS = f"/apis/{API_VERSION}/ipamclaims"
 _REPLICATING = ("apps/v1", "batch/v1")
-"""The controllers of these API versions run several pods at once that are not one machine."""
+"""The API versions of controllers such as Deployments and Jobs. Their pods are replicas, and never migrate."""
 
 
 class _Workload(NamedTuple):

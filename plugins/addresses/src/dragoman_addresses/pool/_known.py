@@ -23,13 +23,16 @@ def held(request: AssignAddresses, pool: Pool) -> IpSet:
 
 
 def _maybe_in(pool: Pool, addresses: Sequence[str]) -> list[str]:
-    """Drop most addresses outside the pool by their text: a node may have one for each of 20,000 Services."""
+    """Drop most addresses outside the pool without parsing them: a node may have one for each of 20,000 Services."""
     starts = tuple({_common_start(subnet.network) for subnet in pool.subnets})
     return [address for address in addresses if address.startswith(starts)]
 
 
 def _common_start(network: range) -> str:
-    """Return how the canonical text of all addresses in a network begins. Groups of zeros may be left out of it."""
+    """Return how the canonical text of all addresses in a network begins.
+
+    For IPv6 it ends before the first group that is zero, because the canonical text may leave such groups out.
+    """
     first, length = ipset.ip(network.start), ipset.prefix_length(network)
     if first.version == 4:
         return "".join(f"{octet}." for octet in first.packed[: min(length // 8, 3)])

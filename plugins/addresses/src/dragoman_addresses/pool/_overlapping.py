@@ -1,12 +1,12 @@
 """Writes an OverlappingRangeIPReservation of the IPAM plugin whereabouts for each address of a range shared with it.
 
-whereabouts has one such object for each address, whichever IPPool it comes from.
+whereabouts has one such object for each address, whichever IPPool it comes from. It skips an address that has one, and
+must create one before a pod gets the address (pkg/storage/kubernetes/ipam.go). So our reservations protect our
+addresses even from an IPPool that does not exist yet.
 
-whereabouts skips an address that has one, and must create one before a pod gets the address
-(pkg/storage/kubernetes/ipam.go). So they also protect our addresses from an IPPool that does not exist yet.
-
-Its clean-up deletes ours, because they name no pod that it serves (pkg/reconciler/iploop.go), and the node creates them
-again. A finalizer would prevent that, but would also block the removal of whereabouts after a rollback or a lost node.
+whereabouts' clean-up deletes our reservations, because they name no pod that it serves (pkg/reconciler/iploop.go), and
+the node creates them again. A finalizer would prevent that, but would also block the removal of whereabouts after a
+rollback or a lost node.
 """
 
 from __future__ import annotations
@@ -120,7 +120,8 @@ class OverlappingReservations:
     def _their_names(self, namespace: str) -> list[str]:
         """Return the names of whereabouts' own reservations, from a recent list.
 
-        A reservation without an IPPool entry is left over, and seldom alone. One list spares a write for each of them.
+        A reservation without an IPPool entry is a leftover, and where there is one there are usually many. Listing them
+        once spares a failed write for each.
         """
         listed_at, names = self._theirs.get(namespace, (-math.inf, []))
         if time.monotonic() - listed_at > _LIST_SECONDS:

@@ -1,6 +1,7 @@
 """Serves the parameter ``requestedAddresses``, with which a claim asks a pool for particular addresses.
 
-Such an address may be in another node's block. That node is then asked to return it, and the claim waits.
+Such an address may be in another node's *block*, the part of the pool that this node has claimed. That node is then
+asked to return the address, and the claim waits.
 """
 
 from __future__ import annotations

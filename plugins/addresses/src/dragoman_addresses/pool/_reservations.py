@@ -1,11 +1,14 @@
 """The AddressReservation object: the stable addresses of one device of one owner, and the node that uses them now.
 
-Its name follows from the owner, so the API server keeps it unique. A node becomes its holder by an update that names
-the version it read, so at most one node has the addresses. Each address is also an AddressBlock that belongs to the
+An address is *stable* if its owner, such as a StatefulSet's pod, gets it again after it is recreated. The reservation's
+name follows from the owner, so the API server keeps it unique. A node becomes its *holder* by an update that names the
+version it read, so at most one node has the addresses. Each address is also an AddressBlock that belongs to the
 reservation instead of a node, which keeps every other agent, of any release, from assigning it.
 
-A virtual machine's reservation has a second holder during a migration. That becomes the first when the first leaves,
-so a program that knows only one holder still sees that the addresses are in use.
+A *lease* is the agent's record of the addresses of one device of a claim.
+
+A virtual machine's reservation has a second holder during a migration. The second holder becomes the first when the
+first leaves, so a program that knows only one holder still sees that the addresses are in use.
 
 A node creates a reservation without addresses, so one that has some in its first generation was restored from a
 manifest. It gets a label at its next write, and keeps that until a pod has the addresses again. Meanwhile its owner may
@@ -151,7 +154,8 @@ class Reservation:
         spec = {key: value for key, value in self.body["spec"].items() if key not in _HOLDER_KEYS}
         if holders:
             finalizers.append(_FINALIZER)
-            # An update that changed nothing would keep the version, and a release still under way could then succeed.
+            # The nonce makes every update a change. Otherwise an update could keep the object's version, and an earlier
+            # release that is still under way could then succeed.
             spec |= holders[0].fields() | {"nonce": secrets.token_hex(8)}
             spec |= {"second": holders[1].fields()} if holders[1:] else {}
 

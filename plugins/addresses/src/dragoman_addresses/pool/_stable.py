@@ -1,9 +1,12 @@
 """A node's side of stable addresses, which a recreated pod or a migrating virtual machine gets again.
 
-Such addresses are stored in an AddressReservation (see ``_reservations``). To assign them, the node writes its lease
-into the reservation as the *holder*. It stays the holder until no link has the addresses. A background queue compares
-the reservations with the node's leases: it gives up those that are no longer used, and repairs those that a restore of
-etcd has changed.
+Such addresses are stored in an AddressReservation (see ``_reservations``). A *lease* is the agent's record of the
+addresses of one device of a claim. To assign stable addresses, the node writes its lease into the reservation as the
+*holder*. It stays the holder until no link has the addresses. The reservation owns an AddressBlock for each address,
+which keeps nodes from assigning that address to others.
+
+A background queue compares the reservations with the node's leases: it gives up those that are no longer used, and
+repairs those that a restore of etcd has changed.
 """
 
 from __future__ import annotations
@@ -96,7 +99,10 @@ class StableAddresses:
         self._assigned = {lease: answer for lease, answer in answers.items() if STATE_KEY in answer.state}
         names = {lease: answer.state[STATE_KEY] for lease, answer in self._assigned.items()}
         self._leases = dict.fromkeys(lease.id for lease in known.leases if not lease.assigned) | names
-        """Names of reservations by lease, also for unfinished assignments; None if the previous run began one."""
+        """The name of each lease's reservation, also while it is being assigned.
+
+        It is None for a lease whose assignment the previous run began and did not finish.
+        """
         self._ended = deque[str](maxlen=_ENDED_KEPT)
         """The leases that were released here. A restore of etcd can bring them back as holders, with their pods."""
         self._displaced: set[str] = set()
@@ -151,7 +157,8 @@ class StableAddresses:
         shared = len(reservation.holders) > 1
         addresses = _in_use(reservation, pool) if shared else self._choose(reservation, pool, choices)
         assigned = pool.configuration(addresses)
-        # A guest has a MAC of its own. With that of the source, a target would draw the traffic to its switch port.
+        # A virtual machine has a MAC of its own, so its links do not get the reservation's. If a migration's target had
+        # the same MAC as its source, it would draw the traffic to its own switch port.
         mac = None if blank.owner.can_migrate else reservation.mac
         state = assigned.state | {STATE_KEY: blank.name, SPEC_KEY: blank.body["spec"] | {"mac": reservation.mac}}
         answer = self._assigned[holder.lease] = replace(assigned, mac=mac, shared=shared, state=state)
@@ -172,7 +179,7 @@ class StableAddresses:
             self._queue.add(name or _LEFTOVERS)
 
     def close(self) -> None:
-        """Stop: what is held from now on may be the next agent's."""
+        """Stop giving up reservations, because one that names this node from now on may be the next agent's."""
         self._closed.set()
         self._queue.stop()
         for informer in self._informers.values():
@@ -264,7 +271,10 @@ class StableAddresses:
         return blocks
 
     def _watch(self, label: str) -> None:
-        """Start an informer once. It shows a write that took effect after its timeout, and a holder's removal."""
+        """Start the informer for a label, unless it runs.
+
+        It shows a write that took effect although its request timed out, and the removal of this node as a holder.
+        """
         if informer := self._unstarted.pop(label, None):
             informer.start()
 

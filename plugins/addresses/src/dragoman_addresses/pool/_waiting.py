@@ -25,7 +25,7 @@ _RANGES_SHOWN = 3
 _ADDRESSES_PER_SECOND = 1024
 """Each attempt at a full pool reads all its blocks, so a wide one is tried less often."""
 _FAST_QUEUES = 4
-"""With more queues than this, the pauses grow so that the node sends no more requests."""
+"""With more queues than this, the pauses grow in proportion, so that the node's rate of requests stays the same."""
 
 
 class AddressUnavailable(DeviceError):
@@ -86,7 +86,7 @@ def _range_text(subnet: Subnet) -> str:
 class Waiters:
     """The claims that wait for an address.
 
-    Claims with the same error form a queue, in which only the first polls. So many cost no more than one.
+    Claims with the same error form a queue, in which only the first polls. So many claims cost no more than one.
     """
 
     def __init__(self, closed: threading.Event) -> None:

@@ -1,9 +1,10 @@
 """Shares a pool's ranges with whereabouts, while both assign addresses during a migration from Multus.
 
-whereabouts keeps the addresses of a subnet in an IPPool object, and changes it only by compare-and-swap. A node skips
-the addresses that it finds there, and adds its own in the same way before a pod gets them. It also reserves each one
-against IPPools that whereabouts creates later. Blocks still keep the nodes apart, so nothing has to be converted when
-whereabouts is removed.
+whereabouts, an IPAM plugin, lists the addresses in use in a subnet as *entries* of an IPPool object, and changes that
+only by compare-and-swap. A node skips the addresses that it finds there, and adds its own in the same way before a pod
+gets them. It also writes an OverlappingRangeIPReservation for each, which protects the address from IPPools that
+whereabouts creates later. Our nodes still keep apart from each other by their AddressBlocks, so nothing has to be
+converted when whereabouts is removed.
 """
 
 from __future__ import annotations
@@ -70,7 +71,7 @@ class Whereabouts:
 
     def assign(self, pool: Pool, allocate: Callable[[Pool], tuple[int, ...]]) -> tuple[int, ...]:
         """Have ``allocate`` choose among the addresses that whereabouts has not given out, and record the choice."""
-        reserved = set[int]()
+        reserved = set[int]()  # the addresses that earlier attempts found reserved by whereabouts
         for attempt in range(_ATTEMPTS):
             ip_pools = None if pool.whereabouts is None else self._list([pool])
             if ip_pools is None:
@@ -162,7 +163,8 @@ class Whereabouts:
             to_create = [ip_pool for ip_pool in self._with_missing(ip_pools, pool) if ip_pool not in ip_pools]
             ip_pools = [*ip_pools, *to_create]
 
-        # A reservation never outlives its entry, which is what the next run looks for after a crash.
+        # Remove reservations before entries. After a crash the next run looks only for entries, so it would never find
+        # a reservation that had outlived its entry.
         kept = _plain(confirmed() if confirmed else interest.addresses)
         reserved = self.reservations.prune(kept)
 
@@ -174,7 +176,7 @@ class Whereabouts:
             own = ip_pool.of_node(self._id)
             duplicates |= wanted & ip_pool.of_whereabouts()
             has_entries |= bool(wanted | own & kept)
-            # Only an assignment replaces the entry of another node, so two nodes never take turns at it.
+            # Add only entries that nobody has. If a repair replaced another node's, two nodes could take turns forever.
             missing = set(filter(ip_pool.lacks, wanted))
             is_settled &= not missing and own <= kept
             try:
@@ -204,7 +206,7 @@ class Whereabouts:
         except ApiRefused as error:
             if error.status != HTTPStatus.FORBIDDEN:
                 raise DeviceError(f"cannot write an OverlappingRangeIPReservation of whereabouts: {error}") from error
-            # The RBAC rules of an earlier release. The entries in the IPPools protect the address as they did then.
+            # An earlier release's RBAC rules forbid this. The IPPools' entries still protect the address, as they did.
             return set()
 
     def _restore(self, wanted: Sequence[OverlappingReservation], existing: Collection[str]) -> set[int]:
@@ -220,7 +222,10 @@ class Whereabouts:
         return set()
 
     def _refuse_beside_whereabouts(self, pool: Pool, shared: Iterable[IpPool]) -> None:
-        """Raise if a pod has an address of whereabouts. Its CRDs and stale entries remain after it is removed."""
+        """Raise if a running pod has an address from whereabouts. It is called if the agent may not write the IPPools.
+
+        Entries alone do not show that whereabouts is in use, because its CRDs and entries remain after it is removed.
+        """
         for ip_pool in shared:
             for address in ip_pool.of_whereabouts():
                 reference = ip_pool.entries[address].get("podref", "")
@@ -264,8 +269,8 @@ class Whereabouts:
         """Add and remove this node's entries in an IPPool. Returns False if it has changed since it was read."""
         start, metadata = ip_pool.subnet.start, ip_pool.body["metadata"]
         entries = {address: value for address, value in ip_pool.entries.items() if address not in remove}
-        # The nightly clean-up of whereabouts frees an entry whose pod does not show the address yet, and keeps one
-        # that names no pod.
+        # The entry names no pod, because whereabouts' nightly clean-up keeps such an entry. It would free one whose pod
+        # does not show the address yet.
         entry = {"id": self._id, "podref": ""}
         entries |= {address: entry for address in add if ip_pool.can_record(address)}
         if entries == ip_pool.entries:
@@ -304,7 +309,8 @@ def _reservations(pool: Pool, shared: Iterable[IpPool], addresses: Collection[in
 def _may_have(pod: JsonObject, address: int) -> bool:
     """Return whether the pod that an entry of whereabouts names may really have that address.
 
-    A StatefulSet's pod that has moved to Dragoman has the name in a stale entry, but claims and another address.
+    A stale entry can name a StatefulSet's pod that has since moved to Dragoman. Such a pod has ResourceClaims, and its
+    network status does not show the address.
     """
     status = (pod["metadata"].get("annotations") or {}).get(_NETWORK_STATUS, "")
     return f'"{ipset.ip(address)}"' in status or not (pod.get("spec") or {}).get("resourceClaims")

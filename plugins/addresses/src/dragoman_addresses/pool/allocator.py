@@ -65,8 +65,8 @@ class NodeAllocator:
     def trim(self, block: Block, idle: float, scarce: IpSet) -> None:
         """Return a block that was unused for ``idle`` seconds.
 
-        If the block is ``scarce``, or another node wants it, its free addresses are returned now. For that it is split:
-        each address in use gets a block of its own first.
+        If the block is in ``scarce``, the addresses of the pools that are running low, or another node wants it, its
+        free addresses are returned now. For that it is split: each address in use gets a block of its own first.
         """
         used = self.used(ipset.network_name(block.network.start)).intersection(block.network)
         if block.state is not State.RETURNING:
@@ -81,7 +81,7 @@ class NodeAllocator:
             self._released.pop(address, None)
 
     def protect(self) -> list[int]:
-        """Cover the leased addresses whose block is gone. Returns those that are in another's block by now.
+        """Create blocks for the leased addresses whose block is gone. Returns those that are in another's block by now.
 
         The other node is asked to return them, which it does unless it has assigned them too. So call this again.
         """

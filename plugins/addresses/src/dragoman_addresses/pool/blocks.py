@@ -85,7 +85,8 @@ class NodeBlocks:
         self._node = node
         self._owner = owner
         self._holder = holder_label(driver, owner["uid"] if owner else node)
-        # The second is for named networks. After a rollback, an agent that cannot read such blocks would delete them.
+        # Blocks on a named network get a label value of their own. That hides them from an older agent after a
+        # rollback, which cannot read such blocks and would delete them.
         self._holders = (self._holder, f"{self._holder}.named")
         self._random = random.SystemRandom()
         self.path = _blocks_with(HOLDER_LABEL, self._holders)

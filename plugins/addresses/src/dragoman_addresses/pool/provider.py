@@ -1,8 +1,11 @@
 """The hooks that assign and release addresses from AddressPools, for ``addressFrom: {pool: NAME}``.
 
-An ordinary device gets addresses from the node's blocks (``NodeAllocator``). One that must keep them beyond its pod
-gets those of a reservation (``StableAddresses``). A background thread returns idle blocks, recreates lost ones, and
-keeps the node's records in whereabouts up to date.
+An ordinary device gets addresses from the node's *blocks*, the small parts of a pool that the node has claimed
+(``NodeAllocator``). One that must keep them beyond its pod gets those of a reservation (``StableAddresses``). Either
+way, the agent records them as the device's *lease*. A *guest* is a KubeVirt virtual machine.
+
+A background thread returns idle blocks, recreates lost ones, and keeps the node's records up to date in the IPAM plugin
+whereabouts, if a pool shares its ranges with that.
 """
 
 from __future__ import annotations
@@ -58,7 +61,10 @@ _SHUTDOWN_WAIT = 27.0
 """How long a claim waits for the addresses of a node that is shut down. Kubernetes deletes the pods of such nodes every
 20 s, and the agent abandons an assignment after 30 s."""
 _LOCK_TIMEOUT = 15.0
-"""Behind a request that hangs, claims fail before the agent has to abandon their calls."""
+"""How long a claim waits for the session's lock.
+
+If a request hangs while holding it, other claims fail with an error before the agent has to abandon their calls.
+"""
 
 
 class PoolProvider:
@@ -153,7 +159,7 @@ class _Session:
         threading.Thread(target=self._run, name="dragoman address blocks", daemon=True).start()
 
     def assign(self, request: AssignAddresses, timeout: float) -> AssignedAddresses:
-        # An error fails the claim: a guest that was taken for an ordinary pod would lose its reservation.
+        # An error in this lookup must fail the claim: a guest taken for an ordinary pod would lose its addresses.
         guest = GuestLink.find(self._context, self._cluster, self._pods, request)
         assigned = self._wait_for_addresses(request, guest, timeout)
         if guest:
@@ -198,7 +204,8 @@ class _Session:
         try:
             return self._assign_from(pool, request, identity, guest)
         except Exhausted as error:
-            # A pool is not low while the controller is down, or if whereabouts has most of its addresses.
+            # The controller asks nodes for their free addresses once it has marked the pool as low. It does not while
+            # it is down, or if whereabouts has most of the addresses. Then this node asks.
             controller_asks = pool.low and pool.other_gateways is not None
             if not controller_asks and self._asking.acquire(blocking=False):
                 try:
@@ -221,6 +228,7 @@ class _Session:
             try:
                 return self._stable.assign(request, lasting, pool, choices)
             except CrdOutdated:
+                # A virtual machine then gets ordinary addresses, and a warning.
                 if lasting.blank.owner.kind != MACHINE_INSTANCE:
                     raise
 
@@ -234,7 +242,7 @@ class _Session:
         self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None], guest: GuestLink | None
     ) -> Identity | None:
         """Return the reservation in which the device keeps its addresses, or None if it gets ordinary ones."""
-        # An IPAMClaim that a running guest has gained counts from its next start.
+        # A guest keeps the reservation that it runs with. An IPAMClaim that it has gained counts from its next start.
         if guest and guest.is_reserved():
             return guest.identity()
         if claimed := _ipam_claims.identify(self._cluster, request, self._driver):

@@ -26,7 +26,7 @@ def explain_policies(request: ExplainSubject) -> Iterator[Cause | Fact]:
     for finding in filter(None, map(_findings.not_loaded, endpoints)):
         yield Cause(text=finding.message, advice=finding.advice, reason=finding.reason)
 
-    # Apart from rules that are not loaded, a policy is never why a running pod has lost a device.
+    # For a stuck pod, yield no further causes: apart from rules that are not loaded, no policy makes it lose a device.
     if endpoints:
         yield from (line for line in _explain(request, endpoints) if isinstance(line, Fact) or not request.stuck)
 
@@ -80,7 +80,7 @@ def _may_exist(request: ExplainSubject, network: str) -> bool:
         return True
 
     namespace, slash, name = network.partition("/")
-    if not slash:
+    if not slash:  # a class's name, which may exist only if the classes could not be listed
         return classes is None
     definitions = request.objects.list(NETWORK_DEFINITIONS, namespace)
     return definitions is None or any(body["metadata"]["name"] == name for body in definitions)

@@ -37,7 +37,7 @@ class Objects:
     topology: Topology = field(default_factory=Topology)
     policies: list[_policy.Policy] = field(default_factory=list)
     pods: dict[str, str] = field(default_factory=dict)
-    """Every pod by ``namespace/name``, with the reason to show in case it has no endpoint."""
+    """Every pod by ``namespace/name``, with the reason to show in case it has no extra link."""
     namespaces: set[str] = field(default_factory=set)
     """The namespaces whose labels are known."""
     shards: list[Shard] | None = None
@@ -84,9 +84,9 @@ class Objects:
         return network in self.networks or network.rpartition("/")[0] not in self.networks_listed
 
     def published(self, query: str) -> Answer:
-        """Return the peers of a query as the nodes see them in the PeerSets."""
+        """Return the peers' addresses for the query with this id, as the nodes see them in the PeerSets."""
         shards = [shard for shard in self.shards or () if shard.query == query]
-        is_complete = any(shard.index == 0 for shard in shards)
+        is_complete = any(shard.index == 0 for shard in shards)  # the controller writes shard 0 last
         return Answer.joined(shard.answer for shard in shards) if is_complete else Answer()
 
     def _why_no_endpoint(self, body: JsonObject, pod: _pods.PodInfo | None) -> str:

@@ -84,6 +84,7 @@ def answer(question: Question, connect: Connect) -> list[Verdict]:
 def _target(text: str, hint: str) -> _Target:
     """Parse FROM or TO. ``hint`` is the argument's name, for errors."""
     try:
+        # An IPv4 or IPv6 subnet, which would otherwise be read as NAMESPACE/NAME or lose its prefix length.
         if not text.endswith(("/32", "/128")) and re.fullmatch(r"([\d.]+|.*:.*)/\d+", text):
             raise click.BadParameter("give one address, without a prefix length", param_hint=hint)
         return _Target(address=canonical(text))
@@ -93,6 +94,7 @@ def _target(text: str, hint: str) -> _Target:
     *namespace, name = text.split("/")
     namespace = namespace[1:] if namespace and namespace[0] in ("pod", "pods", "po") else namespace
     is_pod = len(namespace) < 2 and not any([*map(rules.dns_label, namespace), rules.dns_subdomain(name)])
+    # Three or more numbers with dots are a valid pod name, but far more likely a mistyped address.
     if not is_pod or re.fullmatch(r"\d+(\.\d+){2,}", name):
         raise click.BadParameter(f"{text!r} is not an IP address, NAME, pod/NAME or NAMESPACE/NAME", param_hint=hint)
     return _Target(namespace="".join(namespace), name=name)
@@ -177,6 +179,7 @@ def _pairs(
     if not pairs:
         raise DragomanError(f"{names} are the same pod, whose own traffic uses no extra link")
 
+    # Keep the pairs of one IP family. An end without an address has version 0, and fits either.
     pairs = [
         (source, destination) for source, destination in pairs if len({source.version, destination.version} - {0}) < 2
     ]

@@ -53,7 +53,9 @@ def unchecked_pods(request: ExplainStatus) -> Iterator[Problem]:
     pods = set[str]()
     networks = set[str]()
     for claim in request.objects.list(RESOURCE_CLAIMS) or ():
-        nodes = {entry["pool"] for entry in objects_at(claim, "status", "devices")}
+        nodes = {
+            entry["pool"] for entry in objects_at(claim, "status", "devices")
+        }  # a DRA pool is named after its node
         if request.node and request.node not in nodes:
             continue
         for device in reported_devices(claim, request.driver):

@@ -42,6 +42,7 @@ def _unfiltered_nodes(request: ExplainStatus) -> dict[str, set[str]]:
     nodes = defaultdict(set)
     for claim in request.objects.list(RESOURCE_CLAIMS) or ():
         for device in objects_at(claim, "status", "devices"):
+            # A device's DRA pool is named after its node.
             is_asked_for = device["driver"] == request.driver and request.node in ("", device["pool"])
             if is_asked_for and _is_unfiltered_by_earlier_agent(device):
                 nodes[claim["metadata"]["namespace"]].add(device["pool"])

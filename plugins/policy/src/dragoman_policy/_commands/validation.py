@@ -26,7 +26,7 @@ def _check(body: JsonObject) -> Iterator[Fault]:
     name = metadata.get("name")
     if not name:
         prefix = metadata.get("generateName")
-        name = f"{prefix}x" if prefix else None
+        name = f"{prefix}x" if prefix else None  # the x stands for the suffix that the API server generates
     message = rules.dns_subdomain(name) if isinstance(name, str) else "is required, and must be a string"
     if message:
         yield Fault("metadata.name", message)

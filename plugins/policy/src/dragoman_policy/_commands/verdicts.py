@@ -1,8 +1,9 @@
 """Decides for ``dragoman policy check`` whether the policies allow one connection, a *flow*. Does no I/O.
 
-The sender's egress and the receiver's ingress must both allow it. Each side is judged from the same grants that the
-nodes compile, and the same peers that the controller publishes. A ``Verdict`` also has the rules that match or miss,
-and *doubts*: reasons why real traffic may not follow it.
+The sender's egress and the receiver's ingress must both allow it. Each side is judged from the same *grants* that the
+nodes compile, each a combination of a rule's peers and ports. A grant selects its peers with a *query*, whose *answer*
+is the addresses that the controller publishes in PeerSets. A ``Verdict`` also has the rules that match or miss, and
+*doubts*: reasons why real traffic may not follow it.
 """
 
 from __future__ import annotations
@@ -223,7 +224,8 @@ def _other_sources(flow: Flow, matched: Sequence[Grant]) -> Iterator[unreported.
 def _ignored_exclusion(objects: Objects, flow: Flow, direction: Direction, grants: Sequence[Grant]) -> Iterator[str]:
     """Yield a doubt if an old agent lets the flow pass, because it ignores a PeerSet's excluded members.
 
-    The release whose agents report autoconfigured addresses is also the first that reads those exclusions.
+    A member is excluded on a network on which another pod has its address. An agent is recognised as old by not
+    reporting autoconfigured addresses, because one release added both features.
     """
     near, far = flow.ends(direction)
     if not (near.endpoint and near.endpoint.device) or near.endpoint.device.autoconfigured is not None:

@@ -1,7 +1,10 @@
 """The policy controller's watches and work queues.
 
-Changes of pods, claims and namespaces go into a ``Topology``, which returns the queries for peers and the policies that
-they concern. One queue then rewrites the PeerSets of each such query. Another checks each such policy for problems.
+A policy selects its peers by labels, which is a *query*. The controller publishes the query's *answer*, the addresses
+of those pods, in PeerSet objects for the nodes. A large answer has several PeerSets, its *shards*.
+
+Changes of pods, claims and namespaces go into a ``Topology``, which returns the queries and the policies that each
+change concerns. One queue then rewrites the PeerSets of each such query. Another checks each such policy for problems.
 
 While the cluster has neither a policy nor a PeerSet, only those two kinds are watched.
 """
@@ -66,7 +69,7 @@ class _Reconciler:
         self._topology = topology = Topology()
         self._peer_sets = PeerSets(controllers.RepairLimiter(cluster), driver)
         self._incomplete: set[str] = set()
-        """The queries whose answers the installed CRD cannot hold."""
+        """The ids of the queries whose answers the installed PeerSet CRD cannot hold, because it is outdated."""
         self._reports = Reports(cluster, context)
 
         self._sets = WorkQueue(self._reconcile_set, logger, workers=4)
@@ -76,6 +79,7 @@ class _Reconciler:
         self._by_network = Index[str, Policy](lambda _, policy: policy.networks)
         self._shards = Index[str, Shard](lambda _, shard: [shard.query])
         self._served = Index[str, frozenset[str]](lambda _, networks: networks)
+        """The DeviceClasses, by the networks that they provide."""
         self._by_peers.listeners.append(self._enqueue_set)
         self._shards.listeners.append(self._enqueue_set)
         self._served.listeners.append(self._network_changed)
@@ -133,7 +137,7 @@ class _Reconciler:
         with self._lock:
             changed = setter(key, new)
         for name in changed:
-            if "/" in name:  # a policy's key
+            if "/" in name:  # a policy's ``namespace/name``; a query's id has no slash
                 self._checks.add(name, after=_REPORT_SECONDS)
             else:
                 self._enqueue_set(name)
@@ -174,6 +178,7 @@ class _Reconciler:
             findings = list(_findings.of_pods(self._topology.select(policy.subjects))) if policy else []
 
         if policy:
+            # All served networks are listed only if one of the policy's is missing, to suggest a similar name.
             is_served = all(self._served.first(network) for network in policy.networks)
             served = policy.networks if is_served else self._served.snapshot()
             definitions = [network for network in policy.networks if self._definitions.get(network)]

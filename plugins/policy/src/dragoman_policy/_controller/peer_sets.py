@@ -1,4 +1,7 @@
-"""Writes the addresses of a rule's peers, the answer to its query, into PeerSet objects for the nodes to read.
+"""Writes the addresses of a rule's peers into PeerSet objects for the nodes to read.
+
+A rule selects its peers by labels, which is a *query*. The query's *answer* has their addresses, its *members*. For
+each network it also lists the members that are *excluded* there, because another pod has that address on that network.
 
 A large answer is split over several PeerSets, its *shards*. Only the shards that have changed are written.
 """
@@ -63,7 +66,7 @@ class PeerSets:
             self._written[query] = distribute(answer.members, previous)
             wanted = {index: answer.part(members) for index, members in self._written[query].items()}
 
-        # A node takes a set for complete while it has shard 0, so that is the first to go and the last to come.
+        # A node takes an answer for complete while shard 0 exists. So shard 0 is deleted first, and written last.
         for index in sorted(stored.keys() - wanted.keys()):
             self._cluster.delete(self._path(query, index))
         changed = [index for index in sorted(wanted, reverse=True) if wanted[index] != stored.get(index)]

@@ -34,7 +34,7 @@ class Reports:
     def report(self, key: str, policy: Policy | None, findings: Sequence[PolicyFinding]) -> float | None:
         """Replace a policy's findings. Return the seconds after which to call again. Raises ``DragomanError``."""
         summaries = _summaries(findings)
-        # While Multus runs, its networks' policies are not our operator's problem.
+        # A network that Multus still serves gets an event, but is no problem for Dragoman's operator.
         self._update_problems(key, {reason: summary for reason, summary in summaries.items() if reason != NOT_SERVED})
         return self._notices.report(key, _notices(policy, summaries, findings) if policy else ())
 
@@ -57,7 +57,10 @@ class Reports:
 
 
 def _summaries(findings: Sequence[PolicyFinding]) -> dict[str, PolicyFinding]:
-    """Return one finding for each reason. It names one pod and no count, or a Deployment would flood the events."""
+    """Return one finding for each reason.
+
+    It names one pod, and no count of pods: every new count of a Deployment's pods would cause another event.
+    """
     grouped: defaultdict[str, list[PolicyFinding]] = defaultdict(list)
     for finding in findings:
         grouped[finding.reason].append(finding)

@@ -21,7 +21,7 @@ from dragoman_kit.pod import announce
 Address = IPv4Address | IPv6Address
 
 _LOOPBACK_INDEX: Final = 1
-_NO_ARP: Final = 0x80
+_NO_ARP: Final = 0x80  # the link flag IFF_NOARP
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,7 +45,7 @@ def read_addresses(link: Attachment) -> Addresses:
     with netns.opened(link.netns) as handle:
         try:
             with Netlink.inside(handle) as netlink:
-                links, entries = netlink.links(), netlink.addresses(0)
+                links, entries = netlink.links(), netlink.addresses(0)  # index 0: of all links
         except OSError as error:
             raise DeviceError(f"cannot read the pod's addresses: {error}") from error
 
@@ -61,7 +61,7 @@ def read_addresses(link: Attachment) -> Addresses:
 
 
 def announce_addresses(namespace: Netns, interfaces: Iterable[str]) -> None:
-    """Send gratuitous ARP on these links, because neighbours may know the address of one by the MAC of another."""
+    """Send gratuitous ARP on these links, because a neighbour may have learnt one link's address with another's MAC."""
     with contextlib.suppress(OSError), netns.opened(namespace) as handle, Netlink.inside(handle) as netlink:
         for link in filter(None, map(netlink.link, interfaces)):
             ipv4 = [

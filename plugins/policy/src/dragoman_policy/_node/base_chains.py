@@ -31,12 +31,14 @@ HOOKS: Final = ("prerouting", "postrouting", "input", "output")
 LINK_SET: Final = "link"
 """Holds the link's name, which the pod's author chooses. It gets there through netlink, so nft never interprets it."""
 EARLIER_PORTS_SET: Final = "earlier_udp_ports"
-"""Holds the pod's UDP ports from before its first rules, for as long as an idle exchange is tracked."""
+"""Holds the UDP ports that the pod had open before its first rules. They expire, as an idle exchange's entry does."""
 UNKNOWN_DIRECTION_RULE: Final = "unknown direction"
 
+# ICMPv6 types.
 _MULTICAST_LISTENER, _NEIGHBOUR_DISCOVERY = (130, 131, 132, 143), (133, 134, 135, 136, 137)
 _DHCP_SERVER_PORT: Final = 67
 _SCTP_FIRST_CHUNK: Final[JsonObject] = {"payload": {"base": "th", "offset": 96, "len": 8}}
+"""The type of an SCTP packet's first chunk: the byte after the common header. nft counts in bits."""
 _SCTP_INIT: Final = 1
 _IP: Final = {4: "ip", 6: "ip6"}
 
@@ -44,7 +46,8 @@ _IP: Final = {4: "ip", 6: "ip6"}
 class _Way(NamedTuple):
     """A packet's way into the pod or out of it, with nft's words for that way.
 
-    Unlike input and output, these hooks see the link itself when it is in a VRF, and what the pod forwards.
+    The hooks are prerouting and postrouting. Unlike input and output, they see the link itself when it is in a VRF, and
+    they see the packets that the pod forwards.
     """
 
     hook: str
@@ -71,7 +74,10 @@ _WAYS: Final = (
 def link_tables(
     policies: Ruleset, addresses: Addresses, *, allow_icmp: bool, missing: Set[KernelOption] = frozenset()
 ) -> dict[str, Ruleset]:
-    """Return the content of a link's tables, by family. Rules that need a ``missing`` kernel option are left out."""
+    """Return the content of a link's tables, by family. Rules that need a ``missing`` kernel option are left out.
+
+    ``policies`` has the chains that were compiled from the link's policies. Without any, the link gets no rules.
+    """
     if not policies.chains:
         return {"inet": Ruleset(), "arp": Ruleset()}
 
@@ -96,8 +102,9 @@ def link_tables(
 def _label_earlier_connections(way: _Way) -> Iterator[NftRule]:
     """Yield the rules that label connections from before tracking began, whose direction is therefore unknown.
 
-    This covers all links, because tracking starts for all of them, and another may get its policy later.
+    The rules cover all of the pod's links: tracking starts for all at once, and another link may get a policy later.
     """
+    # The kernel confirms a conntrack entry only after the entry's first packet has passed the hooks.
     is_first = match(_ct("status"), "confirmed", "!")
     label = {"mangle": {"key": _ct("label"), "value": UNKNOWN_DIRECTION}}
     no_syn = match({"&": [header("tcp", "flags"), {"|": ["syn", "ack"]}]}, "syn", "!=")
@@ -121,7 +128,7 @@ def _find_packets(way: _Way, addresses: Addresses) -> Iterator[NftRule]:
 
     for version, protocol in _IP.items():
         if own := [address for address in addresses.own if address.version == version]:
-            # The second is the address before a sidecar's redirect.
+            # The second key is the connection's original destination, before a sidecar has redirected it.
             for key in (header(protocol, way.address), {"ct": {"key": f"{protocol} daddr", "dir": "original"}}):
                 is_own = match(meta("nfproto"), f"ipv{version}"), match(key, _set(own))
                 yield rule("its address on another link", *is_own, judge)
@@ -138,6 +145,7 @@ def _exempt(*, allow_icmp: bool) -> Iterator[NftRule]:
     """Yield the rules for the control traffic that passes whatever the policies say."""
     yield rule("ICMP error", match(_ct("state"), "related", "in"), ACCEPT)
     yield rule("IGMP", _is("IGMP"), ACCEPT)
+    # These protocols prescribe a hop limit, which shows that no router has forwarded the packet.
     for label, types, hops in (("MLD", _MULTICAST_LISTENER, 1), ("neighbour discovery", _NEIGHBOUR_DISCOVERY, 255)):
         yield rule(label, *_is_icmpv6(types), match(header("ip6", "hoplimit"), hops), ACCEPT)
     if allow_icmp:
@@ -147,8 +155,9 @@ def _exempt(*, allow_icmp: bool) -> Iterator[NftRule]:
 def _judge_unknown_direction(way: _Way) -> Iterator[NftRule]:
     """Yield the additional checks for the connections that ``_label_earlier_connections`` has labelled."""
     original, reply = match(_ct("direction"), "original"), match(_ct("direction"), "reply")
-    # A connection of unknown direction must be allowed whichever end has opened it. A datagram needs no connection,
-    # so there it is enough that each would be allowed as the first.
+    # A connection of unknown direction must be allowed whichever end has opened it. So it must also pass a "backwards"
+    # chain, which judges it as if the other end were the client. UDP needs no connection, so there it is enough that
+    # each datagram would be allowed as the first of an exchange.
     unknown, not_udp = match(_ct("label"), UNKNOWN_DIRECTION, "in"), match(meta("l4proto"), PROTOCOLS["UDP"], "!=")
     yield rule(UNKNOWN_DIRECTION_RULE, unknown, reply, _go("jump", backwards(way.direction)))
     yield rule(UNKNOWN_DIRECTION_RULE, unknown, reply, _is("UDP"), ACCEPT)
@@ -161,6 +170,7 @@ def _judge(way: _Way, policies: Ruleset) -> Iterator[NftRule]:
     yield rule("original", original, _go("jump", way.direction.value))
     yield rule("reply", reply, _go("jump", way.opposite.value))
 
+    # A UDP "reply" to a server's port may really start a stream the other way, so it also gets judged as such.
     to_a_server = match(header("th", "dport"), FIRST_EPHEMERAL_PORT, "<")
     yield rule("stream of its own", reply, _is("UDP"), to_a_server, _go("goto", backwards(way.direction)))
 
@@ -172,10 +182,12 @@ def _judge(way: _Way, policies: Ruleset) -> Iterator[NftRule]:
 def _check_source() -> Iterator[NftRule]:
     """Yield the rules that drop what the pod sends from an address that it does not have.
 
-    This covers all links, because another one may be on the same wire. Forwarded packets do not pass this hook.
+    This covers all of the pod's links, because an unfiltered link may be on the same wire as the filtered one.
+    Forwarded packets do not pass this hook.
 
-    A set of the pod's addresses would need no ``fib``. But it would drop allowed packets from each new address, such as
-    a temporary or a virtual one, until an agent has seen it.
+    The rules ask the kernel's routing table (``fib``) whether an address is the pod's. A set of the pod's addresses
+    would not need that kernel feature. But it would drop allowed packets from each new address, such as a temporary or
+    a virtual one, until an agent has added that address to the set.
     """
     yield from _inside_the_pod("oif")
     for flags in (["saddr"], ["saddr", "oif"]):  # the second finds an address in a VRF

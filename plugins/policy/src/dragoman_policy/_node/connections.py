@@ -1,8 +1,14 @@
 """Corrects a pod's conntrack entries, so that they show which end has really opened each connection.
 
-The rules choose between ingress and egress by that. But tracking starts only with a pod's first rules. For a connection
-that is already open, the kernel takes whoever sends the next packet for the client. So the true direction is read from
-the pod's sockets, and written into conntrack.
+A link's nftables rules judge a connection as ingress or as egress by the direction that conntrack has for it. But the
+kernel starts to track a pod's connections only when the pod gets its first rules. It then *picks up* each connection
+that is already open, and takes whoever sends the next packet for the client. So this module reads the true direction
+from the pod's sockets, and writes it into conntrack.
+
+Not every connection has a socket that shows its direction. The rules cover the rest: they put the conntrack label
+"unknown direction" on an entry whose first packet does not look like the start of a connection, and check such an entry
+more strictly. UDP has no handshake, so they label a UDP entry only if it begins with what looks like a reply, and uses
+a port that the pod had open before its first rules.
 """
 
 from __future__ import annotations
@@ -33,18 +39,19 @@ class Connections:
         self._logger = logger
 
     def track_open(self) -> list[int]:
-        """Give each open connection an entry in its true direction, and return the pod's UDP ports."""
+        """Give each open connection an entry in its true direction, and return the pod's open UDP ports."""
         # One at a time, because a kernel may be able to list the sockets of only one protocol.
         self._track_sockets(socket.IPPROTO_TCP)
         return sorted({udp.flow.source_port for udp in self._track_sockets(socket.IPPROTO_UDP)})
 
     @contextlib.contextmanager
     def loading_first_rules(self) -> Iterator[Sequence[int]]:
-        """Wrap the loading of a link's first rules, and yield the pod's UDP ports for them.
+        """Wrap the loading of a link's first rules, and yield the pod's open UDP ports, which those rules need.
 
-        The kernel starts tracking a moment before the rules apply, so they cannot label what it picks up meanwhile.
-        Such entries are deleted, and the next packet creates them again.
+        The kernel starts tracking a moment before the rules apply. An entry that it picks up in that moment misses the
+        label "unknown direction". Such an entry is deleted, so that the next packet creates it again under the rules.
         """
+        # The empty set remains if conntrack cannot be read, because ``_conntrack`` suppresses that error.
         ports, before = self.track_open(), set[Entry]()
         with self._conntrack() as conntrack:
             before = set(conntrack.entries())
@@ -54,7 +61,9 @@ class Connections:
         with self._conntrack() as conntrack:
             for entry in set(conntrack.entries()) - before:
                 is_tcp = entry.original.protocol == socket.IPPROTO_TCP
+                # Without a TCP handshake to go by, a first packet that looks like a reply shows an older connection.
                 is_picked_up = entry.missed_handshake if is_tcp else is_like_a_reply(entry.original)
+                # An entry with the label has already passed the rules. One with NAT would lose its translation.
                 if is_picked_up and not (entry.has_unknown_direction or entry.is_translated):
                     conntrack.delete(entry.original)
         self.track_open()
@@ -62,7 +71,8 @@ class Connections:
     def forget_forbidden_exchanges(self, is_forbidden: Callable[[Flow], bool]) -> None:
         """Delete the entries of forbidden UDP exchanges that the other end could just as well have opened.
 
-        Such an entry would keep that end from opening it, for as long as it tries.
+        That is so if the direction is unknown, or if both ends use the same port. The other end may be allowed to open
+        the exchange. But while the entry exists, its packets are dropped as replies, and each keeps the entry alive.
         """
         with self._conntrack() as conntrack:
             for entry in conntrack.udp_entries():
@@ -72,7 +82,7 @@ class Connections:
 
     def _track_sockets(self, protocol: int) -> list[Socket]:
         """Track the open connections of one protocol, and return its sockets."""
-        sockets = []
+        sockets = []  # remains empty if ``_conntrack`` suppresses an error
         with self._conntrack() as conntrack:
             sockets = read_sockets(self._link.netns, protocol)
             for connection in open_connections(sockets):
@@ -92,7 +102,7 @@ class Connections:
 
 
 def _track(conntrack: Conntrack, connection: Connection) -> None:
-    """Create a connection's entry, or replace a doubtful one. It tries again if a packet has changed it meanwhile."""
+    """Create a connection's entry, or replace a doubtful one. Retry if a packet has changed the entry meanwhile."""
     flow = connection.flow
     for _ in range(_ATTEMPTS):
         entry = conntrack.get(flow)

@@ -17,18 +17,23 @@ from dragoman_kit.netlink.nfnetlink import descend, nested
 from dragoman_kit.netlink.nlattr import pack
 
 UNKNOWN_DIRECTION: Final = 100
-"""The label of a connection that was open before it was tracked. The packet mark belongs to the pod's own programs."""
+"""The conntrack label, a bit's number, for a connection that was open before it was tracked.
+
+A label is used instead of the packet mark, because the mark belongs to the pod's own programs.
+"""
 
 # linux/netfilter/nfnetlink_conntrack.h
-_NEW, _GET, _DELETE = (1 << 8 | message for message in range(3))
+_NEW, _GET, _DELETE = (1 << 8 | message for message in range(3))  # the high byte is the subsystem, ctnetlink
 _ORIGINAL, _REPLY, _STATUS, _PROTOINFO, _TIMEOUT, _LABELS, _FILTER = 1, 2, 3, 4, 7, 22, 25
 _ADDRESSES, _PORTS = 1, 2
 _ADDRESS_KEYS: Final = {4: (1, 2), 6: (3, 4)}
+"""The attribute types of the source and the destination address, by IP version."""
 _PROTOCOL, _SOURCE_PORT, _DESTINATION_PORT = 1, 2, 3
 _TCP, _TCP_STATE, _TCP_FLAGS_ORIGINAL, _TCP_FLAGS_REPLY = 1, 1, 4, 5
 _FILTER_ORIGINAL, _BY_PROTOCOL = 1, 1 << 3
 
 _ANSWERED_ASSURED_CONFIRMED: Final = 0b1110
+"""The status bits IPS_SEEN_REPLY, IPS_ASSURED and IPS_CONFIRMED, which an established connection has."""
 _WITH_PORTS: Final = (socket.IPPROTO_TCP, socket.IPPROTO_UDP, socket.IPPROTO_SCTP)
 _TCP_ESTABLISHED: Final = 3
 _BE_LIBERAL: Final = 0x08
@@ -106,7 +111,7 @@ class Conntrack:
             attributes.append(nested(_PROTOINFO, nested(_TCP, pack(_TCP_STATE, bytes([_TCP_ESTABLISHED])), *flags)))
 
         creation = _about(_NEW, original, *attributes, flags=NLM_F_CREATE | NLM_F_EXCL)
-        # In one datagram, because any packet between the two creates an entry of its own.
+        # Both requests go in one datagram, because a packet between deletion and creation would create its own entry.
         self._netlink.exchange(*([_about(_DELETE, original)] if replace else []), creation)
 
     def _dump(self, request: bytes, protocols: Container[int]) -> list[Entry]:
@@ -145,6 +150,7 @@ def _tuple(type_: int, flow: Flow) -> bytes:
 def _entry(attributes: dict[int, bytes]) -> Entry:
     original = _flow(attributes, _ORIGINAL)
     flags = descend(attributes, _PROTOINFO, _TCP).get(_TCP_FLAGS_ORIGINAL, b"\0")[0]
+    # The labels are a bitmap of 128 bits, in the machine's unsigned longs.
     label_words = [value for (value,) in struct.iter_unpack("@L", attributes.get(_LABELS, bytes(16)))]
     word, bit = divmod(UNKNOWN_DIRECTION, 8 * struct.calcsize("@L"))
     return Entry(

@@ -1,6 +1,9 @@
 """Decides whether a link's nftables rules are kept, replaced at once, or replaced once their peers are known.
 
 The caller describes the link as a ``State``, and ``decide`` looks up the ``Action`` in the table ``RULES``. No I/O.
+
+Rules need the addresses of the pods that a policy allows, its *peers*, which arrive from the controller a moment after
+the policy. After a restart, the agent may also have only the policies and pod labels that it has stored on disk.
 """
 
 from __future__ import annotations
@@ -23,7 +26,7 @@ class ListState(enum.Enum):
     """What the node knows of the link's policies."""
 
     MISSING = enum.auto()
-    """The node has never had a list."""
+    """The node has never had a list of the policies."""
     CLASS_UNKNOWN = enum.auto()
     """A policy names a DeviceClass, and the device's class is not known yet."""
     STORED = enum.auto()
@@ -49,13 +52,13 @@ class TableState(enum.Enum):
     WANTED = enum.auto()
     """The rules that the policies ask for, or none if they ask for none."""
     OWN = enum.auto()
-    """Other rules, or none, as this agent has left it."""
+    """Other rules than the wanted ones, or none. This agent has left the table so."""
     DAMAGED = enum.auto()
     """Rules of the previous agent that somebody has removed or changed."""
     INHERITED = enum.auto()
-    """Other rules of the previous agent."""
+    """Other rules than the wanted ones, which the previous agent has loaded."""
     EMPTY = enum.auto()
-    """No rules, as the previous agent has left it."""
+    """No rules, because the previous agent has loaded none."""
 
 
 class Action(enum.Enum):

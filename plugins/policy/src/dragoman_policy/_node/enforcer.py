@@ -3,6 +3,9 @@
 The plugin's hooks call the ``Enforcer`` when a link is attached, verified or detached. In between, it watches policies,
 the node's pods and PeerSets, and enqueues each link that a change concerns. It has three work queues: for updates of
 links, for compiling a namespace's policies, and for chores such as storing the policies and reporting problems.
+
+A policy selects its peers by labels, which is a *query*. The controller publishes the addresses of those pods, the
+query's *answer*, in PeerSet objects.
 """
 
 from __future__ import annotations
@@ -28,7 +31,7 @@ from dragoman_policy._settings import PolicySettings
 _BATCH_SECONDS: Final = 0.02
 _HOUSEKEEPING_SECONDS: Final = 5.0
 _COMPILE_SECONDS: Final = 1.0
-"""How long a hook waits for the compiler. After that, the hook is repeated."""
+"""How long a hook waits for the policies to be compiled. After that, the agent repeats the hook."""
 
 
 class Enforcer:
@@ -46,7 +49,7 @@ class Enforcer:
 
         self._links: dict[str, Link] = {}
         self._detached: dict[str, PodInfo | None] = {}
-        """The links that have left since the last sweep, and their pods: a lost link returns under the same id."""
+        """The pod of each link that has left since the last sweep, by link id. A lost link returns under its id."""
         self._started: set[object] = set()
         """What ``_is_first`` has been called with."""
 
@@ -159,17 +162,22 @@ class Enforcer:
                 yield link.attachment, link.filter.dropped(link.attachment.netns)
 
     def _register(self, attachment: Attachment, *, entering: bool = False) -> Link | None:
-        """Return an attachment's ``Link``, which is created if need be. Returns None if the link has left its pod."""
+        """Return an attachment's ``Link``, which is created if need be. Returns None if the link has left its pod.
+
+        ``entering`` is True if the link is being attached, and False if it is only being verified.
+        """
         self.activate()
         with self._lock:
             if attachment.id in self._detached and not entering:
                 return None  # a verification that began before the link left
             link = self._links.get(attachment.id)
-            outdated = not link or networks_of_record(link.attachment.record) != networks_of_record(attachment.record)
+            needs_update = not link or networks_of_record(link.attachment.record) != networks_of_record(
+                attachment.record
+            )
             link = self._links[attachment.id] = link or self._new_link(attachment, entering=entering)
             link.attachment = attachment
 
-        if outdated and not entering:
+        if needs_update and not entering:
             self._updates.add(attachment.id)
         return link
 
@@ -207,7 +215,7 @@ class Enforcer:
 
     def _facts(self, link: Link) -> Facts:
         """Return the policies and the pod from which a link's rules are compiled."""
-        # First, so that facts from disk are never taken for live ones because a watch has answered meanwhile.
+        # Read the state before the list. Otherwise a list from disk could count as live, if the watch answers between.
         state = ListState.LIVE if self.policies.is_live else ListState.STORED
         if (policies := self.policies.of(link.attachment.pod.namespace)) is None:
             policies, state = [], ListState.MISSING
@@ -258,7 +266,8 @@ class Enforcer:
         """Do the periodic work: notice the first list of policies, probe the kernel once, and report problems."""
         self._chores.add(self._keep_house, after=_HOUSEKEEPING_SECONDS if self.policies.is_current else 0.25)
 
-        # The first list causes no event for a policy that is gone, and none at all if it is empty.
+        # The watch's first list causes no event for a stored policy that is gone, and none at all if the list is empty.
+        # So update every link once after that list.
         if self.policies.is_current and self._is_first(("list", self.policies.is_live)):
             self._policies_changed(None)
 

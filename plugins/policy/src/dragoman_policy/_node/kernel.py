@@ -1,11 +1,11 @@
 """Finds out which options this node's kernel lacks for network policy, and reports what is lost by that.
 
-The policies themselves need only the family ``inet`` and connection tracking. All else closes one gap each, and is left
-out where the kernel refuses it. A link first gets all rules, and only a probe can take some away. So a timeout, or a
-pod that deletes its table, never costs a protection.
+The policies themselves need only the nftables family ``inet`` and connection tracking. Each further option closes one
+gap, and the rules that need it are left out if the kernel refuses them. A link first gets all rules, and only a *probe*
+can take some away. So a timeout, or a pod that deletes its table, never costs a protection.
 
-A probe loads the real rules of a sample policy. It runs once policies are expected, after a link's rules were refused,
-and before an upgrade.
+A probe loads the real rules of a sample policy into an empty network namespace. It runs once policies are expected,
+after a link's rules were refused, and before an upgrade.
 """
 
 from __future__ import annotations
@@ -47,9 +47,11 @@ _LOSSES: Final[Mapping[KernelOption, str]] = {
     "INET_DIAG": "TCP connections that are open at a pod's first policy may be misjudged",
     "INET_UDP_DIAG": "UDP exchanges that are open at a pod's first policy may be misjudged",
 }
+"""What goes wrong without each optional kernel feature."""
 _USED_BY_RULES: Final[frozenset[KernelOption]] = frozenset(
     {"NFT_FIB_INET", "NF_TABLES_ARP", "NF_CONNTRACK_LABELS", "NFT_OBJREF"}
 )
+"""The options that nftables rules need. The others serve to correct the direction of open connections."""
 _VALID_SECONDS: Final = 5.0
 """How long a probe's result is reused. The links of a node are refused together, and so share one probe."""
 _FIX: Final = "load its module and restart the agent, or use another kernel"
@@ -190,6 +192,7 @@ def _tables_in_force(pods: Collection[Netns]) -> Iterator[set[KernelOption]]:
 
 
 def _options_in_use(pod: Netns, table: str, rules: Collection[Rule]) -> Iterator[KernelOption]:
+    """Yield the optional kernel features that a link's loaded rules use, each recognised by what only it provides."""
     if any(rule.chain == "output" for rule in rules):
         yield "NFT_FIB_INET"
     if any(rule.comment.startswith(UNKNOWN_DIRECTION_RULE) for rule in rules):

@@ -2,6 +2,9 @@
 
 ``Link.reconcile`` reads the rules that the pod has, compiles those that the policies ask for, and asks ``decide`` what
 to do. If it loads rules, it also corrects the pod's tracked connections.
+
+A policy selects its peers by labels, which is a *query*. The controller publishes the query's *answer* in PeerSet
+objects: the addresses of those pods, called its *members*. New rules wait a while for their answers, see ``rollout``.
 """
 
 from __future__ import annotations
@@ -92,7 +95,7 @@ class Link:
         self.queries: frozenset[str] = frozenset()
         """The ids of the queries whose PeerSets the node watches for this link."""
         self.unknown: Mapping[str, float] = {}
-        """The wanted queries that have no answer yet, and since when."""
+        """The queries of the wanted rules that have no answer yet, each with the monotonic time since when."""
         self.failure: Failure | None = None
         self._node = node
         self._compiled_for: object = None
@@ -151,11 +154,14 @@ class Link:
         return TableState.INHERITED if installed.rules else TableState.EMPTY
 
     def _roll_out(self, facts: Facts, installed: Content, state: State, action: Action) -> float | None:
-        """Load the newest rules that are ready, with their peers. Return the seconds until others stop waiting."""
+        """Load the newest rules that are ready, with their peers.
+
+        Returns the seconds until newer rules stop waiting for their peers, or None if no rules are waiting.
+        """
         now, networks = time.monotonic(), networks_of_record(self.attachment.record)
         self.rollout.propose(self._wanted, now, has_pod=state.pod is PodState.LIVE)
 
-        # Read once: the controller deletes an answer as soon as an edit has replaced its query.
+        # Read each answer only once, because the controller deletes it as soon as an edit has replaced its query.
         answers = {}
         for query in self.rollout.queries:
             answer = self._node.peers.get(query, networks)
@@ -167,12 +173,13 @@ class Link:
 
         if ruleset := self.rollout.applied:
             if not ruleset.chains:
+                # Before the rules are removed, or an agent that restarts in between would report them as damaged.
                 self._store(Note(pod=facts.pod))
             members = {query: known.get(query, frozenset()) for query in ruleset.peers}
             try:
                 self._write(ruleset, members, installed, state.link)
             except Unsupported:
-                # The refused transaction has changed no rule.
+                # The refused transaction has changed no rule. Find out what the kernel lacks, and retry without that.
                 self._node.kernel.probe()
                 self._write(ruleset, members, installed, state.link)
         return delay
@@ -187,6 +194,7 @@ class Link:
         write = partial(self.filter.write, link.netns, link.interface, tables, members, in_use=in_use)
         connections = Connections(link, self._node.logger)
 
+        # The first rules stop the pod's links from answering ARP for each other, so correct what neighbours know.
         if addresses and in_use and not old.links:
             interfaces = self._node.interfaces(link)
             if len(interfaces) > 1:
@@ -197,7 +205,8 @@ class Link:
                 write(earlier_ports=ports)
         else:
             if addresses and self._judged is None:
-                connections.track_open()  # 0.1.2 did not, and another agent may have been killed before it did
+                # Release 0.1.2 did not track them, and the previous agent may have been killed before it did.
+                connections.track_open()
             write(earlier_ports=())
 
         new = self.filter.read(link.netns)
@@ -217,6 +226,7 @@ def _forbids(ruleset: Ruleset, members: Mapping[str, Set[Member]], addresses: Ad
     def is_forbidden(flow: Flow) -> bool:
         is_outgoing = flow.source in addresses.own
         direction, far = (Direction.EGRESS, flow.destination) if is_outgoing else (Direction.INGRESS, flow.source)
+        # Nothing is forbidden in a direction that is not isolated, or unless exactly one end is this link.
         if direction not in ruleset.grants or is_outgoing == (flow.destination in addresses.own):
             return False
 

@@ -64,7 +64,11 @@ class LinkFilter:
         earlier_ports: Sequence[int],
         in_use: bool,
     ) -> None:
-        """Put the ruleset of each family in force, with the members of its queries."""
+        """Put the ruleset of each family in force.
+
+        ``members`` has the addresses for each of the rules' queries for peers. ``earlier_ports`` are the UDP ports that
+        the pod had open before its first rules. ``in_use`` says whether the link may already carry traffic.
+        """
         old = self._read_all(namespace)
         new = {family: Content.of(ruleset, members, interface) for family, ruleset in rulesets.items()}
         if new == old:
@@ -80,21 +84,24 @@ class LinkFilter:
             switch += rule_commands
         if not in_use:
             prepare, switch = prepare + switch, []
-        unnamed = [family for family in _FAMILIES if new[family].rules and old[family].links != new[family].links]
+        needs_name = [family for family in _FAMILIES if new[family].rules and old[family].links != new[family].links]
 
-        before = self._read_generation(namespace) if old == _NO_TABLES else self._generation
-        # After a failure, the tables have to be read again, and what is found is nobody's damage.
+        old_generation = self._read_generation(namespace) if old == _NO_TABLES else self._generation
+        # If a step below fails, the tables must be read again, and a half-done change must not count as damage.
         self._content, self._had_rules = None, False
         if prepare:
             self._nftables.run(namespace, prepare)
-        for family in unnamed:
+        for family in needs_name:
             self._name_link(namespace, family, interface)
         if switch:
             self._nftables.run(namespace, switch)
 
         self._content = new
-        # If somebody else has committed meanwhile, the namespace is ahead of this, and the tables are read again.
-        self._generation = None if before is None else before + bool(prepare) + len(unnamed) + bool(switch)
+        # Each transaction has added one to the generation. If somebody else has committed meanwhile, the namespace's
+        # generation is higher than this sum, so the tables are read again.
+        self._generation = (
+            None if old_generation is None else old_generation + bool(prepare) + len(needs_name) + bool(switch)
+        )
 
     def remove(self, namespace: Netns) -> None:
         """Remove the tables. That needs no ``nft``."""

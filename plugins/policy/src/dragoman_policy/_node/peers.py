@@ -1,5 +1,8 @@
 """Watches the PeerSets in which the controller publishes the addresses of policies' peers.
 
+A policy selects its peers by labels, which is a *query*. The query's *answer* has the addresses of those pods, its
+*members*. It is split over one or more PeerSets, its *shards*.
+
 The node has one watch, whose label selector lists the queries that its links use. It is replaced when those change.
 """
 

@@ -116,7 +116,11 @@ class Policies:
                 self._context.logger.warning("cannot watch %s objects: %s", KIND, error)
 
     def of(self, namespace: str) -> list[Policy] | None:
-        """Return a namespace's policies, or None if the node has never had a list. See ``is_compiled``."""
+        """Return a namespace's policies, or None if the node has never had a list.
+
+        A node that may not read policies counts as having none, unless the setting ``required`` is on. This compiles
+        the policies if need be, which can be slow: see ``is_compiled``.
+        """
         entries = self._entries()
         if entries is None:
             refusal = self._informer.refusal
@@ -144,6 +148,7 @@ class Policies:
             return None
 
         result = "it keeps its last list" if self._entries() is not None else "it enforces none"
+        # No namespace has the empty name, so this only asks whether ``of`` has a list to answer from.
         result = "pods with extra links wait" if self.of("") is None else result
         return Problem(
             reason="PoliciesUnreadable",
@@ -166,8 +171,8 @@ class Policies:
     def _refused(self, refusal: ApiRefused) -> None:
         """Find out whether the watch was refused because the CRD is absent."""
         self._is_served = refusal.status != HTTPStatus.NOT_FOUND
-        # A 403 is also the answer for a kind that does not exist. But the discovery of an API server that has just
-        # started may lack a CRD, so it is never a reason to discard known policies.
+        # A 403 is also the answer for a kind that does not exist, so ask the API's discovery. But only if no policy is
+        # known: an API server that has just started may not list a CRD yet, and that must not discard known policies.
         if refusal.status == HTTPStatus.FORBIDDEN and not self._entries():
             try:
                 self._context.cluster.get(f"/apis/{API_VERSION}")

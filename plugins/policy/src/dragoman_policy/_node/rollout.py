@@ -1,8 +1,9 @@
 """Decides when new nftables rules replace those of a running pod. Does no I/O.
 
 Rules without their peers' addresses or their port names would drop packets that both the old and the new policy allow.
-So each revision of the rules waits for those, and the newest complete one applies. Under constant edits, the very
-newest may never be complete.
+So each revision of the rules waits until the controller has answered its *queries*, which select the peers, and until
+the API server has shown the pod. The newest revision that is complete applies. Several revisions can wait at once,
+because under constant edits the very newest may never be complete.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from typing import Final, NamedTuple
 from dragoman_policy._node.ruleset import Ruleset
 
 GRACE_SECONDS: Final = 10.0
-"""How long new rules wait for their peers. Then they apply without them, or an outage could keep a pod open."""
+"""How long new rules wait for their peers. The wait is limited, because an outage must not keep a pod unfiltered."""
 
 
 class _Revision(NamedTuple):
@@ -21,6 +22,7 @@ class _Revision(NamedTuple):
 
     ruleset: Ruleset
     has_pod: bool
+    """Whether the rules were compiled for the pod as the API server has it."""
     deadline: float
 
 

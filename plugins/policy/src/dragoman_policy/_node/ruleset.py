@@ -1,6 +1,7 @@
 """Compiles what the policies allow on a link, its grants, to nftables chains in JSON. Does no I/O.
 
-``base_chains`` adds the chains that send the link's packets to these.
+A *grant* is one combination of a policy rule's peers and ports. ``base_chains`` adds the chains that send the link's
+packets to the chains from here.
 
 Every packet is judged by its connection: a reply that arrives is matched against the egress rules, and one that
 leaves against the ingress rules. So a connection is cut as soon as a rule or a peer goes, and no packet mark is needed.
@@ -20,6 +21,7 @@ from dragoman_policy._policy import Direction
 from dragoman_policy._ranges import ADDRESS_TYPES, Ranges
 
 _MAX_COMMENT: Final = 100
+"""The longest label of a rule. With its digest, it fits the 128 bytes that nftables allows for a comment."""
 _RETURN: Final[JsonObject] = {"return": None}
 
 
@@ -34,7 +36,7 @@ class Ruleset:
     constants: dict[str, Ranges] = field(default_factory=dict)
     """The sets of fixed addresses or ports, by name."""
     peers: dict[str, PodQuery] = field(default_factory=dict)
-    """The queries for peers, by id. Each has a set for each IP version."""
+    """The queries, which select peers by labels, by id. Each has a set of addresses for each IP version."""
     counters: Sequence[str] = ()
     """The names of the counters of dropped packets."""
 
@@ -69,8 +71,9 @@ POLICY_CHAINS: Final = (*(direction.value for direction in Direction), *map(back
 def compile_ruleset(grants: Grants) -> Ruleset:
     """Return two chains for each direction.
 
-    The one named after it accepts what is allowed, and returns otherwise. The ``backwards`` one returns what is
-    allowed, and drops the rest. So a caller can ask for either of them, or for both.
+    The chain named after the direction accepts what is allowed, and returns the rest to its caller. The ``backwards``
+    chain judges a connection as if its other end had opened it: it returns what is allowed, and drops the rest. So a
+    caller can demand that a connection is allowed one way, the other way, or both ways.
     """
     if not grants:
         return Ruleset(grants=grants)
@@ -82,6 +85,7 @@ def compile_ruleset(grants: Grants) -> Ruleset:
             ruleset.chains[backwards(direction)] = [rule("not isolated", _RETURN)]
             continue
 
+        # The conntrack tuples that the far end and the pod send, if the connection was opened in this direction.
         far_side, own_side = ("original", "reply") if direction is Direction.INGRESS else ("reply", "original")
         ruleset.chains[direction.value] = list(_rules(ruleset, direction, far_side, ACCEPT))
         ruleset.chains[backwards(direction)] = [*_rules(ruleset, direction, own_side, _RETURN), isolated(direction)]

@@ -21,11 +21,12 @@ from dragoman_policy._node.conntrack import Flow
 FIRST_EPHEMERAL_PORT: Final = 32768
 """Linux gives clients ports from here on, and other systems higher ones. Lower ports are *fixed*."""
 
-_BY_FAMILY: Final = 20
+_BY_FAMILY: Final = 20  # the message type SOCK_DIAG_BY_FAMILY
 _ESTABLISHED, _SYN_RECEIVED, _FIN_WAIT_1, _FIN_WAIT_2, _UNCONNECTED, _CLOSE_WAIT, _LISTEN = 1, 3, 4, 5, 7, 8, 10
 _STATES: Final = (_ESTABLISHED, _SYN_RECEIVED, _FIN_WAIT_1, _FIN_WAIT_2, _UNCONNECTED, _CLOSE_WAIT, _LISTEN)
-_INFO: Final = 2
+_INFO: Final = 2  # the attribute INET_DIAG_INFO, which holds ``struct tcp_info``
 _REQUEST: Final = struct.Struct("=BBBxI48x")
+"""Of ``struct inet_diag_req_v2``: family, protocol, a bitmap of the wanted attributes, and one of the socket states."""
 _REPLY: Final = struct.Struct("!BB2xHH16s16s20x4s8x")
 """Of ``struct inet_diag_msg``: family, state, ports, addresses, and the bytes in the send queue."""
 _TCP_INFO: Final = struct.Struct("=120xQ16xI52xQQ")
@@ -79,6 +80,7 @@ def open_connections(sockets: Sequence[Socket]) -> Iterator[Connection]:
 def _tcp_connection(own: Socket, *, has_listener: bool) -> Connection | None:
     """Infer the direction of a TCP socket's connection. Returns None if the evidence is not enough."""
     flow = own.flow
+    # The counters are certain only while the socket is not sending. Otherwise a listener on its port outweighs them.
     if own.sent_first_syn and not (own.is_sending and has_listener):
         return Connection(flow, is_certain=not own.is_sending)
     if has_listener:
@@ -126,5 +128,6 @@ def _sent_first_syn(info: bytes, queued: int) -> bool | None:
     if len(info) < _TCP_INFO.size:
         return None
     acknowledged, not_sent, sent, retransmitted = _TCP_INFO.unpack_from(info)
+    # What is acknowledged or in flight, minus the data that was sent once, leaves only the SYN.
     surplus: int = acknowledged + (queued - not_sent) - (sent - retransmitted)
     return surplus == 1 if surplus in (0, 1) else None

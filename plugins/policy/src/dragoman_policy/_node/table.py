@@ -1,7 +1,15 @@
 """Compares the content of a link's nftables table with what it should be, and builds the commands to change it.
 
 ``Content`` summarises a table, from a compiled ruleset or from nft's listing. ``Table.change`` turns the difference
-between two into commands. Nothing here does I/O.
+between two summaries into commands. Nothing here does I/O.
+
+Besides its rules, a table has three kinds of set:
+
+- Sets of *peers*, named ``peers4_ID`` and ``peers6_ID``. A policy selects its peers by labels, which is a *query*
+  with that ID. The query's *members* are the addresses of the selected pods, and change as pods come and go.
+- *Constants*: the address ranges or port ranges that a policy lists. Each is named after a hash of its content.
+- Two *fixed* sets, whose names never vary. One holds the link's name. The other holds the *earlier ports*: the UDP
+  ports that the pod had open before its first rules, by which the rules recognise exchanges that are older than they.
 """
 
 from __future__ import annotations
@@ -22,7 +30,7 @@ Transaction = list[JsonObject]
 
 _FIXED_SETS: Final[Mapping[str, JsonObject]] = {
     LINK_SET: {"type": "ifname"},
-    EARLIER_PORTS_SET: {"type": PORT_TYPE, "flags": ["timeout"], "timeout": 180},
+    EARLIER_PORTS_SET: {"type": PORT_TYPE, "flags": ["timeout"], "timeout": 180},  # seconds until a port expires
 }
 
 
@@ -35,9 +43,9 @@ class Content:
     sets: Set[str] = frozenset()
     """The names of all sets."""
     constants: Mapping[str, int] = field(default_factory=dict)
-    """The size of each set of ranges."""
+    """The number of ranges in each constant set, by the set's name."""
     members: Mapping[str, Set[Member]] = field(default_factory=dict)
-    """The peers of each query."""
+    """The addresses in the sets of peers, by the query's ID."""
     links: Set[str] = frozenset()
     """The names of the links that the rules apply to."""
 
@@ -51,6 +59,7 @@ class Content:
         constants = {name: len(ranges.spans) for name, ranges in ruleset.constants.items()}
         return cls(
             rules=rules,
+            # Only the table with the policies has ``grants``, which say what they allow. The ARP table has none.
             sets=peer_sets | constants.keys() | {LINK_SET} | ({EARLIER_PORTS_SET} if ruleset.grants else set()),
             constants=constants,
             members={query: members[query] for query in ruleset.peers},
@@ -59,7 +68,7 @@ class Content:
 
     @classmethod
     def listed(cls, listing: Iterable[JsonObject], links: Set[str]) -> Content:
-        """Read the output of ``list table``."""
+        """Read the output of ``nft list table``. ``links`` are the names in the set ``LINK_SET``."""
         rules: dict[str, list[str]] = {}
         sets: dict[str, list[Any]] = {}
         for entry in listing:
@@ -82,7 +91,7 @@ class Content:
         return cls(rules=rules, sets=frozenset(sets), constants=constants, members=members, links=links)
 
     def may_forbid_more_than(self, old: Content) -> bool:
-        """Return whether it differs from ``old`` in more than additional peers."""
+        """Return whether this content differs from ``old`` in more than additional peers."""
         if self.rules != old.rules:
             return True
         for query, old_members in old.members.items():
@@ -124,12 +133,14 @@ class Table:
         the rules of the same transaction, and allowed packets would be dropped meanwhile.
         """
         if not new.rules:
+            # Nothing to prepare. The second transaction removes the table, if there is one.
             return [], [] if old == ABSENT else self.removal()
 
         prepare = [*self.removal(), {"add": self._table}] if old == ABSENT else []
         switch: Transaction = []
         prepare += self._fixed_sets(old, new, earlier_ports)
         for name, ranges in ruleset.constants.items():
+            # The name is a hash of the ranges, so a set with this name and size is taken to be intact.
             if old.constants.get(name) != len(ranges.spans):
                 options: JsonObject = {"type": ranges.type, "flags": ["interval"]}
                 prepare += self._set(name, options, msgspec.Raw(ranges.nft_set.elements))
@@ -148,6 +159,7 @@ class Table:
         return prepare, switch
 
     def _fixed_sets(self, old: Content, new: Content, earlier_ports: Sequence[int]) -> Iterator[JsonObject]:
+        """Yield the commands that create the fixed sets which only ``new`` has, and that add the earlier ports."""
         for name in sorted(_FIXED_SETS.keys() & new.sets - old.sets):
             yield {"add": self._object("set", name, **_FIXED_SETS[name])}
         if earlier_ports and EARLIER_PORTS_SET in new.sets:

@@ -69,9 +69,12 @@ class LinkCheck:
         return self._written is not None
 
     def write(self, *, follow: bool, repair: bool) -> None:
-        """Bring the rules up to date. Without ``follow`` they keep the MAC and the addresses that they have.
+        """Bring the rules up to date.
 
-        Without ``repair`` nothing is done unless the link has changed, so that damage is reported before it is undone.
+        With ``follow``, the rules adopt the link's present MAC and addresses. Without it, they keep the ones they have.
+
+        With ``repair``, the tables are always compared and rewritten. Without it, that happens only if the link has
+        changed, so that damage to the rules is reported before it is undone.
         """
         observed, before = self._observe(), self._written
         state = self._state(observed)

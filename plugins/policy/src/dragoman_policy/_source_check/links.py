@@ -17,9 +17,9 @@ from dragoman_kit.host import identity
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, nlattr, wire
 from dragoman_policy._source_check.rules import SourceAddresses
 
-_RTM_GETLINK, _LINK_ATTRIBUTES = 18, 32
-_LINKINFO, _SLAVE_DATA, _BOND_PERMANENT_MAC = 18, 5, 4
-_DAD_FAILED, _TENTATIVE = 0x08, 0x40
+_RTM_GETLINK, _LINK_ATTRIBUTES = 18, 32  # the message type, and the offset of the attributes in its reply
+_LINKINFO, _SLAVE_DATA, _BOND_PERMANENT_MAC = 18, 5, 4  # attribute types, each nested in the one before
+_DAD_FAILED, _TENTATIVE = 0x08, 0x40  # flags of an address
 _SCOPE_GLOBAL: Final = 0
 
 
@@ -96,7 +96,7 @@ def _addresses(netlink: Netlink, links: Sequence[LinkInfo]) -> dict[str, Entry]:
     """Return the links' addresses by IP, without those that duplicate address detection found on another host."""
     indexes = {link.index for link in links}
     by_ip = {}
-    for entry in netlink.addresses(0):
+    for entry in netlink.addresses(0):  # index 0: of all links
         if entry["index"] in indexes and not entry["flags"] & _DAD_FAILED:
             by_ip[str(entry.get("local", entry["address"]))] = entry
     return by_ip

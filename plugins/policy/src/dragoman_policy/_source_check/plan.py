@@ -65,7 +65,9 @@ def plan_of(link: Attachment, privileges: PodPrivileges) -> Plan:
         raise DeviceError(f"link {link.interface} is not Ethernet, so its frames cannot be checked; use another class")
 
     outside = info.lower if info.kind == "veth" or info.vlan_id else None
-    # Without a user namespace, NET_ADMIN also holds for the node's links. A VLAN link can be made to skip its tag.
+    # A pod with NET_ADMIN can remove the rules inside it, so only a check on the node can bind it. That needs a user
+    # namespace, or the capability also holds for the node's links. It also needs a veth link, because the pod can make
+    # a VLAN link skip its tag.
     is_confined = bool(outside) and info.kind == "veth" and privileges.has_user_namespace
     outside_only = bool(privileges.net_admin) and is_confined and not link.record.allocation.parameters.dhcp
     return Plan(mac=info.mac, outside=outside, vlan=info.vlan_id, outside_only=outside_only)

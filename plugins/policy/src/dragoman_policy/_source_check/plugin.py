@@ -59,7 +59,10 @@ class SourceCheck:
         self._prefix = f"dragoman_source_{digest(context.driver_name)[:6]}_"
         """Begins the tables' names. Two releases on one node must not sweep each other's tables."""
         self._has_node_tables = context.state_dir / "source-check-on-node"
-        """A marker file. Without it there is nothing to sweep, and asking would make the node load nftables."""
+        """A marker file, created before the first table in the node's own namespace.
+
+        Without it, the sweep does not list the node's tables, because listing would make the kernel load nftables.
+        """
 
         self._stopped = threading.Event()
         self._lock = threading.Lock()
@@ -209,7 +212,7 @@ class SourceCheck:
             with check.lock:
                 if not self._is_current(check):
                     return ""
-                # Only a write begins to watch the link. An earlier event would undo damage before it is reported.
+                # Do not watch the link yet, which only a write does: an event could undo damage before it is reported.
                 damage = check.damage()
                 if not (damage or check.is_written):
                     self._updates.add(link.id)
@@ -233,7 +236,8 @@ class SourceCheck:
             with contextlib.suppress(FileNotFoundError):  # the pod is gone, which the next line reports
                 self._watcher.add(check.link.id, check.link.netns)
 
-        # An address that a container has added is not the pod's own.
+        # Once a container can defeat the check, the rules stop following the link: that container may have added an
+        # address, which must not count as the pod's own.
         check.write(follow=not self._obstacle(check), repair=repair)
 
     def _register(self, link: Attachment) -> LinkCheck | None:

@@ -3,8 +3,8 @@
 The rules drop the frames with which a pod could pose as another host: those with a foreign MAC or source address,
 forged ARP and neighbour discovery, router advertisements, DHCP server messages, and VLAN tags.
 
-The rules read bytes at fixed offsets from the start of the frame. nft's named fields would rely on the protocol and
-the header offsets that the kernel has noted for the packet, and a packet socket chooses those.
+The rules read bytes at fixed offsets from the start of the frame. nft's named fields would rely on the header offsets
+and the *noted protocol*, which the kernel keeps beside the packet's bytes. A packet socket can choose those freely.
 
 A frame passes unless a rule drops it, and a comparison past the end of a frame is false. So a chain that asks whether
 a field is the pod's own returns on a match, and ends with a drop.
@@ -65,8 +65,9 @@ def frame_rules(own: SourceAddresses, allowed: SourceCheckParameters, vlan: int 
 
     With ``vlan`` they are for the parent of a VLAN link, and check only frames with that tag.
 
-    Behind a tag, the kernel shows the noted protocol in place of the frame's type. AF_XDP notes none, so the parent
-    drops its frames as LLC. A packet socket can note a false one, but has passed the rules in the pod by then.
+    For a tagged frame, the kernel shows the noted protocol in place of the frame's type. AF_XDP notes no protocol, so
+    the parent's rules drop such frames as LLC. A packet socket can note a false protocol, but its frames have already
+    passed the rules in the pod.
     """
     return _Compiler(own, allowed, vlan).chains
 
@@ -99,6 +100,7 @@ class _Compiler:
         self.chains: dict[str, list[NftRule]] = {}
         self._allowed = allowed
         self._start = 14 if vlan is None else 18
+        """The length of the Ethernet header, which includes the VLAN tag on a parent."""
         self._macs = sorted({*own.macs, *allowed.macs})
         self._held = [ip_network(address) for address in (*sorted(own.addresses), *allowed.addresses)]
         """The addresses for which the pod may answer ARP and neighbour discovery."""
@@ -149,11 +151,13 @@ class _Compiler:
     def _arp(self, *, awaits_lease: bool) -> None:
         """Check that the sender of an ARP packet is the pod. A probe, which has no sender address, passes."""
         chain = "arp_packet"
+        # Hardware type Ethernet and protocol IPv4, and then their address lengths, 6 and 4.
         for offset, size, value in ((0, 4, 0x0001_0800), (4, 2, 0x0604)):
             other = self._is(offset, size, value, operator="!=")
             self._add(chain, "not for IPv4 on Ethernet", *other, *_drop(Reason.UNREADABLE))
 
         self._add(chain, "sender MAC", self._require_mac("arp_mac", 8, Reason.NEIGHBOUR))
+        # A probe is a request (operation 1) from the address 0.0.0.0.
         self._add(chain, "probe", *self._is(6, 2, 1), *self._is(14, 4, 0), ACCEPT)
 
         # The agent's DHCP client announces a lease before these rules can know it. That is no fault of the pod, so
@@ -163,11 +167,13 @@ class _Compiler:
 
     def _ipv4(self) -> None:
         """Check the source of an IPv4 packet, and drop the messages of DHCP servers and routers."""
+        # The header has the fragment offset at 6, the protocol at 9, and the source address at 12.
         chain, unspecified = "ipv4", self._is(12, 4, 0)
         is_first = self._is(6, 2, 0, mask=0x1FFF)
+        # A DHCP client's packet: a header without options (0x45), and UDP from port 68 to port 67.
         client = [*self._is(0, 1, 0x45), *is_first, *self._is(9, 1, _UDP), *self._is(20, 4, 68 << 16 | 67)]
         if not self._allowed.dhcp_server:
-            # A server would release or decline the lease of the client that this field names.
+            # DHCP's field chaddr, at 56. A server would release or decline the lease of the client that it names.
             self._add(chain, "DHCP client", *client, self._require_mac("client_mac", 56, Reason.DHCP))
         self._add(chain, "DHCP without an address", *unspecified, *client, ACCEPT)
         self._add(chain, "IGMP without an address", *unspecified, *self._is(9, 1, PROTOCOLS["IGMP"]), ACCEPT)
@@ -181,7 +187,7 @@ class _Compiler:
         for words in range(5, 16):
             length, start = self._is(0, 1, words, mask=0x0F), 4 * words
             if not self._allowed.dhcp_server:
-                for offset, port in ((0, 67), (2, 68)):
+                for offset, port in ((0, 67), (2, 68)):  # from the server's port, or to the client's
                     self._add("udp4", "DHCP server", *length, *self._is(start + offset, 2, port), *_drop(Reason.DHCP))
             if not self._allowed.router:
                 for type_ in (5, 9):  # redirect, router advertisement
@@ -192,6 +198,7 @@ class _Compiler:
 
     def _ipv6(self) -> None:
         """Check the source of an IPv6 packet, and pass ICMPv6 and extension headers on to their chains."""
+        # The header has the next header's type at 6 and the source address at 8. The next header begins at 40.
         chain, unspecified = "ipv6", self._within(8, ip_network("::/128"))
         solicits = [*self._is(6, 1, _ICMPV6), *self._is(40, 1, _SOLICIT)]
         self._add(chain, "duplicate address detection", *unspecified, *solicits, _goto("solicitation"))
@@ -214,6 +221,8 @@ class _Compiler:
         """Check the packets that have an IPv6 extension header.
 
         Rules cannot loop. They follow one header of eight bytes, and drop what could hide UDP or ICMPv6 deeper.
+
+        That header is at 40. It begins with the next header's type and its own length, where 0 means eight bytes.
         """
         chain = "extension"
         for type_ in _EXTENSIONS:
@@ -233,7 +242,7 @@ class _Compiler:
     def _refuse_dhcpv6(self, chain: str, is_udp: _Matches, start: int) -> None:
         if self._allowed.dhcp_server:
             return
-        for offset, port in ((0, 547), (2, 546)):
+        for offset, port in ((0, 547), (2, 546)):  # from the server's port, or to the client's
             self._add(chain, "DHCP server", *is_udp, *self._is(start + offset, 2, port), *_drop(Reason.DHCP))
 
     def _icmpv6(self) -> None:
@@ -244,6 +253,7 @@ class _Compiler:
 
         target = self._require_ip("target", 48, 6, self._held, Reason.NEIGHBOUR)
         self._add("advertisement", "target", target)
+        # ``size`` is the message's length without options. It is compared with the IPv6 payload length, at 4.
         for chain, type_, size, option in (
             ("router_solicitation", _SOLICIT_ROUTER, 8, _SOURCE_OPTION),
             ("solicitation", _SOLICIT, 24, _SOURCE_OPTION),

@@ -100,7 +100,7 @@ class Table:
     def write(self, nftables: Nftables, wanted: Wanted) -> None:
         """Change what differs. The rules change in one transaction, and a hook that works is never taken off."""
         installed = self.read()
-        # A link that has just arrived should not wait for the program.
+        # If the rules are loaded, add the hooks first: a link that has just arrived should not wait for ``nft`` to run.
         if is_loaded := ENTRY in installed.comments:
             self._add_hooks(wanted, installed)
         if installed.comments != wanted.comments:
