@@ -1,7 +1,7 @@
 """The bond manager, which creates a bond inside a pod and adds the links of the claim's other requests as members.
 
-The kit's ``InPodManager`` implements the hooks, and calls the members "ports". The kernel fails over by itself, so
-nothing here is on the path of a failure.
+The kit's ``InPodManager`` implements the hooks, and calls the members "ports". The kernel fails over by itself, so a
+failover needs nothing from this module.
 """
 
 from __future__ import annotations
@@ -72,7 +72,7 @@ class Bonds(InPodManager[BondSettings]):
         if mtu > limit:
             raise DeviceError(f"the bond's mtu {mtu} exceeds the {limit} of request {request}; set mtu for that, too")
 
-        # Once the bond exists, some modes ignore a new MAC, and balance-tlb would give it to every member.
+        # Set the MAC at creation. Later, some modes ignore a new MAC, and balance-tlb would give it to every member.
         mac = allocation.parameters.mac
         address = {"address": mac} if mac else {}
         netlink.add_link(name, "bond", mtu=mtu, **address, **own(allocation.parameters).kernel_options())

@@ -47,6 +47,7 @@ def _why_mac_is_fixed(member: Allocation) -> str:
     attributes, vf = member.device.attributes, member.parameters.own
     if attributes.get("linkLayer") == "InfiniBand":
         return f"is an InfiniBand link, whose address this mode would have to change; {_KEEP_MACS}"
+    # Only a VF of the SR-IOV manager has this attribute, and the parameter trust.
     if "pfPciBusID" in attributes and hasattr(vf, "trust") and not (vf.trust or vf.spoof_check is False):
         return f"is a VF without trust, whose MAC this mode changes; set trust: true in its class, or {_KEEP_MACS}"
     return ""

@@ -3,6 +3,9 @@
 A *port* is the host's end of a pod's veth pair. A *gateway* is the link that has the node's address in the pods'
 network: the bridge itself, or for a VLAN a further veth pair. No use is counted or stored. The ports stay on the host,
 so the kernel always shows what is in use.
+
+An *exemption* is a set of nftables rules that keeps the node from masquerading the packets that cross one of our
+bridges. A *tag* marks a link as ours, and says what it was created for.
 """
 
 from __future__ import annotations
@@ -84,7 +87,10 @@ class Bridges:
         return bridge
 
     def vlan_problem(self, netlink: Netlink, bridge: LinkInfo) -> str:
-        """Return why a bridge cannot have VLAN ports, or "". Turning filtering on could cut the node off."""
+        """Return why a bridge cannot have VLAN ports, or "".
+
+        Dragoman turns VLAN filtering on only for its own bridges. On one of the node's, that could cut the node off.
+        """
         if self.is_ours(bridge) or _kernel.filtering(netlink, bridge.index).enabled:
             return ""
         return f"bridge {bridge.name} does not filter VLANs; turn on its vlan_filtering, or use no VLANs on it"
@@ -145,7 +151,7 @@ class Bridges:
     def release(self, wanted: Connection) -> None:
         """Delete what no port needs any more, after the veth pair of ``wanted`` was deleted."""
         with self._lock, step(f"clean up bridge {wanted.bridge}"), Netlink() as netlink:
-            # A crash before tagging leaves a link that only its name identifies.
+            # A link is created under a temporary name, and then tagged. After a crash between, only that name shows it.
             for tag in (self._tag(wanted.bridge), self._tag(wanted.bridge, wanted.gateway_vlan)):
                 if link := netlink.link(tags.staging_name(tag)):
                     netlink.delete_link(link.index)

@@ -11,10 +11,10 @@ from dragoman_kit.netlink import Rtnl, nfnetlink
 
 Address = IPv4Address | IPv6Address
 
-_GET = 0x101
-_ORIGINAL, _REPLY, _STATUS, _STATUS_MASK = 1, 2, 3, 26
+_GET = 0x101  # IPCTNL_MSG_CT_GET, in the subsystem ctnetlink
+_ORIGINAL, _REPLY, _STATUS, _STATUS_MASK = 1, 2, 3, 26  # the attribute types of an entry
 _ADDRESSES = 1
-_SNAT, _DNAT = 0x10, 0x20
+_SNAT, _DNAT = 0x10, 0x20  # bits of an entry's status
 
 
 class Flow(NamedTuple):

@@ -20,7 +20,9 @@ _PHYSDEV = struct.Struct("64xBB")
 """Of ``struct xt_physdev_info``: the options that are negated, and those that are given."""
 _ANY_PORT = 0x04 | 0x08 | 0x10  # --physdev-is-bridged, --physdev-is-in and --physdev-is-out
 _ONWARD = frozenset({"accept", "jump", "goto"})
+"""The verdicts that do not drop a packet."""
 _NO_CONDITION = _ONWARD | {"counter", "log", "xt_comment"}
+"""The expressions that do not restrict which packets a rule matches."""
 
 _Steps = Sequence[Expression]
 _RulesByChain = Mapping[str, Sequence[Rule]]

@@ -21,7 +21,7 @@ from dragoman_kit.host import node_endpoints, subnet_use
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, address_entry, sysctl
 
 _PROTOCOL = 215
-"""``IFA_PROTO``. Kernels before 5.18 drop it, so there our addresses count as the node's."""
+"""The ``IFA_PROTO`` that marks our addresses. Kernels before 5.18 drop it, so there they count as the node's."""
 _IFA_F_NODAD = 0x02
 _SCOPE_LINK = 253
 _NO_MAC = "00:00:00:00:00:00"
@@ -63,7 +63,7 @@ def add(netlink: Netlink, proc: Path, link: LinkInfo, wanted: Sequence[str]) -> 
     """Add the addresses that are missing, and forward what arrives on the link."""
     for entry in map(address_entry, missing(netlink, link, wanted)):
         if link.kind == "bridge":
-            # Setting the MAC fixes it. Otherwise it follows the ports, and the pods' ARP entries go stale.
+            # Setting a bridge's MAC pins it. Otherwise it follows the ports, and the pods' ARP entries go stale.
             netlink.set_link(link.index, address=stable_mac(str(uuid4())) if link.mac == _NO_MAC else link.mac)
 
         is_ipv6 = entry["family"] == socket.AF_INET6
@@ -80,7 +80,7 @@ def remove(netlink: Netlink, link: LinkInfo) -> None:
     kept = list(of_the_node(netlink, link))
     for entry in filter(_is_ours, netlink.addresses(link.index)):
         if not any(_overlap(_interface(entry), other) for other in kept):
-            with contextlib.suppress(OSError):  # It was a secondary address of the one before.
+            with contextlib.suppress(OSError):  # The kernel has deleted it together with its primary address.
                 netlink.delete_address(entry)
 
 

@@ -17,11 +17,13 @@ from dragoman_kit.netlink import Netlink, nested, nlattr, wire
 
 PROMISCUOUS = 0x100
 PVID, UNTAGGED = 0x2, 0x4
+"""Flags of a port's VLAN: untagged frames that arrive belong to it, and its frames leave without a tag."""
 _RANGE_BEGIN, _RANGE_END = 0x8, 0x10
 
 _RTM_NEWLINK, _RTM_DELLINK, _RTM_GETLINK, _RTM_SETLINK = 16, 17, 18, 19
 _VLANS_AS_RANGES = 0x4
 _HEADER = struct.Struct("=16x4xiI4x")
+"""Of a link message: the link's index and flags, after the netlink header."""
 _IFF_UP = 0x1
 _IFNAME, _MASTER, _PROTINFO, _LINKINFO, _AF_SPEC = 3, 10, 12, 18, 26
 _BRPORT_MODE, _BRPORT_ISOLATED = 4, 33
@@ -55,7 +57,10 @@ class Filtering(NamedTuple):
 
 
 def ports(netlink: Netlink) -> dict[str, Port]:
-    """Return the ports of all bridges by name. This runs every few seconds, and pyroute2 needs 1 ms for a port."""
+    """Return the ports of all bridges by name.
+
+    The messages are decoded by hand, because this runs every few seconds, and pyroute2 needs 1 ms for each port.
+    """
     by_name = {}
     for message in netlink.dump(wire.LINK, _RTM_GETLINK, {"family": socket.AF_BRIDGE, "ext_mask": _VLANS_AS_RANGES}):
         (index, flags), attributes = _HEADER.unpack_from(message), dict(nlattr.split(message, _HEADER.size))
@@ -102,6 +107,7 @@ def set_vlans(netlink: Netlink, port: Port, wanted: frozenset[Vlan]) -> None:
 
 def _ranges(vlans: Collection[Vlan]) -> Iterator[Vlan]:
     """Yield the VLANs in the kernel's compact form: a run of consecutive IDs with equal flags is only its two ends."""
+    # Within a run of consecutive IDs, the ID minus its position in the sorted list stays the same.
     for _, run in itertools.groupby(enumerate(sorted(vlans)), lambda item: (item[1].id - item[0], item[1].flags)):
         first, *rest = (vlan for _, vlan in run)
         if rest:

@@ -108,7 +108,8 @@ class Bridge(NetdevManager[BridgeSettings]):
         problem = _uplinks.outage(bridge, links) if bridge.up else link_outage(f"bridge {name} is down", down=[name])
 
         if uplinks:
-            # The agent then also counts the outages between two scans. One of several uplinks may fail.
+            # With depends_on, the agent also counts the outages between two scans. Several uplinks are not listed,
+            # because the bridge still works if one of them fails.
             needed = (name, *uplinks) if len(uplinks) == 1 else (name,)
             device = _device(entry, has_uplink=True)
             attributes = {**device.attributes, "defaultMtu": bridge.mtu}
@@ -140,7 +141,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         """Create the veth pair, by default with the MTU of the node's bridge."""
         wanted = self._connection(Record(allocation=allocation))
         bridge = self._bridges.find(netlink, wanted)
-        # A created bridge has the MTU that some other claim chose.
+        # The MTU of a bridge that Dragoman created is no default, because some other claim chose it.
         mtu = allocation.parameters.mtu or (
             bridge.mtu if bridge and not self._bridges.is_ours(bridge) else _DEFAULT_MTU
         )

@@ -1,6 +1,9 @@
-"""Remembers which bridges the node itself has created, so that Dragoman replaces none by an empty one while it is gone.
+"""Remembers which bridges the node itself has created.
 
-Each has a file, which an administrator deletes after removing the bridge or its uplinks for good.
+Such a bridge may be gone for a while. Dragoman must not create an empty bridge of that name meanwhile, which would lack
+the *uplinks*, the ports that lead to the network.
+
+Each bridge has a file, which an administrator deletes after removing the bridge or its uplinks for good.
 """
 
 from __future__ import annotations
@@ -45,7 +48,8 @@ class NodeBridges:
     def get(self, name: str) -> NodeBridge | None:
         """Return what is known of a bridge, or None if it is not the node's. Raises ``OSError``."""
         known = self._unsaved.get(name) or self._read(name)
-        # One without an uplink may be the CNI bridge plugin's, which nothing else brings back after a reboot.
+        # A bridge without uplinks counts only within one boot. It may be the CNI bridge plugin's, which nothing else
+        # brings back after a reboot, so Dragoman may create it then.
         return known if known and (known.uplinks or known.boot_id == self._this_boot()) else None
 
     def remember(self, name: str, uplinks: Sequence[str]) -> NodeBridge:

@@ -46,7 +46,8 @@ class NodeFirewall:
     def problems(self, links: Sequence[PodLink]) -> list[tuple[Problem, ...]]:
         """Return the problems of each link."""
         now = time.monotonic()
-        # A call may be about one link, and its reading must also serve the next call about all.
+        # Readings are rare, and this call may be about only one link. So read for all links that were recently asked
+        # about, or the next call about all links would find no result for them.
         recent = {link: asked for link, asked in self._asked.items() if now - asked < _FORGET_SECONDS}
         self._asked = recent | dict.fromkeys(links, now)
 
@@ -107,7 +108,7 @@ def _filtered(
         return list(_forward_chains.closed_to(netfilter, family, bridge))
 
     for link in links:
-        # A virtual machine sets its addresses itself.
+        # Assume IPv4 for a link without known addresses, such as that of a virtual machine, which sets its own.
         used = {address.version for address in link.addresses} or {4}
         families = {family for version in used.intersection(versions) for family in _FAMILIES[version]}
         for family in sorted(families):

@@ -43,7 +43,8 @@ def conflicts(netlink: Netlink, index: int | None, address: Interface, routes: I
 def _takes_from(address: Interface, destination: IPv4Network | IPv6Network) -> bool:
     """Return whether the address takes traffic from a route.
 
-    Every subnet is part of a default route, and every private one may be part of a route to all of them.
+    A summary route does not count, because any subnet lies in one: a default route, another of at most /8, or a route
+    to a whole private range.
     """
     is_summary = destination.prefixlen <= 8 or destination in _PRIVATE_RANGES
     return address.ip in destination and not (is_summary and destination.prefixlen < address.network.prefixlen)

@@ -1,6 +1,7 @@
 """Creates and configures veth pairs with one end, the port, in a bridge. The other serves a pod, or is a gateway.
 
-A port is found by its name, which is a hash of the other end's tag. The kernel deletes the two together.
+The other end has a *tag*, which marks it as Dragoman's and says what it was created for. A port is found by its name,
+which is a hash of that tag. The kernel deletes the two ends together.
 """
 
 from __future__ import annotations
@@ -72,7 +73,8 @@ def stable_mac(seed: str, prefix: str = "02") -> str:
 
 def add_pair(netlink: Netlink, name: str, tag: str, *, mac: str, mtu: int) -> None:
     """Create the link ``name`` and its port, both down. Raises ``OSError``."""
-    # A bridge without a fixed MAC takes the lowest of its ports. That would change the node's MAC.
+    # The port gets a very high MAC. A bridge without a fixed MAC takes the lowest of its ports, so a low one could
+    # change the node's MAC.
     port = {"ifname": port_name(tag), "address": stable_mac(tag, "feff"), "mtu": mtu}
     netlink.add_link(name, "veth", address=mac, mtu=mtu, peer=port)
 

@@ -35,6 +35,7 @@ def install(netlink: Netlink, index: int, mac: str) -> None:
         + nlattr.pack(_OPS, program)
         + nlattr.pack(_FLAGS, struct.pack("=I", _DIRECT_ACTION))
     )
+    # The filter's priority, 1, and its protocol share the field ``info``.
     place = {"index": index, "parent": _INGRESS_FILTERS, "handle": 1, "info": 1 << 16 | socket.htons(_ETH_P_ALL)}
     entry = place | {"kind": "bpf", "options": options}
     netlink.request(wire.TRAFFIC_CONTROL, _RTM_NEWTFILTER, entry, NLM_F_CREATE | NLM_F_REPLACE)
@@ -49,6 +50,7 @@ def is_installed(netlink: Netlink, index: int, mac: str) -> bool:
 def _program(mac: str) -> bytes:
     """Return the program: compare the frame's source MAC in two parts, and drop the frame if either differs."""
     high, low = struct.unpack("!IH", bytes.fromhex(mac.replace(":", "")))
+    # Each instruction is: operation, instructions to skip if true, instructions to skip if false, operand.
     instructions = (
         (_LOAD_WORD, 0, 0, _SOURCE_MAC),
         (_JUMP_IF_EQUAL, 0, 3, high),

@@ -12,7 +12,9 @@ from dragoman_kit.causes import link_outage
 from dragoman_kit.netlink import LinkInfo
 
 _LOCAL_KINDS = ("tun", "netkit", "dummy")
+"""The kinds of link that end on this node."""
 _NIC_NAMES = ("eth", "en", "uplink")
+"""How the name of a veth begins if it stands in for a NIC."""
 
 
 def of(bridge: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:

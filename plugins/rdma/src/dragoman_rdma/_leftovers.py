@@ -1,7 +1,8 @@
-"""Restores an RDMA device's traffic class if its pod ended without ``after_detach``, as while the plugin is not loaded.
+"""Restores an RDMA device's traffic class after a pod has ended without the hook ``after_detach``.
 
-The link's stored plan is gone by then. So each device in a pod also has a file in the plugin's state folder with the
-node's own values, which a later sweep writes back.
+That happens, for example, while the plugin is not loaded. The node's own values are in the link's stored plan, but that
+is gone by then. So each device in a pod also has a file with those values in the plugin's state folder, which a later
+sweep writes back.
 """
 
 from __future__ import annotations

@@ -94,7 +94,8 @@ class Rdma:
             self._links[link.id] = link
             self._report()
 
-    after_attach = before_attach  # in exclusive mode, the move hides trafficClass and resets tos
+    # Again after the move into the pod, which resets tos in exclusive mode. trafficClass is hidden by then.
+    after_attach = before_attach
 
     @hookimpl
     def after_detach(self, request: DetachLink) -> None:
@@ -121,7 +122,7 @@ class Rdma:
 
     @hookimpl
     def sweep_links(self, request: SweepLinks) -> None:
-        """Report the problems of just these links, also after a restart, and restore the classes of all others."""
+        """Report the problems of the links in the request, and restore the traffic classes that other links left."""
         with self._links_lock:
             self._links = {link.id: link for link in request.links}
             self._report()

@@ -21,14 +21,19 @@ _libc = ctypes.CDLL(None, use_errno=True)
 
 @contextlib.contextmanager
 def devices_folder(sys: Path, netns: Netns | None) -> Iterator[Path]:
-    """Yield ``class/infiniband`` as a pod sees it, or the host. Raises ``FileNotFoundError`` if the pod has ended.
+    """Yield the folder ``class/infiniband`` as the pod with ``netns`` sees it, or as the host does if that is None.
 
-    The body runs in the pod's namespace, because some drivers show a GID only to the namespace of its link.
+    ``sys`` is where the host's sysfs is mounted. Raises ``FileNotFoundError`` if the pod has ended.
+
+    The ``with`` block runs in the pod's namespace, because some drivers show a GID, a port's address, only to the
+    namespace of its link.
     """
     with contextlib.ExitStack() as stack:
         if netns is not None:
             handle = stack.enter_context(namespaces.opened(netns))
             stack.enter_context(namespaces.entered(handle))
+            # In exclusive mode an RDMA device belongs to one network namespace. A sysfs shows only the devices of the
+            # namespace in which it was mounted, so the host's lacks the pod's.
             if rdma.is_exclusive(sys):
                 mount = _mount_sysfs()
                 stack.callback(os.close, mount)

@@ -14,7 +14,7 @@ from dragoman_rdma import _gids, _sysfs
 _VARIABLES = {"nccl": ("NCCL_IB_HCA", "="), "ucx": ("UCX_NET_DEVICES", ""), "nvshmem": ("NVSHMEM_HCA_LIST", "")}
 """Each library's variable, and how its value starts. Without "=", NCCL takes mlx5_1 to mean mlx5_10 too."""
 _GID_SECONDS = 0.5
-"""How long a claim waits for the kernel to add its GIDs."""
+"""How long a claim waits for the kernel to add its GIDs, the RDMA addresses that it derives from IP addresses."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,11 +70,12 @@ def _read(sys: Path, record: Record, access: rdma.Access, deadline: float) -> _F
 
 
 def _ports(sys: Path, device: Path, record: Record) -> list[Path]:
-    """Return a device's ports. A link on a parent uses only the parent's."""
+    """Return the ports of an RDMA device that the pod's link can use. A link on a parent uses only the parent's."""
     ports, parent = _sysfs.ports(device), record.allocation.device.attributes.get("parentIfName")
     named = [port for port in ports if read_attribute(port / "gid_attrs/ndevs/0") == parent]
 
-    # The link of another port can have the same name in its pod. Links count their ports from 0, RDMA devices from 1.
+    # The parent's name may be ambiguous, because another port's link can have the same name in its pod. So also compare
+    # the port's number. Links count their ports from 0, RDMA devices from 1.
     number = read_attribute(sys / f"class/net/{parent}/dev_port")
     numbered = [port for port in named if str(int(port.name) - 1) == number]
     return numbered or named or ports

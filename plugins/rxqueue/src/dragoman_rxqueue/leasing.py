@@ -1,4 +1,7 @@
-"""Leases an RX queue of a NIC to a pod's netkit interface, verifies that lease, and explains the kernel's refusals."""
+"""Leases an RX queue of a NIC to a pod's netkit interface, verifies that lease, and explains the kernel's refusals.
+
+A *lease* is a feature of the kernel: it makes a receive queue of a NIC appear as a queue of a virtual interface.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +51,8 @@ def lease_problem(nic: Nic, queue: int, virtual: int, pod: Netns | None) -> str:
     try:
         with netns.opened(pod) as handle:
             if held is None:
-                # A NIC that is down hides its leases. One that was registered anew has taken the interface with it.
+                # A NIC that is down hides its leases, so look for the pod's interface. If the NIC was removed and
+                # registered anew, the kernel has deleted that interface.
                 with Netlink.inside(handle) as netlink:
                     return "" if any(link.kind == "netkit" for link in netlink.links()) else ended
             is_ours = (held.netns_id, held.queue) == (queues.netns_id(handle), virtual)

@@ -1,7 +1,8 @@
 """The hooks of the RX queue manager, which gives a pod one receive queue of a NIC that stays on the host.
 
-Preparing a claim reserves a queue, and attaching leases it to the netkit interface that the pod already has. The
-manager keeps no state: a share's reservation is its plan in the ledger.
+Preparing a claim reserves a queue. Attaching *leases* it to the netkit interface that the pod already has: the kernel
+then shows the NIC's *physical* queue as a *virtual* queue of that interface. The manager keeps no state. The reserved
+queue's number is the result of ``plan_device``, which the ledger stores.
 """
 
 from __future__ import annotations
@@ -89,7 +90,7 @@ class RxQueues:
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
-        """Follow link events, and poll the queue counts: a change of those causes none."""
+        """Follow link events, and poll the number of queues, because a change of that number causes no event."""
 
         def queue_counts() -> list[int]:
             return [len(list((self._sys / "class/net" / name).glob("queues/rx-*"))) for name in self._offered]

@@ -1,6 +1,7 @@
-"""Keeps the traffic classes that the node has set on a VF's RDMA device, which each rebind replaces with a new one.
+"""Preserves the traffic classes that the node has set on a VF's RDMA device.
 
-The plan records them before anything changes. They are inside its ``link``, where older agents accept unknown keys.
+Each rebind of the VF's driver replaces the RDMA device with a new one, which lacks them. So the *plan*, the stored
+state of the VF before its claim, records them. They are inside its ``link``, where older agents accept unknown keys.
 """
 
 from __future__ import annotations

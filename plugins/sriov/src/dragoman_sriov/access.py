@@ -30,7 +30,8 @@ def list_vfs(kernel: SriovKernel, pf: Pf) -> Mapping[int, VfSettings] | None:
     if pf.name is None and not pf.problem:
         return None
     listed = kernel.list_vfs(_ifindex(pf))
-    # mlx5 never leaves out a VF that resets. It lists none where the switch is not the host's, as on a BlueField.
+    # An empty list usually means that the VFs are resetting, but mlx5 lists those too. It lists none only if the card's
+    # switch is not the host's, as on a BlueField, and then there are no settings.
     return None if not listed and pf.is_mlx5 else listed
 
 
@@ -73,7 +74,7 @@ class VfAccess:
                 vf_settings.when_ready(partial(self.kernel.set_vf, _ifindex(pf), self.index, change))
 
     def require_unused(self) -> None:
-        """Raise unless the host can do without its interface."""
+        """Raise if the host uses the VF's interface."""
         with step(f"find out whether the host uses VF {self.address}"):
             use = self.with_link(lambda link: sysfs.host_use().get(link.name))
         if use:

@@ -1,7 +1,7 @@
 """Helpers for the MAC and the InfiniBand GUIDs of a VF: generating them, and finding out who has set them.
 
-A MAC that is set on the PF, the admin MAC, forbids an untrusted VF to choose another; zero lifts that. Most drivers
-show a MAC that the VF chose in the same field, so only the VF's interface tells the two apart.
+A MAC that is set on the PF, the *admin MAC*, forbids an untrusted VF to choose another. Setting it to zero lifts that
+ban. Most drivers show a MAC that the VF chose in the same field, so only the VF's interface tells the two apart.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ RELEASED_GUID = "ff:ff:ff:ff:ff:ff:ff:ff"
 """Stands for no GUID if the firmware refuses zero, and on VFs that ib-sriov-cni has used."""
 
 _FROM_PF, _SET_ON_LINK = "0", "3"
+"""Values of ``addr_assign_type``: NET_ADDR_PERM, a MAC that the driver got from the PF, and NET_ADDR_SET."""
 _LOCALLY_ADMINISTERED = 0x02
 
 
@@ -46,14 +47,20 @@ def grouped(guid: str | None) -> str | None:
 
 
 def is_own_mac(pf: Pf, shown: str | None, link_mac: str | None, origin: str) -> bool:
-    """Return whether the MAC that the PF shows was chosen by the VF."""
+    """Return whether the MAC that the PF shows was chosen by the VF.
+
+    ``link_mac`` is the MAC of the VF's interface, and ``origin`` is that interface's ``addr_assign_type``.
+    """
     if shown is None or shown != link_mac or pf.is_mlx5 or origin == _FROM_PF:
         return False
     return origin == _SET_ON_LINK or bool(int(shown[:2], 16) & _LOCALLY_ADMINISTERED)
 
 
 def admin_mac(pf: Pf, shown: str | None, snapshot: JsonObject | None) -> str | None:
-    """Return the admin MAC of a VF with that interface. Without an interface, what the PF shows has to count."""
+    """Return a VF's admin MAC, given the MAC that the PF shows and the snapshot of the VF's interface.
+
+    Without an interface nothing tells the two kinds of MAC apart, so the shown one is taken for the admin MAC.
+    """
     return NO_MAC if snapshot and is_own_mac(pf, shown, snapshot["mac"], snapshot.get(MAC_ORIGIN, "")) else shown
 
 
@@ -70,5 +77,5 @@ def with_hardware_guids(vf: VfAccess, shown: VfSettings) -> VfSettings:
 
 
 def _guid(file: Path) -> str | None:
-    """Read a GUID from a sysfs file that holds one, or a GID, whose lower half it is."""
+    """Read a GUID from a sysfs file. The file may also hold a GID, a port's address, whose lower half is the GUID."""
     return bytes.fromhex(read_optional(file).replace(":", "")[-16:]).hex(":") or None

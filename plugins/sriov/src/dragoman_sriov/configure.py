@@ -1,8 +1,10 @@
 """Brings a VF into the state that a claim wants, and back: its settings on the PF, its MAC or GUID, and its driver.
 
 Both directions compare with the kernel before every change, so they complete whatever an interrupted call left. A VF's
-driver reads a new MAC or GUID only when it is bound, so such a change needs a rebind. ``addressing`` explains the
-*admin MAC*.
+driver reads a new MAC or GUID only when it is bound, so such a change needs a rebind.
+
+The *plan* is the stored state of the VF before its claim. The *admin MAC* is a MAC that is set on the PF, unlike one
+that the VF chose itself. An *instance* identifies one life of a VF, and changes when the VF is recreated.
 """
 
 from __future__ import annotations
@@ -27,13 +29,14 @@ from dragoman_sriov.sysfs import Pf
 
 _NOTHING = VfSettings()
 _PROVISIONAL_NAME = re.compile(r"(eth|ib|dev|dragoman)\d+")
+"""The names that a link has before udev renames it, or while it is on its way back from a pod."""
 
 
 class VfConfigurator:
     """Configures or restores one claimed VF. An instance serves one operation.
 
     Creating it and all methods raise ``DeviceError``; ``LinkMissing`` if the VF is gone.
-    ``recreated`` is for a record that does not name the instance of its VF, when there is other evidence.
+    ``recreated`` says that the VF is known to be a new one, for an older record that has no instance to compare.
     ``attaching`` means that link plugins may have configured the VF for its pod already.
     """
 
@@ -55,7 +58,7 @@ class VfConfigurator:
         self._classes = held.state.traffic_classes or _traffic_classes.recorded(held.plan.link)
         if recreated or held.instance not in (None, self._instance):
             self._renewed = plan.renew(held.plan, kernel, context.host, held.allocation)
-            if attaching:  # A class that the VF has now may be the pod's.
+            if attaching:  # A traffic class that the VF has now may be the pod's, so it is not recorded as the node's.
                 self._renewed = replace(self._renewed, link=_traffic_classes.without(self._renewed.link))
             else:
                 self._classes = self._classes_of_new_vf(self._renewed)
@@ -97,7 +100,7 @@ class VfConfigurator:
         current = vf.settings()
         address = self._address_to_restore(current)
 
-        # First, so that a process that still has the VF open never sees it outside the claim's VLAN.
+        # Unbind first, so that a process that still has the VF open never sees it outside the claim's VLAN.
         driver = vf.driver()
         if driver != previous.binding.driver or vf.is_open() or (address != _NOTHING and not is_vfio(driver)):
             vf.unbind()
@@ -108,6 +111,7 @@ class VfConfigurator:
         except DeviceError:
             if address.node_guid != NO_GUID:
                 raise
+            # The firmware may refuse a GUID of zero, so write the other value that stands for none.
             vf.write(_NOTHING, VfSettings(node_guid=addressing.RELEASED_GUID, port_guid=addressing.RELEASED_GUID))
 
         vf.bind(previous.binding)
@@ -140,7 +144,10 @@ class VfConfigurator:
         return Prepared(state=stored, target=target)
 
     def _classes_of_new_vf(self, renewed: plan.Plan) -> JsonObject:
-        """Return the node's traffic classes. If an interrupted recovery may have wiped them, the old ones hold."""
+        """Return the traffic classes that the node has set on a recreated VF.
+
+        An interrupted recovery may have rebound the VF, which wipes them. Then the old classes fill the gaps.
+        """
         current = _traffic_classes.recorded(renewed.link)
         may_be_rebound = renewed.link is None or addressing.is_set(self._vf.settings().mac)
         return self._classes | current if may_be_rebound else current
@@ -190,10 +197,11 @@ class VfConfigurator:
         return None if addressing.is_set(addressing.with_hardware_guids(self._vf, current).node_guid) else generated
 
     def _set_address(self, address: VfSettings) -> None:
-        """Write a MAC or GUIDs, even if the PF shows them already: that may be the VF's own choice."""
+        """Write a MAC or GUIDs, even if the PF shows them already, because the VF may have chosen those itself."""
         try:
             self._vf.write(_NOTHING, address)
         except DeviceError as error:
+            # Go on only if the driver does not support setting a MAC, and the claim has not asked for one.
             if self._wanted.mac or not address.mac or getattr(error.__cause__, "errno", 0) != errno.EOPNOTSUPP:
                 raise
             self._context.logger.warning("VF %s chooses its own MAC: %s", self._vf.address, error)
@@ -229,6 +237,7 @@ class VfConfigurator:
         return addressing.admin_mac(self._vf.pf(), self.plan.settings.mac, self.plan.link)
 
     def _generated(self, length: int) -> str:
+        """Return the claim's generated address of ``length`` bytes: 6 for a MAC, 8 for a GUID."""
         return addressing.generate(self._allocation, self._vf.address, length)
 
     def _bind_for_claim(self, *, with_own_mac: bool) -> None:

@@ -12,7 +12,7 @@ from dragoman_kit.netlink import DEFAULT_ROUTE_GROUPS, Rtnl, may_move_default_ro
 
 _NETLINK_KOBJECT_UEVENT = 15
 _GROUP = 1
-"""The kernel's own uevents, and ``RTMGRP_LINK``."""
+"""The multicast group of the kernel's own uevents. In rtnetlink, the same number is ``RTMGRP_LINK``."""
 _TICK_SECONDS = 0.5
 _RESYNC_SECONDS = 60.0
 
@@ -26,8 +26,8 @@ def changes(
 ) -> Iterator[None]:
     """Yield at first, after link or PCI events, when ``requested`` or ``is_due``, and every minute; once per tick.
 
-    A VF without a network interface causes no link events, and a change of carrier no uevent. With ``default_route``,
-    changes of default routes count too.
+    Both kinds of event are needed: a VF without a network interface causes no link event, and a change of carrier
+    causes no uevent. With ``default_route``, changes of default routes count too.
     """
     sources = [
         (socket.NETLINK_ROUTE, _GROUP, _is_hardware_link),
@@ -52,10 +52,10 @@ def changes(
 
 
 def _is_hardware_link(message: bytes) -> bool:
-    """Every pod of the node creates a virtual link, which is no reason to scan."""
+    """Return whether a link event is about hardware. Every pod creates a virtual link, which is no reason to scan."""
     return parse_link(message).kind is None
 
 
 def _is_on_pci(uevent: bytes) -> bool:
-    """This matches the device path, so it covers a function's RDMA device too."""
+    """Return whether a uevent's device path is below a PCI bus. That covers a function's RDMA device too."""
     return b"/pci" in uevent

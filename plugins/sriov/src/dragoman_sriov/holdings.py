@@ -28,7 +28,7 @@ class Holding:
             raise DeviceError(f"the record of device {record.allocation.device.name} is incomplete; recreate its pod")
 
         prepared = record.prepared
-        # An attach configures a VF that was recreated since its setup.
+        # If the VF was recreated since its setup, the attach has configured it again, and has the newer state.
         if prepared and record.attached and State.from_json(record.attached.state).instance:
             prepared = replace(prepared, state=record.attached.state)
         renewed = State.from_json(prepared.state).plan if prepared else None

@@ -48,6 +48,7 @@ class Scan:
         # A VF that was set up or freed meanwhile may have been read in any state.
         self._held = held_before | held_after
         self._settled = [held for key, held in held_after.items() if held.prepared and held_before.get(key) is held]
+        """The holdings that are prepared, and did not change during the scan. Only those can be found lost."""
 
     def devices(self) -> tuple[Device, ...]:
         """Return the devices. Those whose claim has lost its VF are unhealthy, and listed even if they are gone."""
@@ -63,7 +64,7 @@ class Scan:
 
     def _devices_of(self, pf: Pf, vfs: Sequence[Vf]) -> Iterator[Device]:
         iface = self._ifaces.get(pf.address)
-        # Most claims that a pool of Ethernet VFs serves would fail on an InfiniBand VF.
+        # An InfiniBand PF must be listed, because most claims that a pool of Ethernet VFs serves would fail on its VFs.
         offers_all = iface is not None or (self._settings.offers_unlisted and not pf.has_infiniband_class)
         groups = self._groups.get(pf.address, ())
         if iface is not None and iface.bandwidth is not None:
@@ -103,7 +104,10 @@ class Scan:
 
     @cached_property
     def _used(self) -> Collection[str]:
-        """The links that the host uses. The agent withholds such a VF, but cannot know which VFs a share may get."""
+        """The links that the host uses.
+
+        The agent withholds a dedicated VF with such a link. It cannot do that for the VFs behind a shared device.
+        """
         with step("find out which links the host uses"):
             return sysfs.host_use().keys()
 
@@ -119,11 +123,15 @@ class Scan:
         return None
 
     def _before_claims(self, vfs: Sequence[Vf], *, shared: bool) -> Iterator[Vf]:
-        """Yield held VFs as they will be once freed, except those claimed before ``bandwidth`` was set or removed."""
+        """Yield the VFs, and each held one as it will be once it is freed.
+
+        ``shared`` says whether the PF is a shared device now. A VF that was claimed the other way, before ``bandwidth``
+        was set or removed, is left out.
+        """
         for vf in vfs:
             if (held := self._held.get(vf.function.address)) is None:
                 yield vf
-            elif shared == ("vf" not in held.allocation.device.private):
+            elif shared == ("vf" not in held.allocation.device.private):  # only a dedicated device names its VF
                 function = replace(vf.function, driver=held.plan.binding.driver)
                 yield replace(vf, function=function, link=(held.plan.link or {}).get("name"), unavailable="")
 

@@ -213,7 +213,10 @@ class Sriov(NetdevManager[SriovSettings]):
         return prepared, changed
 
     def _repair(self, vf: VfConfigurator) -> bool:
-        """A setting that cannot be written is no reason to take the VF from its pod. It stays reported as drift."""
+        """Repair a VF in use, and return whether it had to change. A failure is only logged.
+
+        A setting that cannot be written is no reason to take the VF from its pod. It stays reported as drift.
+        """
         try:
             return vf.repair()
         except DeviceError as error:
@@ -227,7 +230,7 @@ class Sriov(NetdevManager[SriovSettings]):
             if record.attached is not None or record.snapshot is not None:
                 return self._recover_attached(record, held, inspection)
 
-            # Any number of containers may be using a device without a link.
+            # Any number of containers may be using a device without a link, so an intact one must not be reset.
             intact = not _has_link(record) and held.state.instance and not inspection.loss(held)
             prepared, changed = self._apply(held, in_use=bool(intact) or held.plan.access(self._kernel).is_open())
         except DeviceError as error:
@@ -238,7 +241,7 @@ class Sriov(NetdevManager[SriovSettings]):
         return Recovered(outcome=Recovery.INTACT, prepared=None if prepared == record.prepared else prepared)
 
     def _recover_attached(self, record: Record, held: Holding, inspection: Inspection) -> Recovered:
-        """Repair the settings of a VF in a pod. A lost VF is left as it is: core detaches it, and then recovers it."""
+        """Repair the settings of a VF in a pod. A lost VF is left alone: the agent detaches it, then recovers it."""
         with contextlib.suppress(DeviceError):
             drifted = not inspection.loss(held) and inspection.drift(held, record)
             if drifted and self._repair(VfConfigurator(self.context, self._kernel, held)):

@@ -26,8 +26,9 @@ _GUIDS = ("node_guid", "port_guid")
 class Plan:
     """The VF, whether the claim uses it through vfio, and its previous state.
 
-    The ledger stores these field names, and older agents fail on any other, except inside ``link``. So ``settings``
-    has GUIDs only for a claim with ``guid``, which that release cannot read anyway.
+    The ledger stores these field names. After a rollback, an older agent fails on any unknown key, except inside
+    ``link``. So ``settings`` has the GUID keys only for a claim with the parameter ``guid``, which such an agent cannot
+    read anyway.
     """
 
     pf: str
@@ -97,9 +98,10 @@ def create(kernel: SriovKernel, host: HostPaths, allocation: Allocation, taken: 
 
 
 def renew(plan: Plan, kernel: SriovKernel, host: HostPaths, allocation: Allocation) -> Plan:
-    """Return the plan for a VF that was recreated: what it had before this claim is no longer what it must get back.
+    """Return a new plan for a VF that was recreated, as after a reboot. The new VF's state is the one to restore.
 
-    An interrupted recovery may have configured it already. So wherever it has what the claim wants, the old plan holds.
+    An interrupted recovery may have configured the new VF already. So wherever the VF has what the claim wants, that
+    value may be ours and not the VF's own, and the old plan's value is kept.
     """
     access = plan.access(kernel)
     pf, driver = access.pf(), access.driver()
@@ -111,15 +113,15 @@ def renew(plan: Plan, kernel: SriovKernel, host: HostPaths, allocation: Allocati
     wanted, now = asdict(parameters.vf_settings(allocation)), asdict(fresh.settings)
     kept = {key: value for key, value in asdict(plan.settings).items() if wanted[key] == now[key] is not None}
     previous_mac, link = addressing.admin_mac(pf, plan.settings.mac, plan.link), fresh.link
-    may_be_ours = driver is None or is_vfio(driver) == plan.vfio
+    binding_may_be_ours = driver is None or is_vfio(driver) == plan.vfio
     generated = addressing.generate(allocation, plan.address, 6)
-    if "mac" in kept or now["mac"] == generated or (may_be_ours and link is None and previous_mac == NO_MAC):
+    if "mac" in kept or now["mac"] == generated or (binding_may_be_ours and link is None and previous_mac == NO_MAC):
         kept["mac"], link = previous_mac, link and link | {"mac": None}
 
     return replace(
         fresh,
         settings=replace(fresh.settings, **kept),
-        binding=plan.binding if may_be_ours else fresh.binding,
+        binding=plan.binding if binding_may_be_ours else fresh.binding,
         link=link,
         rdma=fresh.rdma or plan.rdma,
     )

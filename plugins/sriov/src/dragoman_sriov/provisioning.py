@@ -24,7 +24,7 @@ from dragoman_sriov.settings import Iface, SriovSettings
 from dragoman_sriov.sysfs import Pf
 
 _FIRST_RETRY_SECONDS, _LONGEST_RETRY_SECONDS = 10.0, 300.0
-"""A failed attempt causes device events itself, which must not trigger the next one."""
+"""The delays after a failure. A failed attempt causes device events itself, which must not trigger the next attempt."""
 
 
 class _Instance(NamedTuple):
@@ -135,7 +135,7 @@ class Provisioner:
 
         if wanted > (total := int((pf.path / "sriov_totalvfs").read_text())):
             raise DeviceError(f"vfCount is {wanted}, but it supports at most {total} VFs")
-        # An administrator changes the count by way of 0, so that alone is no reason to create VFs again.
+        # A PF that has had VFs is left alone even if it has none now: an administrator changes the count by way of 0.
         if instance in self._provisioned and not self._settings.reconcile_vfs:
             failure = self._failures.get((instance, "vfCount"))
             kept = f"it keeps its {current} VFs although vfCount is {wanted}; set reconcileVfs to change it"
@@ -211,7 +211,8 @@ class Provisioner:
 
 
 def _instance(pf: Pf) -> _Instance:
-    # Without an interface, the inode of the link to the driver serves: sysfs does not reuse it.
+    # A PF's link gets a new index with each binding. Without a link, the inode number of the symlink to the driver
+    # serves, because sysfs does not reuse it.
     return _Instance(pf.address, pf.link_number("ifindex") if pf.name else (pf.path / "driver").lstat().st_ino)
 
 
@@ -221,6 +222,7 @@ def _count(pf: Pf) -> int:
 
 def _is_down(pf: Pf) -> bool:
     try:
+        # The flag with the value 1 is IFF_UP.
         return pf.name is not None and not int((pf.path / "net" / pf.name / "flags").read_text(), 16) & 1
     except OSError:  # It has just been renamed, and its link event follows.
         return True

@@ -19,7 +19,7 @@ from dragoman_sriov._groups import Group
 from dragoman_sriov.settings import Iface, SriovSettings
 from dragoman_sriov.sysfs import Pf
 
-_INFINIBAND_CLASS = "0x0207"
+_INFINIBAND_CLASS = "0x0207"  # how the PCI class code of an InfiniBand controller begins
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,6 +66,7 @@ class PfResolver:
         owners, problems = dict[str, int](), dict[int, Problem]()
         candidates = self._candidates() if self._groups or any(iface.selectors for iface in self._ifaces) else []
 
+        # Entries with a name come first, so that they take precedence over those with selectors.
         for entry, iface in sorted(enumerate(self._ifaces), key=lambda item: bool(item[1].selectors)):
             try:
                 matches = self._matching(iface, candidates) if iface.selectors else [self._named(iface.if_name)]

@@ -28,7 +28,7 @@ class State:
     plan: Plan | None = None
     """Replaces the record's plan once the VF has been recreated."""
     traffic_classes: JsonObject | None = None
-    """Replace those in the plan once the VF has been recreated."""
+    """The node's RDMA traffic classes, which replace those in the plan once the VF has been recreated."""
 
     def to_json(self) -> JsonObject:
         """Return the state in the form that hooks return."""

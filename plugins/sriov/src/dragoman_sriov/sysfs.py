@@ -15,11 +15,15 @@ from dragoman_kit.hardware import pci, pci_drivers
 from dragoman_kit.host import HostUse
 from dragoman_kit.netlink import Netlink
 
+# How PCI class codes begin.
 _ETHERNET_CLASS = "0x0200"
 _INFINIBAND_CLASSES = ("0x0207", "0x0c06")
 _ARPHRD_INFINIBAND = 32
 _REPRESENTOR = re.compile(r"(c\d+)?pf\d+([sv]f\d+)?|(vf)?\d+")
-"""``phys_port_name`` of a representor (the kernel's switchdev.rst); early drivers used the VF's number."""
+"""Matches the ``phys_port_name`` of a *representor*, such as ``pf0vf3``; early drivers used only the VF's number.
+
+A representor is a further link of the PF, which stands for a port of the card's switch (the kernel's switchdev.rst).
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,10 +51,10 @@ class Pf:
     def at(cls, sys: Path, address: str) -> Pf:
         """Return the PF at a PCI address, under its current name."""
         links = pci.link_attributes(sys, address, "phys_port_name", "ifindex", "iflink")
-        # The IPoIB interface of a partition is stacked on the PF's own.
+        # Leave out links that are stacked on another, as the IPoIB interface of a partition is on the PF's own.
         ports = {name: port for name, (port, index, lower) in links.items() if lower in (index, "") or len(links) == 1}
         names = [name for name, port in ports.items() if not _REPRESENTOR.fullmatch(port)]
-        # A representor has no port name while it is being registered.
+        # Prefer links with a port name, because a representor has none while it is being registered.
         names = [name for name in names if ports[name]] or names
         return cls(sys=sys, address=address, name=names[0] if len(names) == 1 else None)
 
@@ -162,12 +166,13 @@ def is_in_other_namespace(sys: Path, address: str) -> bool:
     """Return whether a function has an interface outside the host's network namespace."""
     if not pci.link_names(sys, address):
         return (pci.device_path(sys, address) / "net").is_dir()  # The folder goes with the last interface.
-    # A rename during the first reading looks like a hidden interface.
+    # Ask twice, because a rename during one reading looks like an interface in another namespace.
     return all(hardware.has_link_elsewhere(sys, f"bus/pci/devices/{address}") for _ in range(2))
 
 
 def is_up(sys: Path, vf: Vf) -> bool:
     """Return whether an interface of the VF is administratively up on the host."""
+    # The flag with the value 1 is IFF_UP.
     return any(
         int(flags or "0", 16) & 1 for (flags,) in pci.link_attributes(sys, vf.function.address, "flags").values()
     )

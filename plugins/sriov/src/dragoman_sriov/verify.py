@@ -1,6 +1,7 @@
 """Compares claimed VFs with the kernel, and changes nothing.
 
-A VF is *lost* if it is gone, recreated or bound to another driver. It has *drifted* if only its settings differ.
+A VF is *lost* if it is gone, recreated or bound to another driver. It has *drifted* if only its settings differ. Its
+*instance* is a value that changes when the VF is recreated.
 """
 
 from __future__ import annotations
@@ -67,7 +68,7 @@ class Inspection:
         if held.prepared is None:
             return False
 
-        # Older records have no instance. A new VF has another driver, IOMMU group or random MAC.
+        # Older records have no instance. Then a new VF shows by another driver, IOMMU group or random MAC.
         link, mac = held.plan.access(self._kernel).link(), held.allocation.parameters.mac
         expected = mac.lower() if mac else (held.plan.link or {}).get("mac")
         return bool(self.loss(held) or (link and expected not in (None, link.mac)))

@@ -228,7 +228,7 @@ class _Session:
             try:
                 return self._stable.assign(request, lasting, pool, choices)
             except CrdOutdated:
-                # A virtual machine then gets ordinary addresses, and a warning.
+                # Only a virtual machine goes on without its reservation: it gets ordinary addresses, and a warning.
                 if lasting.blank.owner.kind != MACHINE_INSTANCE:
                     raise
 
