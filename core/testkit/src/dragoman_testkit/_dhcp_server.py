@@ -1,6 +1,6 @@
 """A minimal DHCP server for tests, which can change its offer at any time and inspect the messages that it received.
 
-The lab runs the same test cases against dnsmasq.
+The *lab*, the tests that run in virtual machines, has the same test cases with dnsmasq as the server.
 """
 
 from __future__ import annotations
@@ -57,6 +57,8 @@ class DhcpServer:
 
     def answer(self, request: bytes) -> bytes | None:
         """Return the reply to a message, if it gets one."""
+        # The offsets are those of RFC 2131: transaction ID at 4, seconds at 8, client address at 12, MAC at 28, and
+        # options at 240. Option 53 is the message type, 50 the requested address, and 12 the host name.
         client_options = dict(_options(request[240:]))
         type_, client_address = client_options[53][0], client_options.get(50, request[12:16])
         ip = socket.inet_ntoa(client_address) if any(client_address) else None
@@ -65,7 +67,8 @@ class DhcpServer:
         self.received.append(Received(_TYPES[type_], ip, mac, secs, host_name))
         self.transactions.add(request[4:8])
 
-        # Read last, so that a message that is listed after a change gets the changed offer.
+        # The offer is read after the message is recorded. So if a test changes the offer and then sees a new message in
+        # ``received``, that message has got the changed offer.
         offer = self.offer
         if offer is None or type_ not in (_DISCOVER, _REQUEST):
             return None
@@ -83,6 +86,7 @@ class DhcpServer:
 
         # An option that is longer than 255 bytes is split (RFC 3396).
         parts = [(code, value[at : at + 255]) for code, value in options.items() for at in range(0, len(value), 255)]
+        # The request's header, with the operation BOOTREPLY and the offered address at offset 16.
         header = b"\x02" + request[1:16] + address.ip.packed + request[20:240]
         return header + b"".join(bytes([code, len(value)]) + value for code, value in parts) + b"\xff"
 

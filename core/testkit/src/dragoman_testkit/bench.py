@@ -1,7 +1,9 @@
 """A test bench that calls a device manager's hooks as the agent does, without an agent or a cluster.
 
-Each call has a timeout, and is checked for side effects on its arguments and on its thread's network namespace. State
-makes a round trip through JSON, so the records that the bench returns are what the ledger would return.
+Each call has a timeout, and is checked for side effects on its arguments and on its thread's network namespace.
+
+A *record* is all that the ledger stores about one allocated device. The manager's state in it makes a round trip
+through JSON here, so the records that the bench returns are what the ledger would return.
 """
 
 from __future__ import annotations
@@ -50,6 +52,7 @@ T = TypeVar("T")
 # rtnetlink(7): what the kernel adds to every link that is up.
 _SCOPE_LINK, _PROTO_KERNEL = 253, 2
 _PENDING_SECONDS = 0.1
+"""The pause before an attach that is pending is tried again."""
 
 SHARES = ("5a0c1d52-0000-4000-8000-000000000001", "5a0c1d52-0000-4000-8000-000000000002")
 CLAIMS = ("c1a10000-0000-4000-8000-000000000001", "c1a10000-0000-4000-8000-000000000002")
@@ -124,7 +127,7 @@ class Bench:
         return Record(allocation=allocation, plan=plan, prepared=self.setup(allocation, plan))
 
     def remember(self, record: Record) -> Record:
-        """Take the snapshot that precedes each attach. Return the resulting record."""
+        """Save the link's settings in the record's ``snapshot``, as the agent does before each attach."""
         assert record.prepared is not None
         if not isinstance(record.prepared.target, Link) or record.prepared.target.created_in_pod:
             return record
@@ -181,7 +184,7 @@ class Bench:
         self.call("free_device", FreeDevice(record=record))
 
     def recover(self, *records: Record, complete: bool = False) -> list[Recovered]:
-        """Call ``recover_devices``."""
+        """Call ``recover_devices``. ``complete`` tells the manager that it has no other records than these."""
         answers = list(self.call("recover_devices", RecoverDevices(records=records, complete=complete)))
         assert len(answers) == len(records), "recover_devices must return one result for each record, in order"
         return answers
@@ -205,7 +208,7 @@ def context(folder: Path, host: HostPaths | None = None) -> Context:
 
 
 def allocate(device: Device, parameters: Parameters, number: int = 0) -> Allocation:
-    """Return an allocation of the device, or of one share if it is shareable."""
+    """Return an allocation of the device, or of one share if it is shareable. ``number``, 0 or 1, selects the claim."""
     shared = device.allow_multiple_allocations
     amounts = {name: (value.policy and value.policy.default) or value.value for name, value in device.capacity.items()}
     return Allocation(

@@ -15,7 +15,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass
 
 _MESSAGE_KINDS, _GET = 4, 2
-"""rtnetlink(7): each object has four messages, new, delete, get and set; all but one change something."""
+"""rtnetlink(7) numbers its messages in fours: new, delete, get and set. All but the third change something."""
 _SIMULATED_CHANGE = "dragoman_testkit.change"
 _exempt = ContextVar("exempt", default=False)
 
@@ -88,6 +88,7 @@ def _changes(event: str, arguments: tuple[object, ...]) -> bool:
         return True
     if event == "dragoman_kit.request":
         return isinstance(arguments[0], int) and arguments[0] % _MESSAGE_KINDS != _GET
+    # The arguments of the audit event "open" are the path, the mode and the flags.
     if event != "open" or not isinstance(arguments[2], int):
         return False
     return bool(arguments[2] & os.O_ACCMODE) and str(arguments[0]).startswith(("/proc/sys/", "/sys/"))

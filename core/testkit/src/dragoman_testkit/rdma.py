@@ -1,4 +1,8 @@
-"""RDMA devices in a fake sysfs tree, for kernels without RDMA. The lab checks its rules against the real kernel."""
+"""RDMA devices in a fake sysfs tree, for kernels without RDMA.
+
+In *shared* mode, every network namespace sees all RDMA devices. In *exclusive* mode a device is in one namespace, and
+is moved into its pod. Tests in virtual machines compare this simulation with the real kernel.
+"""
 
 from __future__ import annotations
 

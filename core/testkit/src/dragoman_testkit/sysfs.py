@@ -42,6 +42,7 @@ class FakeSysfs:
         add_symlink(self.root / "class/net" / name, folder)
 
     def _add_function(self, routing_id: int, device: str, driver: str) -> Path:
+        # A PCI routing ID has 8 bits for the bus, 5 for the device and 3 for the function.
         address = f"0000:{routing_id >> 8:02x}:{routing_id >> 3 & 0x1F:02x}.{routing_id & 7}"
         folder, driver_folder = self.root / "devices/pci0000:00" / address, self.root / "bus/pci/drivers" / driver
         write_files(folder, vendor="0x8086", device=device, numa_node=-1, enable=1, driver_override="(null)")

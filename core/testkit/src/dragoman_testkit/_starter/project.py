@@ -17,7 +17,7 @@ from dragoman_hookspecs import DragomanError
 _TEMPLATES = Path(__file__).with_name("templates")
 _COPIED = ("pyproject.toml", "*.yaml", "src/*/*.py", "tests/*.py")
 _MAX_NAME = 50
-"""The chart derives the names of containers and volumes from it."""
+"""The longest name. It leaves room for the names of containers and volumes that the chart derives from it."""
 _CORE_NAMES = frozenset({"all", "allocator", "builtin", "dragoman", "hookspecs", "kit", "testkit"})
 _YAML_WORDS = frozenset({"false", "n", "no", "null", "off", "on", "true", "y", "yes"})
 

@@ -19,10 +19,14 @@ from dragoman_testkit.descriptors import held
 from dragoman_testkit.netns import Pod
 
 _AGAIN_SECONDS, _GONE_SECONDS = 0.1, 60.0
+"""The pause between retries, and how long the kernel may take to destroy a namespace."""
 
 
 class AttachTests(ContractBase):
-    """Tests that a link moves into a pod and comes back unchanged."""
+    """Tests that a link moves into a pod and comes back unchanged.
+
+    The fixture ``movable`` is a prepared device whose link is moved. Other managers skip these tests.
+    """
 
     def test_into_the_pod_and_back(self, bench: Bench, movable: Record, pod: Pod) -> None:
         before = host_links()
@@ -33,7 +37,7 @@ class AttachTests(ContractBase):
         with pod.entered():
             inside = host_links()
         assert attached.attached.interface in inside
-        assert attached.attached.mac in (None, inside[attached.attached.interface][2])
+        assert attached.attached.mac in (None, inside[attached.attached.interface][2])  # item 2 is the MAC
         assert attached.attached.interface == (self.parameters().pod_if_name or target_link(movable).name)
         assert target_link(movable).name not in host_links()
 

@@ -1,4 +1,7 @@
-"""Contract tests that crash the agent after each change that a hook makes through the kit."""
+"""Contract tests that crash a manager's hook after each change that it makes to the kernel.
+
+Only changes made with ``dragoman_kit``, the library for plugins, or by writing to sysctls and sysfs are noticed.
+"""
 
 from __future__ import annotations
 
@@ -18,12 +21,15 @@ from dragoman_testkit.crashes import crash_after
 class CrashTests(ContractBase):
     """Tests that the agent's next run undoes or finishes interrupted work.
 
-    Each test crashes a hook after 0, 1, 2 and more changes, until the hook completes. Only netlink, sysctl and sysfs
-    changes are crash points.
+    Each test crashes a hook after 0, 1, 2 and more changes, until the hook completes. A new manager object then stands
+    for the restarted agent. Its first recovery has ``complete=True``: it gets all records, so it may remove leftovers.
+
+    The fixture ``movable`` is a prepared device whose link is moved into the pod. Other managers skip those tests.
     """
 
     @pytest.mark.parametrize("rest", ["undone", "finished"])
     def test_a_setup_that_died_leaves_nothing_behind_once_it_is(self, bench: Bench, tmp_path: Path, rest: str) -> None:
+        """After the crash the device is freed: at once (``undone``), or after a second setup (``finished``)."""
         before = self.host_state()
         allocation = allocate(bench.scan().devices[0], self.parameters())
         plan = bench.plan(allocation)
@@ -59,6 +65,7 @@ class CrashTests(ContractBase):
 
             restarted = self.start_manager(tmp_path)
             (answer,) = restarted.recover(record, complete=True)
+            # A link that the manager did not create, such as a NIC, cannot be recreated. Its recovery need not succeed.
             if record.allocation.device.effective_link_source is LinkSource.HOST:
                 return
             assert answer.outcome is not Recovery.LOST, f"crashed after {changes} changes: {answer.message}"
@@ -77,6 +84,7 @@ class CrashTests(ContractBase):
                 crashed = crash_after(changes, bench.call, "attach_device", request)
 
                 restarted = self.start_manager(tmp_path)
+                # The crash may have left the link in the pod, and the manager must not call it lost for that.
                 assert restarted.recover(partial, complete=True)[0].outcome is Recovery.INTACT, (
                     "it may be inside the pod"
                 )

@@ -15,6 +15,7 @@ from dragoman_testkit.contract.base import ContractBase
 from dragoman_testkit.contract.variations import variations
 
 _TRIES, _HEAD_START = 5, 0.1
+"""How often a watch is tested, and the seconds that it runs before it is stopped."""
 
 
 class DescribeTests(ContractBase):
@@ -38,7 +39,7 @@ class DescribeTests(ContractBase):
             pytest.skip(f"the manager has no {hook}")
         expected = bench.describe(hook, prepared)
 
-        # Never started: with invented settings, start could reconfigure the hardware.
+        # These managers are not started, because with invented settings ``start`` could reconfigure the hardware.
         def create(settings: object) -> Bench:
             return Bench(self.descriptor.create(context(tmp_path, self.host_paths()), settings), self.limit)
 

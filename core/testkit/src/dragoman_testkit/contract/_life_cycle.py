@@ -1,4 +1,8 @@
-"""Contract tests for the life cycle that all devices share, with or without a link: verification and repair."""
+"""Contract tests for the life cycle that all devices share, with or without a link: verification and repair.
+
+A device's *target* is what an attach acts on: a link that is moved (``Link``), an interface that the pod already has
+(``InPlace``), or nothing. *Drift* is a setting of a device that has changed behind the manager's back.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +21,7 @@ from dragoman_testkit.netns import Pod
 _GROUP = 9
 """The position of a link's group in the values of ``host_links``."""
 _KIT_GROUPS = 2_000_000
+"""``dragoman_kit`` puts a link in a pod into the group with this number plus the link's index."""
 _MAC = 2
 """The position of a link's MAC in the values of ``host_links``."""
 
@@ -143,6 +148,7 @@ def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record,
         record = _give(bench, record, pod)
         link_before, settings = _link(record, pod), suite.observe_device(record, pod).settings
         suite.simulate_workload(record, pod)
+        # Found by its index, the first value, because the workload may have renamed it.
         link_after = next((link for link in _pod_links(pod).values() if link[:1] == link_before[:1]), link_before)
 
         view = _PodView(
@@ -188,7 +194,10 @@ def _take_back(bench: Bench, record: Record) -> Record:
 
 
 def _end_pod(bench: Bench, record: Record, pod: Pod) -> Record:
-    """Detach, and delete the pod's own interface as CNI does: a queue stays leased until that is gone."""
+    """Detach the device. For an ``InPlace`` device, also delete the pod's own interface, as CNI does at a pod's end.
+
+    A NIC's queue that was leased to that interface stays leased until the interface is gone.
+    """
     record, wanted = _take_back(bench, record), target(record)
     if isinstance(wanted, InPlace) and wanted.name:
         with pod.entered(), Netlink() as netlink:

@@ -20,14 +20,16 @@ from dragoman_testkit.bench import Bench, allocate, durable
 from dragoman_testkit.netns import Pod
 
 _HOST_GROUP = 99
+"""The link group of the host's links. It is not the default of 0, so that a plugin has to restore it."""
 _PENDING_SECONDS = 0.02
 
 
 class LinkBench:
     """Starts a link plugin, the attribute ``plugin``, and calls its hooks with a timeout of ``limit`` seconds.
 
-    Unlike the kit's managers, the bench restores only the name of a link that returns. A plugin serves any manager,
-    so it must undo its own changes.
+    The *steps* are the hooks ``before_attach`` and ``after_attach``. When a link returns to the host, the bench
+    restores only its name. Most managers restore more, but a plugin must work with any manager, so it has to undo its
+    own changes.
     """
 
     def __init__(self, plugin: object, limit: float) -> None:

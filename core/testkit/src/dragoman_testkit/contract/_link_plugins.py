@@ -191,7 +191,7 @@ class LinkPluginContract:
         if last in ("before_attach", "attach_device"):
             bench.step("before_attach", link)
         if last == "attach_device":
-            move_in(link)  # the result was not stored
+            move_in(link)  # the result is dropped, as if the agent had crashed before storing it
         for _ in range(2):
             bench.detach(link)
             assert state(link) == before

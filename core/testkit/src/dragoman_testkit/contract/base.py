@@ -107,7 +107,10 @@ class ContractBase:
             yield pod
 
     def host_state(self) -> tuple[object, object]:
-        """Return everything that must be as before once a device is freed. Rebinding a driver renumbers its link."""
+        """Return everything that must be as before once a device is freed.
+
+        The links' indexes are left out, because rebinding a driver gives its link a new one.
+        """
         return without_index(host_links()), self.device_state()
 
     @pytest.fixture
@@ -156,7 +159,7 @@ def _add_sibling(pod: Pod, name: str) -> None:
 
 
 def target(record: Record) -> object:
-    """Return what attach would act on."""
+    """Return what attach would act on: a ``Link`` to move, an ``InPlace`` interface of the pod, or None."""
     assert record.prepared is not None
     return record.prepared.target
 

@@ -1,6 +1,7 @@
 """Generates settings that differ from given ones in a single value.
 
-The contract suite uses them to check that the description of a prepared device does not depend on the settings.
+The contract suite for managers uses them to check that the hooks ``device_metadata`` and ``container_edits`` return the
+same for a prepared device, whatever the manager's settings are now.
 """
 
 from __future__ import annotations

@@ -23,6 +23,7 @@ LATEST = "1.1.0"
 NODE_NOT_GIVEN = "DeviceNodeNotGiven"
 """The reason of a pod's event about a device node that the sandbox cannot provide."""
 _KIND = re.compile(r"[A-Za-z]([A-Za-z0-9_.-]*[A-Za-z0-9])?/[A-Za-z]([A-Za-z0-9_.-]*[A-Za-z0-9])?")
+"""The grammar of a spec's ``kind``, ``vendor/class``."""
 _DEVICE = re.compile(r"[A-Za-z0-9]([A-Za-z0-9_.:-]*[A-Za-z0-9])?")
 
 

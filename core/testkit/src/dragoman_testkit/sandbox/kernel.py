@@ -61,7 +61,7 @@ def create_uplinks(uplinks: Sequence[str]) -> str:
                 link = netlink.link(end)
                 assert link is not None, f"the kernel created no link {end}"
                 netlink.set_link(link.index, up=True)
-        # Of the kinds that need no parent, few may move to another namespace: a bridge may not.
+        # A substitute must need no parent and be able to move to another namespace, which a bridge cannot.
         return next(kind for kind in ("dummy", "ifb", "veth") if _is_known(netlink, kind))
 
 

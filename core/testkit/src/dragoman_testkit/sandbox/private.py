@@ -18,7 +18,10 @@ from dragoman_hookspecs import DragomanError
 from dragoman_kit.netlink import Netlink
 
 _MARK = "SANDBOX_NAMESPACES"
-"""The variable that marks the re-executed process. It is not a setting of the agent."""
+"""The environment variable that marks the re-executed process. It is not a setting of the agent.
+
+Its value is the parent's process ID, which ``exec`` keeps. So a child that inherits the variable is not marked.
+"""
 
 
 class NoNamespaces(DragomanError):

@@ -54,7 +54,7 @@ class Scheduler:
         try:
             return self._allocate(wanted, self._api.list("resourceclaims"))
         except Unschedulable:
-            # A reason that holds even with every device free is the one to report.
+            # If the claims would not fit even with every device free, raise that reason instead.
             self._allocate(wanted, ())
             raise
 

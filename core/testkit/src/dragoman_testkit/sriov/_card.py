@@ -35,7 +35,8 @@ class SimulatedCard:
     The PF and the VFs ``pf0v0``, ``pf0v1`` and so on are real links in the calling thread's namespace. A link that is
     created later is named like ``eth0``, as on a host without udev. sysfs is a folder in ``root``. VFs cannot reach
     each other, and RDMA devices exist only in sysfs, as in shared mode. ``listings`` counts the calls of ``list_vfs``.
-    With ``probe_seconds``, the link appears that long after a bind, as with iavf, and the RDMA device later still.
+    If ``probe_seconds`` is set, a link appears that long after its driver is bound, as with iavf, and the RDMA device
+    later still.
     """
 
     def __init__(self, root: Path, profile: Profile = IGB, vfs: int = 2) -> None:

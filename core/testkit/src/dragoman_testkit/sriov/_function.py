@@ -37,7 +37,10 @@ class Machine:
 
 
 class Function:
-    """A PF, or with ``pf`` a VF. ``settings.mac`` is the admin MAC, and ``own_mac`` one that the VF chose."""
+    """A PF, or a VF if ``pf`` is given.
+
+    ``settings.mac`` is the *admin MAC*, which is set for the VF through its PF. ``own_mac`` is one that the VF chose.
+    """
 
     def __init__(self, machine: Machine, address: str, pf: Function | None = None) -> None:
         self.address, self.pf = address, pf
@@ -205,6 +208,7 @@ class Function:
                 entry.unlink()
             shutil.rmtree(self.path / "net" / self.link.name)
         if link:
+            # 0x1002 is IFF_MULTICAST and IFF_BROADCAST. The types are ARPHRD_INFINIBAND (32) and ARPHRD_ETHER (1).
             folder, flags = self.path / "net" / link.name, hex(0x1002 | link.up)
             write_files(folder, ifindex=link.index, mtu=link.mtu, flags=flags, address=link.mac)
             write_files(folder, addr_assign_type=self._mac_origin, type=32 if self._profile.infiniband else 1)

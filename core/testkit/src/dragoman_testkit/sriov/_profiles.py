@@ -46,6 +46,7 @@ class Profile:
     traffic_classes: bool = False
     """An RDMA device has ``tc/1/traffic_class`` of NVIDIA's own driver, and a folder in rdma_cm's configfs."""
     links: bool = True
+    """Whether the driver creates a link for each function."""
 
     @property
     def infiniband(self) -> bool:

@@ -58,6 +58,7 @@ class Faults:
         """
         self.frozen = False
         self.cuts = 0
+        """How often the watches were cut. A watch ends when this changes."""
         self._wake = wake
         self._rules: list[_Rule] = []
         self._released = asyncio.Event()

@@ -152,7 +152,7 @@ class Frontend:
         exact = wanted if request.query.get("resourceVersionMatch") == "Exact" else None
         objects = list(filter(self._matcher(request, target), self.store.all(target.resource, exact)))
 
-        # A page continues the previous one; a real server returns all pages as of one version.
+        # The continue token is just an offset into the current list. A real server returns all pages as of one version.
         begin, limit = (int(request.query.get(name) or 0) for name in ("continue", "limit"))
         end = begin + limit if limit else len(objects)
         paging: JsonObject = {"continue": str(end)} if end < len(objects) else {}
@@ -289,7 +289,7 @@ class _Connections(web.Server):
         """Register a new connection."""
         super().connection_made(handler, transport)
         if self._ended:
-            # Deferred, because aiohttp begins to serve a connection in its next turn, even one that is lost.
+            # Deferred, because aiohttp starts to serve a connection in the event loop's next turn, even a closed one.
             asyncio.get_running_loop().call_soon(transport.abort)
 
 

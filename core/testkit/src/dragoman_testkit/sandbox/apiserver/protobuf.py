@@ -102,3 +102,4 @@ def _condition(message: pb.Condition) -> JsonObject:
 
 
 _PLAIN = ("driver", "pool", "device", "shareID", "networkData")
+"""The fields of an entry that protobuf takes without conversion. The first four are strings."""

@@ -30,6 +30,7 @@ def fields(resource: Resource, text: str) -> Matcher:
 
 def labels(text: str) -> Matcher:
     """Compile a label selector."""
+    # Split at the commas that are outside the brackets of ``in (a,b)``.
     tests = [_label_test(part.strip()) for part in re.split(r",(?![^(]*\))", text) if part.strip()]
     return lambda obj: all(test(obj["metadata"].get("labels") or {}) for test in tests)
 

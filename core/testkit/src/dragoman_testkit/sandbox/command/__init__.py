@@ -109,7 +109,7 @@ class _Execute(click.Command):
     """Refuses an ambiguous option, such as a ``-c`` that was meant for the command to run."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        """Parse, and hint at ``--`` if an option of this command stands after the first word of the other."""
+        """Parse, and advise ``--`` if the command to run has an argument that is also an option of ``exec``."""
         if not ctx.resilient_parsing and (option := self._taken(ctx, args)) is not None:
             raise click.UsageError(
                 f"{option} would be an option of exec itself: write -- before the command to run, as in "
@@ -119,7 +119,10 @@ class _Execute(click.Command):
         return super().parse_args(ctx, args)
 
     def _taken(self, ctx: click.Context, args: list[str]) -> str | None:
-        """Return the first word of the command to run that click would parse as an option of ``exec``."""
+        """Return the first word of the command to run that click would parse as an option of ``exec``.
+
+        The first positional argument is the pod, so the command to run begins with the second.
+        """
         flags = {*ctx.help_option_names}
         with_value = {name for param in self.params if isinstance(param, click.Option) for name in param.opts}
 

@@ -73,6 +73,7 @@ def _refusals(obj: JsonObject, template: PodTemplate | None) -> list[str]:
 def _other_errors(obj: JsonObject, template: PodTemplate | None) -> Iterator[str]:
     """Check what the sandbox reads beyond claims and resources. Raises ``InvalidInput``."""
     metadata = obj.get("metadata") or {}
+    # The "x" stands for the random characters that the server appends, since a name must not end with a hyphen.
     generated = f"{metadata['generateName']}x" if metadata.get("generateName") else ""
     yield from (f"metadata.name: {why}" for why in names.subdomain(str(metadata.get("name") or generated)))
 

@@ -145,4 +145,5 @@ class Requests:
 
 
 def _is_unrelated(obj: JsonObject) -> bool:
+    """Return whether this is a well-formed object of a kind that the sandbox does not have."""
     return of_object(obj) is None and header_problem(obj) is None

@@ -52,17 +52,19 @@ def default(link_kind: str) -> SandboxSettings:
 def read(file: Path) -> SandboxSettings:
     """Read a settings file and its ``conf.d``, without the keys that the sandbox sets. Raises ``DragomanError``."""
     files = Source(file, environ={}, required=True).read_files()
+    # A layer is the content of one file. The first is the main file, and later ones override it.
     main, *drop_ins = layers = [Layer(layer.name, without_reserved(layer.data)[0]) for layer in files.layers]
     ignored = [
-        f"{layer.name}: {', '.join(keys)}: ignored, the sandbox has its own"
+        f"{layer.name}: {', '.join(reserved_keys)}: ignored, the sandbox has its own"
         for layer in files.layers
-        if (keys := without_reserved(layer.data)[1])
+        if (reserved_keys := without_reserved(layer.data)[1])
     ]
 
     loaded = check(Stack(layers))
     settings = loaded.settings
     pools = [pool.name for pool in settings.pools]
     for fragment in files.fragments:
+        # A ConfigFragment's ``spec`` has a node selector and another ``spec``, which has the settings.
         pools += [text_at(pool, "name") for pool in objects_at(fragment.data, "spec", "spec", "pools")]
     if blocked := [name for name in _NEEDED_BUILTINS if is_blocked(name, settings.blocked_plugins)]:
         raise DragomanError(f"{file}: blockedPlugins blocks {' and '.join(blocked)}, which the sandbox needs")
@@ -71,6 +73,7 @@ def read(file: Path) -> SandboxSettings:
         pools=list(dict.fromkeys(filter(None, pools))),
         main=_with_defaults(main.data),
         drop_ins={_yaml_name(Path(layer.name)): dict(layer.data) for layer in (*drop_ins, *files.fragments)},
+        # ``losses`` are the values of one file that a later file overrides.
         notes=[*files.warnings, *map(str, loaded.losses), *ignored],
     )
 
@@ -88,7 +91,7 @@ def _with_defaults(settings: Mapping[str, object]) -> JsonObject:
     # The agent has no pod here, so only its heartbeat shows that it is alive.
     defaults: JsonObject = {"logging": {"level": "debug"}, "monitoring": {"heartbeat": 3}}
     if find_spec("dragoman_pool_status"):
-        # There is no kube-controller-manager whose answer it should wait for.
+        # The plugin normally lets kube-controller-manager answer first, but the sandbox has none.
         defaults["pluginConfigs"] = {"poolStatus": {"graceSeconds": 0}}
     plugin_layers = [Layer("sandbox", extension.SETTINGS) for extension in _extensions.installed()]
     return merged(Stack([Layer("sandbox", defaults), *plugin_layers, Layer("main", dict(settings))]))

@@ -1,4 +1,8 @@
-"""The step of the demo in which the agent is killed between prepare and attach, and comes back."""
+"""The step of the demo in which the agent is killed between prepare and attach, and comes back.
+
+The pods red and green are running since an earlier step. A *guard* is a CDI device that each container with a link
+needs, and that the agent defines only once the link is attached. Until then the runtime cannot create the container.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +17,7 @@ async def crash(scene: Scene) -> None:
     story, node = scene.story, scene.node
     story.step("The agent is killed between prepare and attach, and comes back")
 
+    # These pods will pause after their claims are prepared, before their pod sandboxes start.
     scene.hold.hold("amber", "violet")
     for pool, name, address in (("uplink", "amber", "192.0.2.41/24"), ("lab", "violet", "192.0.2.42/24")):
         scene.start_pod(name, pool, {"podIfName": "net1", "addresses": [address]})

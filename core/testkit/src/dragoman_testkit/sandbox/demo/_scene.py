@@ -130,4 +130,5 @@ def lines(links: Iterable[LinkView]) -> list[str]:
 
 
 def _is_wire(link: LinkView) -> bool:
+    """Return whether this is ``lo`` or the far end of an uplink, which is a veth pair here."""
     return link.name == "lo" or link.name.endswith("-wire")

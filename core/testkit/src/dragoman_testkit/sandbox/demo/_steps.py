@@ -177,7 +177,7 @@ async def end(scene: Scene) -> None:
     scene.show_host()
     story.check("no network namespace", list(node.netns_dir.iterdir()), [])
     story.check("no row in the ledger", await node.agent.ask("allocations"), [])
-    # The files at the top of the agent's or a plugin's folder belong to no pod, such as the last list of policies.
+    # Files directly in the agent's or a plugin's folder, such as the last list of policies, belong to no pod, and stay.
     files = [path.name for path in (*node.cdi_dir.rglob("*.json"), *node.state_dir.glob("plugins/*/*/**/*.json"))]
     story.check("no CDI spec, guard or metadata file", files, [])
     story.check("no claim in the API server", node.api.list("resourceclaims"), [])

@@ -83,7 +83,7 @@ class FakeContainer:
             self._process = await self._spawn(self._argv, self._output.fileno())
             return
 
-        # As under runc, the mounts exist once it has started. The process shows that by closing the pipe.
+        # As under runc, the mounts must exist when this returns. Once they do, ``_CLOSE_STDIN`` closes the pipe.
         self._process = await self._spawn((*_CLOSE_STDIN, *self._argv), self._output.fileno(), asyncio.subprocess.PIPE)
         assert self._process.stdin
         await self._process.stdin.wait_closed()

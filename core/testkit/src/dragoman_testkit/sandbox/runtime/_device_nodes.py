@@ -14,7 +14,8 @@ from dragoman_testkit.sandbox.cdi import DeviceNumbers, Edits
 
 DEFAULT_NODES = {f"/dev/{name}": f"/dev/{name}" for name in ("null", "zero", "full", "random", "urandom", "tty")}
 _PROVIDED = ("/dev/pts", "/dev/ptmx", "/dev/fd", "/dev/stdin", "/dev/stdout", "/dev/stderr")
-# The script works in the machine's /dev, which so stays reachable after the tmpfs has covered it.
+# The script first enters the machine's /dev, which then stays reachable by relative paths after the tmpfs covers it.
+# Its arguments are pairs of a source and a path in the container, then "--" and the command.
 _SCRIPT = """
 cd /dev
 mount --no-mtab -t tmpfs -o mode=755 container /dev

@@ -64,6 +64,7 @@ class BufferLimitReader:
 
     def _frame(self) -> Chunk | None:
         """Remove and return the next frame, or None if it is not complete yet."""
+        # A frame's header has eight bytes: the connection's number and the length of the data.
         connection, length = int.from_bytes(self._bytes[:4], "big"), int.from_bytes(self._bytes[4:8], "big")
         end = 8 + length
         if len(self._bytes) < max(end, 8):

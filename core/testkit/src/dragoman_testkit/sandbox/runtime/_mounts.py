@@ -1,7 +1,7 @@
 """A container's mounts: real bind mounts in its own mount namespace.
 
 Only mounts below ``/run`` and ``/var/run`` are created, on a fresh tmpfs, because any other mount point would have to
-be created on this machine's disk. Metadata files and guards are all below them.
+be created on this machine's disk. The files that the agent mounts into containers are all below them.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from dragoman_testkit.sandbox.cdi import CdiMount
 
 _ROOTS = ("/run/", "/var/run/")
+# The arguments are triples of a source, a path in the container and "ro" or "rw", then "--" and the command.
 # A separate remount keeps flags such as nosuid, which a user namespace may not clear.
 _SCRIPT = """
 mount -t tmpfs -o mode=755 container /run

@@ -1,6 +1,7 @@
 """Creates the network namespaces of the sandbox's pods, as a runtime and its CNI plugin do.
 
-Each is bind-mounted to a file, its *handle*, and has ``lo`` and ``eth0``, a veth link to the host.
+Each is bind-mounted to a file, its *handle*, and has ``lo`` and ``eth0``, a veth link to the host. The fake runtime
+uses ``PodNetwork`` for an ordinary pod, and its two subclasses for pods with ``hostNetwork`` or ``hostUsers: false``.
 """
 
 from __future__ import annotations
@@ -58,6 +59,7 @@ class PodNetwork:
     async def create(self) -> None:
         """Create it with ``lo`` and ``eth0`` up and a default route. Raises ``OSError`` after cleaning up."""
         try:
+            # ``_create`` leaves its thread in the new namespace, so it must not run in a thread of asyncio's pool.
             await asyncio.to_thread(_in_thread, self._create)
         except BaseException:
             await self.remove()
@@ -72,20 +74,21 @@ class PodNetwork:
             if self._removed:
                 return
 
-            descriptor = os.open(_OWN, os.O_RDONLY)
+            host_netns_fd = os.open(_OWN, os.O_RDONLY)
             try:
                 self._enter_new()
                 self.path.touch(exist_ok=False)
                 _check(_libc.mount(_OWN.encode(), bytes(self.path), None, _MS_BIND, None), f"mount {self.path}")
-                self._configure(descriptor)
+                self._configure(host_netns_fd)
             finally:
-                os.close(descriptor)
+                os.close(host_netns_fd)
             host.set_up(self._host_link)
 
     def _enter_new(self) -> None:
         unshare_network()
 
     def _configure(self, host: int) -> None:
+        """Set up the pod's links, from inside its namespace. ``host`` is a descriptor of the host's namespace."""
         with Rtnetlink() as pod:
             pod.set_up("lo")
             pod.add_veth("eth0", self._host_link, host)
@@ -121,7 +124,9 @@ class _HostNetwork(PodNetwork):
 
 
 class _UserNetwork(PodNetwork):
-    """The namespace of a pod with ``hostUsers: false``: a process creates it in a user namespace, and exits with it.
+    """The network namespace of a pod with ``hostUsers: false``.
+
+    A helper process creates it inside a new user namespace, and runs until ``remove`` kills it.
 
     The pod's containers do not join that user namespace.
     """

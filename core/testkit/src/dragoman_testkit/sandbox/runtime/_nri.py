@@ -54,7 +54,7 @@ class NriOptions:
 
     @property
     def valid_events(self) -> int:
-        """Return the mask of the events that exist."""
+        """Return the bit mask of the events that this NRI version knows: 14 or 11. Event N has bit N - 1."""
         return 0x3FFF if self.dedicated_calls else 0x07FF
 
 
@@ -160,6 +160,7 @@ class RemotePlugin:
 
     async def _serve(self, call: Call) -> bytes:
         if self.forgotten:
+            # A plugin that the runtime has forgotten never gets an answer.
             await asyncio.Event().wait()
         if (call.service, call.method) == (RUNTIME_SERVICE, "UpdateContainers"):
             return b""
