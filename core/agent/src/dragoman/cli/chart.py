@@ -57,11 +57,13 @@ _COMPONENT_KINDS: Final = {
     "class": "DeviceClass",
 }
 _CHART_KEY: Final = r"chart|repository|chartRef:[\s{]+(?:kind: \w+[,\s]+)?name"
+"""The keys that name a chart or an image: ``chart``, ``repository``, or the ``name`` in Flux's ``chartRef``."""
 _SIGNS_OF_VALUES: Final = (
     rf"^[ \t]*{MANAGER_PART}:",
     rf"^(?:deviceClasses|{NAME}):",
     rf"""\b(?:{_CHART_KEY}): ["']?(?:\S*/)?{NAME}(?![\w./-])""",
 )
+"""Patterns that show our values in text that is not valid YAML: one of our own keys, or our chart's or image's name."""
 
 
 class Values(NamedTuple):

@@ -53,7 +53,10 @@ class ClusterObjects:
     down_nodes: Mapping[str, NodeState] | None = field(default_factory=dict)
     """By name. None if the caller may not list Nodes, which only makes the view less exact."""
     unreadable: list[str] = field(default_factory=list)
-    """The plural name of each kind that the caller may not list."""
+    """When the reports and leases were requested.
+
+    Their age is measured from this time, because listing the other objects may take longer than they are valid.
+    """
     read_at: dt.datetime = field(default_factory=lambda: dt.datetime.now(dt.UTC))
     """When reports and leases were requested. Listing the rest may take longer than they are valid."""
     has_server_time: bool = False
@@ -100,7 +103,7 @@ def read(reader: ClusterReader, driver: str, node: str | None = None) -> Cluster
     objects.leases = reader.list(_LEASES, fields={"metadata.name": "dragoman-controller"}) or ()
     objects.reports = reader.list(kinds.NODE_REPORTS) or ()
 
-    # After the reports, so that the pod of each is known.
+    # Listed after the reports. Otherwise a report could be from a new pod that this list lacks.
     pods = reader.list(kinds.PODS, labels={"app.kubernetes.io/name": "dragoman"}) or ()
     objects.pods = [pod for pod in pods if pod["metadata"]["labels"].get(_COMPONENT) in ("agent", "controller")]
     objects.down_nodes = _down_nodes(reader, node)

@@ -1,4 +1,7 @@
-"""``dragoman plugins --cluster``: the plugins that the nodes report, with equal nodes in one row."""
+"""``dragoman plugins --cluster``: the plugins that the nodes report, with equal nodes in one row.
+
+The source is the field ``chain`` of each node's NodeReport, in which the agent lists its plugins and their states.
+"""
 
 from __future__ import annotations
 

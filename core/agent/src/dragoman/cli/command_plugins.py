@@ -1,8 +1,9 @@
 """Creates the installed ``Commands`` plugins and collects what they register.
 
 Such a plugin extends the command line: it adds commands, checks for ``config check``, files for the support bundle,
-or explainers. Each public function here calls one registration hook of all these plugins. A broken plugin becomes a
-warning, so that the other commands still work.
+or *explainers*, the functions that supply causes for ``dragoman explain`` and ``status``. Each public function here
+calls one registration hook of all these plugins. A broken plugin becomes a warning, so that the other commands still
+work.
 
 No other kind of plugin is created: the command line must not start a device manager.
 """
@@ -118,6 +119,7 @@ def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[PluginChec
     accepted: list[PluginCheck] = []
     problems: list[str] = []
     for owner, arguments in _registered("register_checks", _checks_request, entries, problems):
+        # ``_checks_request`` packs the arguments of each ``add_*`` method into a shape of its own.
         match arguments:
             case {"settings": str(key), "function": receive} if callable(receive):
                 accepted.append(SettingsReader(owner, key, receive))

@@ -55,7 +55,10 @@ def configured_access(settings: Settings) -> Access:
 
 
 def _preferring_kubeconfig(access: Access) -> Access:
-    """Let a context or ``$KUBECONFIG`` win over a pod's service account. A CI runner often serves other clusters."""
+    """Let a context or ``$KUBECONFIG`` win over a pod's service account.
+
+    A CI job often runs in a pod of one cluster, and works on another.
+    """
     if access.context or os.environ.get("KUBECONFIG"):
         return replace(access, service_account=None)
     return access

@@ -45,7 +45,10 @@ class Options:
             return self.source.run_dir() / "control.sock"
 
     def load(self, node_config: JsonObject | None = None) -> Loaded:
-        """Load the files and the environment, or like the agent their last good version. Raises ``SettingsError``."""
+        """Load the files and the environment. Raises ``SettingsError``.
+
+        If they are invalid, use the last good version that the agent has saved, as the agent itself does.
+        """
         from dragoman.config.last_good import LocalLayers  # noqa: PLC0415 - as above
 
         local = LocalLayers(self.source)

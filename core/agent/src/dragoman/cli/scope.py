@@ -106,7 +106,7 @@ class Listing:
     def read(self, namespace: str | None = None) -> Listed:
         """Read slices and claims, and print a note if there is no slice. Raises ``DragomanError``.
 
-        With a ``namespace``, only its claims are read, and the slices if the user may.
+        With a ``namespace``, only its claims are read, and it is not an error if the user may not list the slices.
         """
         driver = self.scope.driver_name()
         try:

@@ -1,4 +1,8 @@
-"""``dragoman config show``: the settings on disk, and where the running agent uses others."""
+"""``dragoman config show``: the settings on disk, and where the running agent uses others.
+
+A *layer* is one source of settings: the defaults, a file, the NodeConfig or the environment. A value's *origin* is the
+layer that set it.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,7 @@ from dragoman_kit.schema import dotted, encode
 
 _COLUMNS = ("path", "origin", "value")
 _MAX_COLUMN = 56
-"""Fits most keys and files, but not the origin of a value that several fragments set."""
+"""The widest column. It fits most keys and files, but not the origin of a value that several fragments set."""
 _PLAIN = re.compile(r"(?!(?:y|n|yes|no|on|off|true|false|null)\Z)[a-z][a-z0-9]*", re.IGNORECASE | re.ASCII)
 """Keys that YAML reads as strings without quotes."""
 
@@ -154,6 +158,7 @@ def _print_differences(on_disk: _Leaves, running: _Leaves) -> None:
     """Print where the running agent differs from the disk, on standard error so that the output stays a document."""
     for path in {**on_disk, **running}:
         disk, used = on_disk.get(path, _Setting()), running.get(path, _Setting())
+        # An empty object on one side is skipped: the keys that the other side has there are listed by themselves.
         if disk.value != used.value and {} not in (disk.value, used.value):
             used_text = f"{_quoted(used.value)} (from {used.origin})" if used.origin else "not set"
             disk_text = _quoted(disk.value) if disk.origin else "not set"

@@ -72,7 +72,8 @@ def controller(
 def _use_one_malloc_arena() -> None:
     """Make all threads share one malloc arena.
 
-    In glibc each thread gets an arena, which keeps the memory of the pages that it read: 35 MB with 5,000 Nodes.
+    By default glibc gives each thread its own, which keeps the memory that the thread has used to read long lists from
+    the API server. That was 35 MB with 5,000 Nodes.
     """
     arena_max = -8  # M_ARENA_MAX in malloc.h
     if platform.libc_ver()[0] == "glibc":

@@ -98,7 +98,7 @@ def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
     reader = CompactReader(cluster)
     objects, installed = cluster_objects.read(reader, driver), descriptors.installed()
 
-    # A change to an object of a compressed list would be lost.
+    # The reader keeps its lists compressed and decodes them on each access. Copy them, or the redaction would be lost.
     objects.node_configs, objects.cluster_configs = list(objects.node_configs), list(objects.cluster_configs)
     for holder in (*objects.node_configs, *(config.get("spec") or {} for config in objects.cluster_configs)):
         holder["spec"] = redact_settings(holder.get("spec") or {}, installed)

@@ -38,7 +38,9 @@ PROBLEMS_FOUND = 3
 """Exit code, as that of ``dragoman explain`` for a stuck pod; 1 means that the command itself failed."""
 _BAR_WIDTH, _SHOWN_PROBLEMS = 20, 12
 _NODE_INTERVAL, _CLUSTER_INTERVAL = 1.0, 5.0
+"""Seconds between the updates of ``--watch``."""
 _OPTIONAL_TIMEOUT = 3.0
+"""Seconds to wait for the API server when the status of this node can also be shown without it."""
 
 
 def _node_name(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> str | None:
@@ -83,7 +85,7 @@ def status(options: Options, /, node: str | None, watch: bool, output: str, **wh
 def _of_agent(plugins: StatusPlugins, scope: Scope) -> Overview:
     """Return this node's overview, with the networks of its fragments if the API server answers.
 
-    Only the API server knows those networks. The agent's answer must not depend on it.
+    Only the API server knows those networks. If it cannot be reached, the overview is still shown, with a note.
     """
     overview = ask_for(NodeOverview, scope.options, "overview")
     if all(pool.name != FRAGMENTS_POOL for pool in overview.pools):

@@ -22,7 +22,7 @@ def compare(options: Options, output: str) -> int:
     """
     answer = ask_for(VerifyResult, options, "verify", seconds=150)
     if any(row.differences for row in answer.rows):
-        # The sources are not read at one instant, so a pod that starts or stops shows up once.
+        # The sources are not read at one instant, so a pod that starts or stops causes a brief difference. Ask again.
         time.sleep(1)
         answer = ask_for(VerifyResult, options, "verify", seconds=150)
 

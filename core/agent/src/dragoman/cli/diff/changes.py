@@ -1,6 +1,8 @@
 """Lists the settings that change for a group of nodes, for ``dragoman config diff``.
 
-It compares the merged settings before and after. Pools and entries are compared one by one, not as whole lists.
+It compares the merged settings before and after. Pools and *entries*, the items in a manager's lists, are compared one
+by one and not as whole lists. A *layer* is one source of settings. From lowest to highest, the layers are the defaults,
+the files, the NodeConfig and the environment.
 """
 
 from __future__ import annotations
@@ -104,6 +106,7 @@ def _overridden(before: Merged, after: Merged) -> Iterator[Overridden]:
     in_files = _differences(merged(Stack(before.files.layers)), merged(Stack(after.files.layers)))
     in_config = _differences(object_at(before.node_config, "spec"), object_at(after.node_config, "spec"))
     effective = {difference.path for difference in _differences(before.loaded.raw, after.loaded.raw)}
+    # ``LAYER_PREFIX`` begins the names of the environment's layers.
     for edits, higher in ((in_files, (NODE_CONFIG, LAYER_PREFIX)), (in_config, (LAYER_PREFIX,))):
         for path in sorted({edit.path for edit in edits} - effective):
             if after.loaded.origins.get(dotted(path), "").startswith(higher):

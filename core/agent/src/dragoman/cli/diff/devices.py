@@ -3,10 +3,15 @@
 Only the device's attributes in its ResourceSlice are known. An *entry* is one item in a manager's settings, such as a
 macvlan parent, and a *form* is the device with one possible set of attributes, such as its new ``pool``.
 
-Managers do not run here. A device is gone if its manager is turned off, no longer names it, or loses its entry. It
-stays if neither its entry nor the rest of the section changes. Hardware outlives its entry, so another one may take it.
-Its new pool follows from the attributes behind a filter's fields. Everything else is left open: a ``Fate`` lists each
-form that the device may have, so that "no class selects it any more" is certain even where its pool is not.
+Managers do not run here, so the prediction follows these rules:
+
+- A device is gone if its manager is turned off, no longer names it, or loses its entry.
+- It stays if neither its entry nor the rest of the manager's settings changes.
+- A NIC or VF still exists when its entry is gone, so another entry may offer it.
+- Its new pool is found by comparing each pool's filter with the attributes that show what the filter tests.
+
+Everything else is left open: a ``Fate`` lists each form that the device may have. If no class selects any of these
+forms, that result is certain even though the pool is not.
 """
 
 from __future__ import annotations
@@ -42,6 +47,7 @@ _FILTERED: Final = {
 READ_ATTRIBUTES: Final = frozenset({"pool", ENTRY}.union(*_FILTERED.values()))
 _PARENT: Final = "parentIfName"
 _NO_POOLS: Final = PoolConfig(name="", filter=PoolFilter())
+"""Stands in when the settings have no pools. Every device is then published, with the pool ""."""
 
 
 class _Answer(Enum):
@@ -114,7 +120,10 @@ class Transition:
         return Fate(forms, may_go=own.may_go or not stays)
 
     def prospects(self) -> Iterator[dict[str, str]]:
-        """Yield the known attributes of each kind of device that may be published for the first time."""
+        """Yield the known attributes of each kind of device that may be published for the first time.
+
+        ``{}`` stands for a device about which nothing is known, so that any class may select it.
+        """
         if self.unknown_sections:
             yield {}
 
@@ -126,7 +135,8 @@ class Transition:
             for entry in entries if new.runs and new.names != frozenset() else ():
                 yield from self._prospects_of(manager, entry)
 
-        if old_pools := self._before.loaded.settings.pools:  # they may have kept devices unpublished
+        # If there were pools, a device that matched none was not published. A new filter may take it.
+        if old_pools := self._before.loaded.settings.pools:
             for pool in self._after.loaded.settings.pools or [_NO_POOLS]:
                 if all(pool.filter != known.filter for known in old_pools):
                     yield {"pool": pool.name}
@@ -152,12 +162,16 @@ class Transition:
         return bool(attribute(device, ENTRY)) and not (sections and sections[0].entries_of(device))
 
     def _placed(self, published: JsonObject, device: JsonObject, labels: Labels) -> Fate:
-        """Return the pools' verdict on a device that its manager offers, and that is ``published`` so now."""
+        """Return which pool may take a device that its manager still offers.
+
+        ``published`` is the device as it is published now, and ``device`` as the manager offers it after the change.
+        """
         old, new = self._pools(self._before, published), self._pools(self._after, device)
         if old == new:
             return Fate([device], may_go=False)
 
         present = next((pool for pool in old if pool.name == attribute(published, "pool")), None)
+        # A device is in the first pool that matches, so the filters before its present pool are known not to match.
         passed_over = [pool.filter for pool in old[: old.index(present)]] if present else []
 
         forms = []
@@ -265,6 +279,7 @@ def _matches(pool_filter: PoolFilter | None, device: JsonObject, present: PoolCo
     for field in fields(pool_filter):
         wanted, key = getattr(pool_filter, field.name), json_key(field.name)
         matched = getattr(present.filter, field.name) if present and present.filter else ()
+        # A field matches if it is not set, or if it has all the values by which the present pool took the device.
         if not wanted or (matched and set(matched) <= set(wanted)):
             continue
 

@@ -25,7 +25,7 @@ _Path = tuple[str | int, ...]
 
 _FEATURES: Final = Features.of("all", NEWEST)
 _CRD_DEFAULTS: Final = {"protocol": "TCP", "limit": normal.LIMIT}
-"""Of a policy's port in other projects' CRDs, and of a request for the status of pools."""
+"""Defaults that CRDs fill in: for the port of a network policy, and for a ResourcePoolStatusRequest."""
 
 
 def changed(before: JsonObject, after: JsonObject) -> list[Field]:
@@ -40,7 +40,10 @@ def changed(before: JsonObject, after: JsonObject) -> list[Field]:
 
 
 def not_stored(given: Any, stored: Any, path: _Path = ()) -> Iterator[_Path]:
-    """Yield the paths of the given values that a workload lacks. What only the stored one has may be a default."""
+    """Yield the paths of the ``given`` values that the ``stored`` workload lacks or has differently.
+
+    A value that only the stored workload has is not reported, because it may be a default of the API server.
+    """
     if isinstance(given, dict):
         for key, value in given.items():
             yield from not_stored(value, object_at(stored).get(key), (*path, key))

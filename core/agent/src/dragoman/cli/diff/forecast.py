@@ -1,6 +1,7 @@
 """Runs the steps of ``dragoman config diff`` in order, and collects their results in one ``Report``.
 
-The package's docstring lists the steps.
+It compares the chart's release, asks the controllers what they would write, merges each node's settings before and
+after, and follows the published devices into the new settings to find the classes and pods that are affected.
 """
 
 from __future__ import annotations

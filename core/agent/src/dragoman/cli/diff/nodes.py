@@ -102,7 +102,11 @@ class State:
         return Layers(spec, origin, self._selected[key])
 
     def merge(self, layers: Layers, running: Merged | None = None) -> Merged:
-        """Merge as an agent does that has the ``running`` settings. It rejects files and NodeConfig separately."""
+        """Merge the settings as an agent would that now has the ``running`` ones.
+
+        The agent accepts or rejects the files and the NodeConfig separately, and keeps the old version of a rejected
+        one. So the four combinations are tried, the newest first.
+        """
         old_files, old_config = (running.files, running.node_config) if running else (_NO_FILES, None)
         new_files, new_config = self.release.files, layers.node_config
         in_force = [running.loaded.raw] if running else []

@@ -24,7 +24,7 @@ from dragoman_kit.networks import STATUS_ANNOTATION
 
 CONFIG_KINDS: Final = (CLUSTER_CONFIGS, NODE_CONFIGS, kinds.CONFIG_FRAGMENTS)
 _ANNOTATED_KINDS: Final = (kinds.NETWORK_DEFINITIONS, kinds.NETWORK_POLICIES)
-"""Their annotations in these domains are settings."""
+"""The kinds whose annotations in ``_DOMAINS`` are settings. Such an annotation is removed if the manifest lacks it."""
 _DOMAINS: Final = ("dragoman.dev", "cni.cncf.io")
 _COMPARED: Final = (
     *CONFIG_KINDS,
@@ -197,6 +197,7 @@ def _annotations_of_others(metadata: JsonObject) -> JsonObject:
     kept = {STATUS_ANNOTATION}
     for manager in objects_at(metadata, "managedFields"):
         owned = object_at(manager, "fieldsV1")
+        # A field manager that owns nothing of the spec is not the one that applies the manifest.
         if "f:spec" not in owned:
             kept.update(key.removeprefix("f:") for key in object_at(owned, "f:metadata", "f:annotations"))
     annotations = object_at(metadata, "annotations").items()

@@ -93,7 +93,8 @@ def checksums(parts: Parts) -> dict[str, str]:
 def prunes(given: Parts, installed: Parts, section: str) -> bool:
     """Return whether Helm would delete the objects of this section of the values that are not given.
 
-    Only its whole output shows that. If the section is known to be the same, they were just left out of the input.
+    That can be known only if the input is Helm's whole output, which is assumed if it has the ConfigMap and the
+    DaemonSet. If the section's checksum is unchanged, the missing objects were just left out of the input.
     """
     is_whole = {SETTINGS, AGENT} <= given.keys() & installed.keys()
     checksum = checksums(given).get(section)

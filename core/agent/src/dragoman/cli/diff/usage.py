@@ -61,6 +61,7 @@ class Classes:
 
 def published(slices: Iterable[JsonObject], classes: Sequence[Classes], driver: str) -> dict[str, Shapes]:
     """Return the shapes of each node's devices, from the newest generation of its slices."""
+    # An attribute matters if the forecast reads it, or if its name occurs anywhere in the text of a class's selector.
     selectors = json.dumps([group.expressions for group in classes])
     matters = functools.cache(lambda name: name in READ_ATTRIBUTES or name.rpartition("/")[2] in selectors)
 

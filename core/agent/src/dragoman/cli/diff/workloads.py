@@ -1,8 +1,10 @@
 """Compares the chart's DaemonSet, Deployment and values before and after a change, for ``dragoman config diff``.
 
-The API server fills a workload with defaults, so a field that Helm no longer renders cannot be told from one of
-those. And most of the chart's objects take rights to read that the user may lack. So the chart puts a checksum of each
-section of its values on the ConfigMap, and a section that differs counts as a change whose effect is unknown.
+A full comparison is not possible, for two reasons. The API server fills a workload with defaults, so a field that Helm
+no longer renders cannot be told from a default. And the user may lack the right to read most of the chart's objects.
+
+So the chart puts a checksum of each section of its values on the ConfigMap. A section whose checksum differs counts as
+a change with an unknown effect.
 """
 
 from __future__ import annotations

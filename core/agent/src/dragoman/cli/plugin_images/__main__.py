@@ -1,4 +1,9 @@
-"""The program of the init container that installs plugins from their images. The package's docstring explains it."""
+"""The program of the init container that installs the plugins which the chart names by image.
+
+Earlier init containers have copied each image's wheels into a folder that is named after the plugin. This program
+installs the wheels that fit into the target folder, and writes a list of all plugins, with any errors, for the agent.
+If two plugins need different versions of a package, or have the same files, the later one is left out.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
 """Chooses which of the wheels in the plugins' images to install, by following each plugin's requirements.
 
 Nothing is resolved here: pip did that when the plugin's image was built. A requirement is met by our image if that has
-the package, else by an earlier plugin, else by the plugin's own wheels. So the copies of our packages that a plugin's
-image carries are never used, and the image outlives the release that it was built with.
+the package, else by an earlier plugin, else by the plugin's own wheels. So the copies of Dragoman's packages in a
+plugin's image are never used, and that image keeps working with later releases of Dragoman.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ class Selection:
         self.wheels: list[Wheel] = []
 
     def add(self, folder: Path) -> ImagePlugin:
-        """Choose all that the plugin in this folder needs, or nothing. The folder has the plugin's name."""
+        """Choose all wheels that the plugin in this folder needs, or none. The folder is named after the plugin."""
         before = self.wheels.copy()
         distribution = f"dragoman-{folder.name}"
         try:

@@ -1,6 +1,8 @@
 """What ``dragoman status --cluster`` shows, worked out from the objects in the API server.
 
-An object's status outlives the process that wrote it, so each is believed only while its writer shows signs of life.
+Each agent writes its problems into a NodeReport, and the controller writes its own onto its Lease. These objects remain
+when their writer has died. So each is trusted only while its *heartbeat*, the time of its last renewal, is recent, and
+the writer's pod is still there.
 """
 
 from __future__ import annotations
@@ -42,7 +44,7 @@ _CONFIG_ADVICE: Final = {
 _RENEW_DEADLINE: Final = 10
 """A leader that could not renew its Lease for this many seconds has stopped its controllers."""
 _TAKEOVER: Final = 25
-"""A standby has taken over a Lease that was last renewed this many seconds ago."""
+"""Seconds after a Lease's last renewal by which another replica of the controller should have taken it over."""
 _COMPARE_CLOCKS: Final = "compare the clocks of its node, the API server and this machine"
 
 _ByNode = Mapping[str, Sequence[ProblemView]]
@@ -232,6 +234,7 @@ def _agent_down(node: _Node, objects: ClusterObjects, *, runs_in_pods: bool) -> 
 
 
 def _compares_two_clocks(heartbeat: Heartbeat, objects: ClusterObjects) -> bool:
+    """Return whether the heartbeat's age depends on another clock than the API server's, and so may be wrong."""
     return not (heartbeat.is_server_time and objects.has_server_time)
 
 
@@ -276,7 +279,8 @@ def _of_node(node: _Node, down: ProblemView | None) -> Iterator[ProblemView]:
 def _candidate_problems(node: _Node, objects: ClusterObjects, *, alone: bool) -> Sequence[ProblemView]:
     """Return the problems of a *candidate*: a new agent that is waiting to take over the node.
 
-    A candidate that gave up cannot withdraw its report, which counts until the node is served without it.
+    A candidate that has exited cannot withdraw its report. So the report counts only while the candidate's pod exists
+    and is not ready. If the pod cannot be checked, it counts while it is recent or no other agent serves (``alone``).
     """
     candidate = node.report.candidate if node.report else None
     if not isinstance(candidate, AgentReport):

@@ -71,7 +71,10 @@ class DownNodes:
 def without_failed_prepares(
     problems: Sequence[ProblemView], pod_uids: Collection[str], claims: Sequence[Claim]
 ) -> tuple[ProblemView, ...]:
-    """Leave out the errors of the pods that wait for a node that is down. Their agents know nothing of that node."""
+    """Leave out the ``PrepareFailed`` problems of the pods with these UIDs, which wait for a node that is down.
+
+    The agents that report those problems do not know about that node, so they cannot name the real cause.
+    """
     waiting = {claim.uid for claim in claims if any(pod.uid in pod_uids for pod in claim.reserved_for)}
     kept = []
     for problem in problems:

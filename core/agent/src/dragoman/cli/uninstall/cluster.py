@@ -26,13 +26,17 @@ from dragoman_kit.wording import some
 
 _REPORTS = f"/apis/{API_VERSION}/nodereports"
 _CLEANER = "uninstall"
+"""The name of the init container that cleans a node."""
 _POLL = 2.0
 _SHOWN = 10
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Uninstaller:
-    """Prepares for the deletion of the DaemonSet ``namespace``/``name``. ``driver`` is the default name."""
+    """Prepares for the deletion of the DaemonSet ``namespace``/``name``.
+
+    ``driver`` is the driver name to use if neither the DaemonSet nor a NodeConfig sets one.
+    """
 
     client: KubeClient
     reader: ClusterReader
@@ -44,7 +48,8 @@ class Uninstaller:
     async def run(self, seconds: float, stopped: asyncio.Event) -> list[str]:
         """Run the uninstall, and return descriptions of the nodes that were not cleaned within ``seconds``.
 
-        Raises ``DragomanError``, with the agents running, if a claim is in use, a node refuses or ``stopped`` is set.
+        If a claim is in use, a node refuses or ``stopped`` is set, the agents are restored and ``DragomanError`` is
+        raised.
         """
         dra = (await Versions(self.client).api()).root
         spec = json.loads(await self.client.get(self._path))["spec"]
@@ -66,7 +71,7 @@ class Uninstaller:
                 await self.client.request("DELETE", f"{dra}/resourceslices", query=query)
             await self._delete_reports(drivers)
 
-            # The scheduler could allocate devices for as long as there were slices.
+            # Check again, because the scheduler could allocate devices until the slices were deleted.
             await self._require_no_claims(drivers)
         except BaseException:
             if replaced:
@@ -84,7 +89,7 @@ class Uninstaller:
     async def _delete_reports(self, drivers: list[str]) -> None:
         """Delete the NodeReports, which would still say Healthy.
 
-        The Helm hook of an earlier chart lacks the right to, and its CRD is deleted next anyway.
+        A refusal is ignored: the Helm hook of an earlier chart lacks the right, and the CRD is deleted next anyway.
         """
         try:
             for report in await asyncio.to_thread(self.reader.list, kinds.NODE_REPORTS) or ():
@@ -130,7 +135,7 @@ class Uninstaller:
     async def _wait(self, nodes: set[str], seconds: float, stopped: asyncio.Event) -> list[str]:
         """Wait for the cleanup pods, and describe the nodes that were not cleaned.
 
-        ``nodes`` had an agent, so they can be named even if they get no pod.
+        ``nodes`` are those that had an agent. They are named in the result even if they get no cleanup pod.
         """
         deadline = self.clock.monotonic() + seconds
         while True:
@@ -178,7 +183,8 @@ def _saved_spec(spec: JsonObject) -> JsonObject | None:
 
 
 def _raise_if_stopped(stopped: asyncio.Event) -> None:
-    # Polled, because a cancelled patch could still reach the API server after the one that undoes it.
+    # The flag is polled instead of cancelling the task. A patch that was cancelled could still reach the API server,
+    # and even arrive after the patch that undoes it.
     if stopped.is_set():
         raise DragomanError("not uninstalled: the command was terminated")
 

@@ -38,7 +38,7 @@ def _delete(settings: Settings) -> None:
     paths, driver = settings.paths, settings.driver_name
     last_good.remove(paths.state_dir)
 
-    # By name, because each of these folders is a setting and may hold other programs' files.
+    # Files are deleted by name, because each of these folders is a setting and may hold other programs' files.
     for folder, patterns in (
         (paths.cdi_dir, [f"{driver}-{kind}_*" for kind in ("device", "guard", "metadata")]),
         (paths.kubelet_root / "plugins_registry", [f"{driver}-reg.sock", f"{driver}-*-reg.sock"]),
