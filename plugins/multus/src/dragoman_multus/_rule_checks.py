@@ -15,7 +15,7 @@ from dragoman_kit.json_access import text_at
 from dragoman_kit.wording import some
 from dragoman_multus._controller.definitions import evaluate
 from dragoman_multus._controller.rule_advice import how_to_share
-from dragoman_multus._controller.settings import ALL, MultusSettings
+from dragoman_multus._controller.settings import ALL, MultusSettings, may_use
 from dragoman_multus._pod.annotation import Attachment
 from dragoman_multus._pod.mentions import RENDER_FIRST
 
@@ -76,7 +76,7 @@ class Rules:
         deciding = [settings for settings in self._with_rules if settings.serves(namespace)]
         for index, attachment in enumerate(attachments):
             owner = attachment.network.namespace
-            if deciding and not any(settings.may_use(namespace, owner) for settings in deciding):
+            if deciding and not any(may_use(settings, namespace, owner) for settings in deciding):
                 advice = how_to_share(deciding[0], owner, namespace)
                 message = f"namespace {namespace} may not use network {attachment.network}; {advice}"
                 yield ConfigWarning(f"networks[{index}]", message)

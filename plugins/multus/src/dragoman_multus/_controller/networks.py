@@ -21,7 +21,7 @@ from dragoman_multus._controller.kept_fragments import KeptFragments
 from dragoman_multus._controller.not_offered import NotOffered, why_not_offered
 from dragoman_multus._controller.rollout import Rollout
 from dragoman_multus._controller.rule_advice import how_to_share
-from dragoman_multus._controller.settings import MultusSettings
+from dragoman_multus._controller.settings import MultusSettings, may_use
 from dragoman_multus._controller.status import Outcome, StatusWriter, is_transient
 from dragoman_multus._controller.watches import COLLECTIONS, Watches, annotated, annotation
 from dragoman_multus._definition.generated import DRA_VERSION
@@ -87,7 +87,7 @@ class Networks:
 
         The outcome's ``network`` is None until the definition has been reconciled once.
         """
-        if not self._settings.may_use(namespace, name.namespace):
+        if not may_use(self._settings, namespace, name.namespace):
             advice = how_to_share(self._settings, name.namespace, namespace)
             raise Unavailable(f"namespace {namespace} may not use network {name}; {advice}")
         if self._watches.definitions.first(name) is None and name not in self._outcomes:

@@ -162,10 +162,6 @@ class MultusSettings:
         """Return the rule for a namespace's definitions, or None if it may have none."""
         return self.rules.get(namespace) or _DEFAULT_RULES.get(namespace) or self.rules.get(ALL)
 
-    def may_use(self, namespace: str, owner: str) -> bool:
-        """Return whether the pods of a namespace may use the definitions of the namespace ``owner``."""
-        return not {ALL, namespace}.isdisjoint(self.users(owner))
-
     def users(self, namespace: str) -> tuple[str, ...]:
         """Return the served namespaces that may use a namespace's definitions; ``*`` alone is all."""
         rule = self.rule(namespace)
@@ -173,3 +169,8 @@ class MultusSettings:
         if ALL not in allowed:
             return tuple(sorted(filter(self.serves, allowed)))
         return (ALL,) if self.serves(ALL) else tuple(sorted(set(self.namespaces or ())))
+
+
+def may_use(settings: MultusSettings, namespace: str, owner: str) -> bool:
+    """Return whether the pods of a namespace may use the definitions of the namespace ``owner``."""
+    return not {ALL, namespace}.isdisjoint(settings.users(owner))
