@@ -1,7 +1,10 @@
 """The quantities of Kubernetes 1.38, and the choice between them and those of ``quantity`` (1.37 and earlier).
 
 The two differ only from 19 digits on, or below zero. In 1.38, ``Value()`` saturates at the limits of 64 bits instead of
-wrapping, precision is bounded, and no printed text loses its exponent. ``amounts`` explains "narrow" and "wide".
+wrapping, precision is bounded, and no printed text loses its exponent.
+
+An amount is a mantissa times a power of ten. Kubernetes holds it either *narrow*, with a mantissa of 64 bits, or
+*wide*, as a decimal of any size (see ``amounts``).
 """
 
 from __future__ import annotations
@@ -29,12 +32,17 @@ from dragoman_allocator.quantity import (
 Parser: TypeAlias = Callable[[str | float | Quantity | None], Quantity]
 
 _NANO: Final = -9
+"""The exponent of the smallest amount, 1n."""
 _NARROW_DIGITS: Final = 19
+"""The digits of the largest 64-bit integer."""
 _DIGITS: Final = 29
-"""Significant digits of a decimal text, and the largest gap between the exponents of two summands."""
+"""How many significant digits of a decimal text are kept, and the largest gap between the exponents of two summands."""
 _BINARY_DIGITS: Final = 70
+"""How many significant digits of a text with a binary suffix are kept."""
 _LAST_SUFFIX: Final = 18
+"""The exponent of the largest decimal suffix, E."""
 _ZEBI: Final = 1024**7
+"""The first power of 1024 that has no suffix. The one before it is Ei."""
 _INT32: Final = 2**31
 
 
@@ -132,7 +140,11 @@ def parse_text(text: str) -> Quantity:
 
 
 def _exponent(text: str, suffix: str, power: int, places: int) -> int:
-    """Return the power of ten of the last digit. ``power`` is wrapped to 32 bits; a written exponent is clamped."""
+    """Return the power of ten of the last digit, limited to 32 bits. ``places`` counts the digits after the point.
+
+    ``suffix`` is a written exponent such as ``e3``, or "". ``power`` is the suffix's value, already wrapped to 32 bits,
+    so a written exponent is read again here in order to clamp it instead.
+    """
     if not suffix:
         return max(-_INT32, power - places)
     if power == -_INT32 and not places:

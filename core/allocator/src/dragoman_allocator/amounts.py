@@ -15,9 +15,9 @@ from dragoman_allocator.errors import InvalidInput
 SMALLEST: Final = -(2**63)
 LARGEST: Final = 2**63 - 1
 MOST_DIGITS: Final = 3900
-"""Maximum decimal digits of an amount. The API has no limit, and hangs on numbers such as 1e-2000000000."""
+"""Maximum decimal digits of an amount. Kubernetes has no such limit, and hangs on numbers such as 1e-2000000000."""
 
-_MOST_BITS: Final = MOST_DIGITS * 10 // 3
+_MOST_BITS: Final = MOST_DIGITS * 10 // 3  # a decimal digit takes about 10/3 bits
 _INT64_DIGITS: Final = 19
 _WRAPPING: Final = frozenset({1, 2, 3, 6, 9})
 """Powers of ten by which apimachinery multiplies in one step, without checking for an overflow of 64 bits."""
@@ -76,7 +76,10 @@ def narrow_scaled(mantissa: int, digits: int) -> int | None:
 
 
 def narrow_value(mantissa: int, exponent: int) -> int:
-    """Return a narrow amount as an integer, rounded away from zero; beyond 64 bits it wraps or is 0, by exponent."""
+    """Return a narrow amount as an integer, rounded away from zero.
+
+    As in Go, an amount beyond 64 bits wraps around if its exponent is in ``_WRAPPING``, and otherwise becomes 0.
+    """
     if exponent < 0:
         return away_from_zero(mantissa, -exponent)[0]
     if exponent in _WRAPPING and mantissa != SMALLEST:
@@ -85,7 +88,10 @@ def narrow_value(mantissa: int, exponent: int) -> int:
 
 
 def wide_value(mantissa: int, exponent: int) -> int:
-    """Return a wide amount as an integer: wraps beyond 64 bits; negative ones are rounded as in the API (-1.5 to 0)."""
+    """Return a wide amount as an integer, rounded up. An amount beyond 64 bits wraps around.
+
+    This copies a quirk of Kubernetes for negative amounts: it cuts off the fraction and then adds one, so -1.5 gives 0.
+    """
     if exponent >= 0:
         power = 10**exponent if exponent < _INT64_DIGITS else SMALLEST
         return wrap64(wrap64(mantissa) * power)

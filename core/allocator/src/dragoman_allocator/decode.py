@@ -119,6 +119,7 @@ _ANY: Final = msgspec.json.Decoder(float_hook=BareNumber.of)
 _HEAD: Final = msgspec.json.Decoder(_Head)
 _RAWS: Final = msgspec.json.Decoder(list[msgspec.Raw] | None)
 _MESSAGE: Final = re.compile(r"(.*?)(?: - at `\$\.?(.*)`)?", re.DOTALL)
+"""Splits an error of msgspec, such as "Expected `str`, got `int` - at `$.spec.driver`", into its text and its path."""
 _OLD_VERSION: Final = "v1(?:beta1|alpha)"
 _KIND_NAMES: Final[Mapping[type[Struct], str]] = {PoolStatusRequest: "ResourcePoolStatusRequest"}
 
@@ -194,7 +195,10 @@ def _first(json: Json) -> str:
 
 
 def _mentions_old_shape(json: Json) -> bool:
-    """Return whether the text mentions v1beta1 or any alpha version, so that unknown ones are rejected by name."""
+    """Return whether the text mentions v1beta1 or any alpha version.
+
+    Such a list takes the slow path, which converts each item, or rejects it if its version is not known.
+    """
     mention = re.search(_OLD_VERSION, json) if isinstance(json, str) else re.search(_OLD_VERSION.encode(), json)
     return mention is not None
 

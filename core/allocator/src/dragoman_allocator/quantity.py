@@ -34,15 +34,20 @@ LONGEST_TEXT: Final = 1024
 """Maximum characters of a quantity. The API limits only the size of the whole object."""
 
 _FORM: Final = re.compile(r"([+-]?)(0*)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[+-]?\d*)", re.ASCII)
+"""The groups are the sign, leading zeros, the whole part, the fraction, and the suffix, which is checked later."""
 _DECIMALS: Final = {"n": -9, "u": -6, "m": -3, "": 0, "k": 3, "M": 6, "G": 9, "T": 12, "P": 15, "E": 18}
+"""The power of ten that each decimal suffix stands for."""
 _BINARIES: Final = {"Ki": 10, "Mi": 20, "Gi": 30, "Ti": 40, "Pi": 50, "Ei": 60}
+"""The power of two that each binary suffix stands for."""
 _DECIMAL_SUFFIX: Final = {exponent: suffix for suffix, exponent in _DECIMALS.items()}
 _BINARY_SUFFIX: Final = {exponent: suffix for suffix, exponent in _BINARIES.items()}
 _NANO: Final = -9
 _NARROW_DIGITS: Final = 18
+"""The most digits with which every number fits 64 bits."""
 _BLANKS: Final = (
     " \x85\xa0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u2028\u2029\u202f\u205f\u3000"
 )
+"""The white space that Kubernetes ignores around a quantity."""
 
 
 class Quantity:
@@ -356,9 +361,14 @@ def _suffix(suffix: str, text: str) -> tuple[Format, int]:
 
 
 def _narrow(text: str, whole: str, part: str, style: Format, power: int) -> Quantity | None:
-    """Build a narrow quantity, or return None if the digits do not fit. A text that looks canonical is kept."""
+    """Build a narrow quantity, or return None if the digits do not fit. A text that looks canonical is kept.
+
+    ``whole`` and ``part`` are the digits before and after the point. The tests for what fits and for what looks
+    canonical are rough, but they are those of Go's ``ParseQuantity``, on which the printed text depends.
+    """
     negative, digits = text[0] == "-", whole + part
     if style == BINARY:
+        # A power of two uses up about 3/10 as many decimal digits.
         if part or len(whole) > 14 - power * 3 // 10:
             return None
         value = int(whole)

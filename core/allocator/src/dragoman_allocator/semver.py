@@ -16,6 +16,7 @@ _LABEL: Final = rf"(?:{_NUMBER}|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*)"
 _FORM: Final = re.compile(
     rf"({_NUMBER})\.({_NUMBER})\.({_NUMBER})(?:-({_LABEL}(?:\.{_LABEL})*))?(?:\+([0-9a-zA-Z-]+(?:\.[0-9a-zA-Z-]+)*))?"
 )
+"""The groups are major, minor, patch, the pre-release labels after "-", and the build metadata after "+"."""
 _LARGEST: Final = 2**64 - 1
 _LONGEST: Final = 4096
 
@@ -66,6 +67,7 @@ def parse(text: str) -> Version:
 
     major, minor, patch, labels, _ = form.groups(default="")
     pre_release = tuple(labels.split(".")) if labels else ()
+    # The largest number has 20 digits. The length is tested first, because a number can have thousands of digits.
     if any(len(part) > 20 or int(part) > _LARGEST for part in (major, minor, patch, *pre_release) if part.isdigit()):
         raise InvalidInput(f"{text[:100]!r} is not a semantic version that is read: a number of it is above {_LARGEST}")
     return Version(text, (int(major), int(minor), int(patch)), pre_release)

@@ -8,13 +8,17 @@ from typing import Final
 _ESCAPE: Final = re.compile(
     rb"\\u[dD][89abAB][0-9a-fA-F]{2}\\u[dD][c-fC-F][0-9a-fA-F]{2}|(\\u[dD][89a-fA-F][0-9a-fA-F]{2})|\\.", re.DOTALL
 )
-"""Any escape of JSON, so that none begins inside another: a surrogate pair, half of one (the group), or the rest."""
+"""Matches a surrogate pair, a lone surrogate (the only group), or any other escape of JSON.
+
+Other escapes are matched so that the second half of an escaped backslash is not taken for the start of an escape.
+"""
 
 
 def well_formed(text: bytes) -> bytes:
     """Replace invalid UTF-8 and lone surrogates with U+FFFD.
 
-    Go's decoder, and with it the API server, does so too. An escape keeps its length, on which limits of size depend.
+    Go's decoder, and with it the API server, does so too. A lone surrogate is replaced by an escape of the same length,
+    because size limits apply to the text.
     """
     try:
         text.decode()

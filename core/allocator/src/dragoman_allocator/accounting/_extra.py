@@ -1,6 +1,7 @@
 """Build a pod's ``status.extraNodeAllocatableResources``, in which 1.38 reports what claims add to its resources.
 
-``charges`` has the amounts per claim. This module sums them up for the pod as a whole, and for each container.
+A device may stand for, or cost, some of the node's cpu or memory. Such an amount is a *charge*. ``charges`` has the
+amounts per claim. This module sums them up for the pod as a whole, and for each container.
 """
 
 from __future__ import annotations
@@ -53,14 +54,15 @@ def _parts(status: NodeAllocatableClaimStatus) -> tuple[Amounts, Amounts]:
 
 def _of_containers(pod: Pod, added: Mapping[str, Amounts]) -> tuple[Amounts, Amounts]:
     """Return by how much the containers' own charges raise the pod's requests and its limits."""
-    lasting: Amounts = {}
+    long_running: Amounts = {}
     for container in (*filter(footprint.is_sidecar, pod.spec.init_containers or ()), *(pod.spec.containers or ())):
-        lists.charge_all(lasting, added.get(container.name, {}))
+        lists.charge_all(long_running, added.get(container.name, {}))
 
     requests = _increase(pod, lambda resources: resources.requests, added)
     limits = _increase(pod, lambda resources: resources.limits, added)
+    # A large init container can hide the increase, but the long-running containers' charges always count in full.
     for name in requests:
-        requests[name] = max(requests[name], lasting.get(name, lists.ZERO))
+        requests[name] = max(requests[name], long_running.get(name, lists.ZERO))
         limits[name] = max(limits[name], requests[name])
     return requests, limits
 

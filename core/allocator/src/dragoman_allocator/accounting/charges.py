@@ -1,8 +1,8 @@
 """Compute how much of a node's cpu, memory and huge pages each of a pod's claims takes (KEP-5517).
 
 A device declares this in ``nodeAllocatableResources``: a *mapping* is an amount that the device stands for, and an
-*overhead* is an extra cost per pod or per container. The sums per claim have the form of a pod's
-``status.nodeAllocatableResourceClaimStatuses``.
+*overhead* is an extra cost per pod or per container. Either is a *charge*, which is added to the resources of the pod
+that uses the device. The sums per claim have the form of a pod's ``status.nodeAllocatableResourceClaimStatuses``.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Apply the one default of the API server for pods that accounting depends on: a missing request equals the limit."""
+"""Set a container's missing requests to its limits, as the API server does.
+
+Of all the API server's defaults for pods, this is the only one that changes what a pod takes from a node.
+"""
 
 from __future__ import annotations
 

@@ -48,7 +48,10 @@ class Devices:
 
 
 class ChargingDevices:
-    """An index of the devices that have node resources, in the pools of ``results``. As in 1.38, any node counts."""
+    """An index of the devices that have ``nodeAllocatableResources``, in the pools that ``results`` name.
+
+    As in 1.38, it does not matter which nodes a device is for.
+    """
 
     def __init__(self, slices: Iterable[ResourceSlice], results: Iterable[DeviceResult]) -> None:
         pools = {(result.driver, result.pool) for result in results}

@@ -165,7 +165,10 @@ def _largest_init_request(
     class_name: str,
     long_running: Mapping[int, DeviceRequest],
 ) -> list[DeviceRequest]:
-    """Return one request for what ordinary init containers need beyond later containers' devices."""
+    """Return a list of at most one request, for the devices that init containers cannot borrow from later containers.
+
+    Ordinary init containers run one at a time, so the largest of their requests serves them all.
+    """
     largest: DeviceRequest | None = None
     for index, container in enumerate(containers):
         if not is_ordinary_init[index]:

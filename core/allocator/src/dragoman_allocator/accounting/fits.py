@@ -25,19 +25,20 @@ def shortages(
 ) -> tuple[list[str], bool]:
     """Return what a node lacks, such as ``Insufficient cpu``, and whether it would lack some even without other pods.
 
-    ``pods`` are those on the node, charged with their claims if ``claims``. Amounts are compared as the scheduler
-    does: cpu in thousandths, all else in whole units, each rounded up, with integers of 64 bits that wrap around.
+    ``needed`` are the new pod's requests, and ``pods`` are the pods on the node. With ``claims``, what their claims
+    take of the node counts too. Amounts are compared as the scheduler does: cpu in thousandths, all else in whole
+    units, each rounded up, with integers of 64 bits that wrap around.
     """
-    whole = partial(_whole, saturate=features is not None and features.since("1.38"))
-    total = whole(lists.read(node.status.allocatable))
+    as_integers = partial(_whole, saturate=features is not None and features.since("1.38"))
+    total = as_integers(lists.read(node.status.allocatable))
     taken: dict[str, int] = {}
     for pod in pods:
-        for name, amount in whole(footprint.pod_requests(pod, claims=claims)).items():
+        for name, amount in as_integers(footprint.pod_requests(pod, claims=claims)).items():
             taken[name] = wrap64(taken.get(name, 0) + amount)
 
     missing: list[str] = []
     unresolvable = False
-    for name, amount in whole(needed).items():
+    for name, amount in as_integers(needed).items():
         free = wrap64(total.get(name, 0) - taken.get(name, 0))
         if amount > free and (amount > 0 or name.startswith(lists.HUGEPAGES)):
             missing.append(f"Insufficient {name}")
@@ -96,7 +97,10 @@ def _limits_fault(pod: Pod, stated: Amounts) -> str | None:
 
 
 def _whole(amounts: Amounts, *, saturate: bool) -> dict[str, int]:
-    """Return the amounts that are compared, in the units of the comparison and the order of the messages."""
+    """Return the amounts as the integers that the scheduler compares, in the order of its messages.
+
+    With ``saturate`` (1.38), an amount beyond 64 bits becomes the largest or smallest integer instead of wrapping.
+    """
     if saturate:
         amounts = {name: SaturatingQuantity.of(amount) for name, amount in amounts.items()}
     plain = {name: amounts[name] for name in _PLAIN if name in amounts}

@@ -1,6 +1,7 @@
 """Add up a pod's requests and limits from its containers, its overhead and what its claims add (KEP-5517).
 
-The claims' amounts are read from the pod's status, where ``charges.charged`` puts them. Sidecars count as in KEP-753.
+The claims' amounts are read from the pod's status, where ``charges.charged`` puts them. A *sidecar* is an init
+container that keeps running, so it counts together with the ordinary containers (KEP-753).
 """
 
 from __future__ import annotations
@@ -58,7 +59,10 @@ def container_requests(pod: Pod, *, claims: bool) -> Amounts:
 
 
 def container_limits(pod: Pod, *, claims: bool) -> Amounts:
-    """Return the limits of all containers together; claims add to the stated limits and to hugepages."""
+    """Return the limits of all containers together, plus what the claims add if ``claims``.
+
+    Before 1.38, claims raise only the limits that a container states, and those of huge pages.
+    """
     limits = together(pod, lambda resources: resources.limits)
     if claims:
         needed: Amounts = {}
@@ -71,7 +75,11 @@ def container_limits(pod: Pod, *, claims: bool) -> Amounts:
 
 
 def _drop_unlimited(limits: Amounts, pod: Pod, *, claims: bool) -> None:
-    """Remove the limits that do not bound the pod, because its containers have none."""
+    """Remove the limits that do not bound the pod (1.38), in place.
+
+    Cpu and memory are unlimited if any container lacks that limit. Ephemeral storage is unlimited if only claims add
+    a limit for it.
+    """
     stated = [lists.read(container.resources.limits) for container in all_containers(pod)]
     for name in ("cpu", "memory"):
         if not all(own_limits.get(name) for own_limits in stated):

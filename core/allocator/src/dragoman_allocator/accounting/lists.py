@@ -32,7 +32,7 @@ def add(total: Amounts, more: Mapping[str, Quantity]) -> None:
 
 
 def charge(total: Amounts, name: str, amount: Quantity) -> None:
-    """Add one amount to a total that begins at zero, so that the format is that of the first amount."""
+    """Add one amount to a total, in place. Unlike in ``add``, even a first amount is then printed in canonical form."""
     total[name] = total.get(name, ZERO) + amount
 
 

@@ -51,9 +51,10 @@ class Claims:
         return claim
 
     def reserved_for(self, pod: Pod) -> list[ResourceClaim]:
-        """Return the claims that a running pod uses, each once. Those being deleted count: they stay until it ends.
+        """Return the claims that are reserved for a running pod, each once.
 
-        The claim for extended resources is included, as by the eviction controller since 1.37.
+        A claim that is being deleted counts, because it stays until the pod ends. So does the claim that the scheduler
+        generated for the pod's extended resources, as in Kubernetes' eviction controller since 1.37.
         """
         reserved: dict[str, ResourceClaim] = {}
         for name, generated in names_in_use(pod):

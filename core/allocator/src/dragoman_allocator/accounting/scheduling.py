@@ -3,6 +3,10 @@
 The plugin has three steps. PreFilter finds the pod's claims and checks what does not depend on the node. Filter
 allocates the claims on the node, and checks that the node has the cpu and memory that the devices take. Reserve keeps
 the allocations, and never fails here. Status codes and messages are the scheduler's.
+
+A device may stand for some of the node's cpu or memory (a *mapping*), or cost some as overhead. These amounts are the
+pod's *charges*. The *extended claim* is the one that the scheduler generates for a pod that requests devices as an
+extended resource, such as ``example.com/nic: 2``.
 """
 
 from __future__ import annotations
@@ -102,7 +106,7 @@ class Cluster:
     def try_pod(
         self, pod: Pod, node: Node, pods: Sequence[Pod] = (), *, give_up: Callable[[], bool] | None = None
     ) -> Attempt:
-        """Try a pod on a node that runs ``pods``; ``give_up`` is that of ``Allocator.allocate``."""
+        """Try a pod on a node that runs ``pods``. The search for devices ends when ``give_up`` returns True."""
         return _Trial(self, pod, node, pods, give_up).run()
 
 
@@ -118,6 +122,7 @@ class _Trial:
         self._pods = pods
         self._give_up = give_up
         self._accounts = cluster.features.on("DRANodeAllocatableResources")
+        """Whether the charges of devices are checked against the node's cpu and memory."""
         self._since_1_38 = cluster.features.since("1.38")
         self._class_names = {device_class.metadata.name for device_class in cluster.classes}
         self._extended = ExtendedClasses(cluster.classes if cluster.features.on("DRAExtendedResource") else ())
@@ -212,6 +217,7 @@ class _Trial:
         extended_claim = self._extended_claim
         if extended_claim is None:
             return False
+        # A claim that already has requests is left over from an earlier attempt.
         if extended_claim.spec.devices.requests is not None:
             raise _Stopped(Code.UNRESOLVABLE, "cannot schedule extended resource claim")
 
@@ -225,7 +231,7 @@ class _Trial:
         return False
 
     def _is_unavailable(self, claim: ResourceClaim) -> bool:
-        """Return whether an allocated claim cannot be used on this node. See also ``_refuse_sharing``."""
+        """Return whether an allocated claim cannot be used on this node. ``_refuse_sharing`` may also end the step."""
         allocation = claim.status.allocation
         if allocation is None:
             return False

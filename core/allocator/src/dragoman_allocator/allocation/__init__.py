@@ -2,7 +2,7 @@
 
 ``Allocator`` is the entry point. One call of its ``allocate`` is an *attempt*, which has four stages:
 
-1. ``pools`` gathers the device pools that the node can reach, and ``view`` caches them for the node.
+1. ``pools`` gathers the DRA pools that the node can reach, and ``view`` caches them for the node.
 2. ``prepare`` turns each request or subrequest into a *target*: what it needs, and how many devices.
 3. ``search`` chooses devices depth first, in the scheduler's order.
 4. ``result`` turns the choices into each claim's ``status.allocation``.

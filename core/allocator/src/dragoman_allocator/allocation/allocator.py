@@ -1,6 +1,7 @@
 """``Allocator``, the entry point for computing what the scheduler would allocate.
 
-It caches what is the same for every attempt, such as pools and selector results, and tracks what existing claims hold.
+It caches what is the same for every *attempt* (one call of ``allocate``), such as pools and selector results, and
+tracks what existing claims hold.
 """
 
 from __future__ import annotations
@@ -73,6 +74,7 @@ class Allocator:
 
         self.allocated = AllocatedState(capacity=self._rules.capacity, full_names=self._rules.since_1_38)
         self._invalid: dict[tuple[str, str], str] = {}
+        """The error for each allocated claim that has a negative consumed capacity, by namespace and name."""
         for claim in allocated_claims:
             if claim.status.allocation is not None:
                 self.assume(claim, claim.status.allocation)
@@ -97,7 +99,10 @@ class Allocator:
         self._invalid.pop((claim.metadata.namespace, claim.metadata.name), None)
 
     def _check_state(self) -> None:
-        """Raise ``AllocationFailed`` if a stored claim has a negative consumed capacity, as 1.38 does for any claim."""
+        """Raise ``AllocationFailed`` if any allocated claim has a negative consumed capacity.
+
+        In 1.38, one such claim makes every allocation fail, whichever devices it concerns.
+        """
         if self._invalid:
             others = len(self._invalid) - 1
             more = f" (and {others} more claims with invalid consumed capacity)" if others else ""
@@ -124,8 +129,8 @@ class Allocator:
         """Find devices for all claims together on one node, without marking them as in use.
 
         The library has no clock, so ``give_up`` is polled every few thousand steps to implement a timeout. Raises
-        ``FailedOnNode`` for a problem of this node, ``AllocationFailed`` for one of every node, and ``TooManySteps`` if
-        the search exceeds ``steps_limit`` or ``give_up`` returns True.
+        ``FailedOnNode`` for a problem of this node, ``AllocationFailed`` for a problem that would occur on every node,
+        and ``TooManySteps`` if the search exceeds ``steps_limit`` or ``give_up`` returns True.
         """
         view, plans = self.plan(claims, node, observer)
         search = Search(node, plans, self._rules, limit=steps_limit, give_up=give_up)

@@ -57,6 +57,7 @@ class AttributeTable:
     def _find(self, device: DeviceRecord) -> Attribute | None:
         attributes = device.spec.attributes or {}
         attribute = attributes.get(self._name)
+        # ``device.id[0]`` is the driver, whose own attributes may be published without the domain.
         if attribute is None and self._slash and self._domain == device.id[0]:
             return attributes.get(self._bare)
         return attribute
@@ -80,6 +81,7 @@ class DerivedTable:
             if not self._strict:
                 value = comparable(attribute, lists=self._lists)
             elif self._lists and attribute.strings == []:
+                # An empty list is a valid result here, which ``_checked`` would reject as having no value.
                 value = "string", frozenset()
             else:
                 value = _checked(attribute, name, device, lists=self._lists)

@@ -20,8 +20,9 @@ from dragoman_allocator.objects import Capacity, RawQuantity
 class Amounts:
     """What one request takes of one device's capacities.
 
-    ``taken`` has each capacity's name and the amount in units of 1n. ``recorded`` has the same amounts as they go into
-    the result's ``consumedCapacity``. ``limits`` are the device's totals, in the order of ``taken``.
+    ``taken`` has each capacity's name and the amount in billionths (1n), so that it is an integer. ``recorded`` has the
+    same amounts as they go into the result's ``consumedCapacity``. ``limits`` are the device's totals, in the order of
+    ``taken``.
     """
 
     __slots__ = ("_alone", "_limits", "recorded", "taken")
@@ -37,7 +38,7 @@ class Amounts:
         return self._alone
 
     def fit(self, use: DeviceUse) -> bool:
-        """Return whether the device has enough capacity left."""
+        """Return whether enough capacity is left beside existing allocations and the running search's choices."""
         stored, attempt = use.consumed, use.attempt_consumed
         if not stored and not attempt:
             return self._alone
@@ -64,7 +65,7 @@ class Demand:
     def on(self, device: DeviceRecord) -> Amounts | None:
         """Return what is taken of the device; None if it lacks a capacity or its policy forbids the amount.
 
-        Raises ``InvalidInput`` if the whole attempt must end.
+        Raises ``InvalidInput`` for an amount that makes the scheduler abort the allocation, such as a negative one.
         """
         try:
             return self._on[device]
@@ -119,6 +120,6 @@ class Demand:
             amount = consumed(requested, capacity, self._rules)
         except InvalidInput as problem:
             raise CapacityFault(f'capacity "{name}": {problem}') from problem
-        if amount.value.sign < 0 and self._rules.fixed:
+        if amount.value.sign < 0 and self._rules.fixed:  # an error only from 1.37 on
             raise CapacityFault(f'capacity "{name}": capacity value is negative')
         return amount

@@ -2,6 +2,8 @@
 
 Each constraint is a stack. The search pushes the attribute's value when it takes a device, and pops it when it
 backtracks. Each kind has one class for single values, and one for the sets that list attributes need.
+
+A value is a pair of the attribute's type and its content, or ``UNKNOWN`` if the attribute has no supported type.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
 """Track how much is left of a pool's shared counters (KEP-4815).
 
-Devices that overlap, such as the partitions of one card, draw from the same counters. The ledger here subtracts both
-the devices that are already allocated and those that the running search has taken.
+Devices that overlap, such as the partitions of one card, draw from the same counters. ``CounterLedger``, which is not
+related to the agent's ledger, subtracts both the devices that are already allocated and those that the running search
+has taken. Amounts are integers in units of 1n, a billionth.
 """
 
 from __future__ import annotations
@@ -45,7 +46,7 @@ class CounterLedger:
                     self._add(self.charges[device], -1)
 
     def settle(self, device: DeviceRecord, sign: int) -> None:
-        """See ``DeviceLedger``."""
+        """Record that a claim's allocation began (``sign`` 1) or ceased (-1) to use the device."""
         self._add(self.charges[device], -sign)
 
     def take(self, device: DeviceRecord) -> bool:

@@ -2,6 +2,9 @@
 
 The records here are built once per ``Allocator``. They precompute what the search asks of each device again and again,
 such as its taints, and link the device to the record of who uses it.
+
+``Rules`` has the switches that follow from the cluster's release and feature gates. *Upstream* is Kubernetes' own
+allocator. Amounts are integers in units of 1n, a billionth.
 """
 
 from __future__ import annotations
@@ -146,7 +149,10 @@ class Catalog:
             self._by_pool.setdefault(record.pool_id, []).append(record)
 
     def possible(self, node_name: str) -> list[SliceRecord]:
-        """Return the slices that may apply to a node, in the order that the selected upstream allocator uses."""
+        """Return the slices that may apply to a node, in the order in which upstream visits them.
+
+        Its oldest implementation keeps the given order. The others put the node's own slices first.
+        """
         if self.rules.stable:
             return self._all
         own = self._by_node.get(node_name, []) if node_name else []

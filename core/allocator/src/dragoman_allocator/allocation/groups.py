@@ -30,7 +30,7 @@ class GroupLedger:
             device.ledgers.append(self)
 
     def settle(self, device: DeviceRecord, sign: int) -> None:
-        """See ``DeviceLedger``. An intersection cannot be undone, so it is recomputed."""
+        """Note that a device was allocated or released. ``take`` then recomputes the common groups from scratch."""
         self._stale = True
 
     def take(self, device: DeviceRecord) -> Saved | None:
@@ -78,5 +78,5 @@ def _admits(common: Members, groups: Members) -> bool:
 
 
 def _joined(common: Members, groups: Members) -> Members:
-    # Stored devices may contradict each other; one without groups then changes nothing.
+    # Existing allocations may break the rule, by mixing devices with and without groups. The earlier state then stays.
     return common if common is None or groups is None else common & groups

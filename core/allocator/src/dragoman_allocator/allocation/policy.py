@@ -2,6 +2,8 @@
 
 ``consumed`` fills in the default, or rounds the amount up to the next valid value or step. ``violates`` then checks
 the result against the policy. The arithmetic follows Go's, including its limits of 64 bits.
+
+``rules.fixed`` means the rules of Kubernetes 1.37 or later, which report an overflow instead of wrapping around.
 """
 
 from __future__ import annotations
@@ -53,7 +55,7 @@ def _written(raw: RawQuantity, rules: Rules) -> Amount:
 
 
 def violates(amount: Amount, policy: RequestPolicy | None, rules: Rules) -> bool:
-    """Return whether the policy forbids the amount; the default as it is written is always allowed."""
+    """Return whether the policy forbids the amount. An amount that is spelt like the policy's default is allowed."""
     if policy is None or (policy.default is not None and _is_default(amount, policy.default)):
         return False
     if policy.valid_range is not None:
@@ -140,5 +142,6 @@ def _exact_millis(amount: Quantity) -> bool:
 
 
 def _is_default(amount: Amount, default: RawQuantity) -> bool:
-    # Upstream compares the two as they are held in memory, where no two wide amounts are the same.
+    # Kubernetes compares the two Go structs with ==. A "wide" amount, one that is not held in 64 bits, is behind a
+    # pointer there, so it never equals another.
     return amount.written == default and not amount.value.is_wide

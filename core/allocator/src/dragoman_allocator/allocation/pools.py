@@ -3,6 +3,9 @@
 A pool consists of the slices of its newest generation. It is usable only if none of them is missing, and if they are
 consistent: no duplicate names, and no unknown counters. A pool's slices for other nodes count towards its completeness
 and its counters, but their devices are not offered.
+
+``rules.stable`` selects the oldest of Kubernetes' three allocators, which sorts neither pools nor slices. The *ledgers*
+here track what is left of a pool's counters, and which compatibility groups are in use.
 """
 
 from __future__ import annotations
@@ -73,6 +76,7 @@ class PoolBuilder:
             pool for pool_id, slices in slices_by_pool.items() if (pool := self._pool(pool_id, slices)) is not None
         ]
         if not self._rules.stable:
+            # Pools with binding conditions go last. In 1.38 they do so only if that feature is on.
             binding = self._rules.binding or not self._rules.since_1_38
             pools.sort(key=lambda pool: (binding and pool.binds, pool.id))
         return pools
@@ -95,7 +99,7 @@ class PoolBuilder:
         return bool(spec.per_device_node_selection) and any(_gathered(device, node) for device in record.devices)
 
     def _pool(self, pool_id: PoolId, slices: list[SliceRecord]) -> Pool | None:
-        """Return the pool of which a node sees these slices, or None if it has a newer generation elsewhere."""
+        """Return a pool, given the slices of it that a node sees. Return None if other slices are newer than these."""
         key = tuple(map(id, slices))
         if key in self._built:
             return self._built[key]

@@ -2,6 +2,10 @@
 
 This stage also rejects what the scheduler rejects before it searches: an unknown class, a feature that is off, or more
 devices than a claim can hold. The order of the checks decides which error is reported.
+
+A *target* is a request, or one of its subrequests, as the search sees it. An *attempt* is one allocation of claims on
+one node. ``rules.fixed`` means the rules of Kubernetes 1.37 or later, and ``rules.stable`` the oldest of its three
+allocators. ``passive`` is admin access as in 1.38, which takes no capacity or counters.
 """
 
 from __future__ import annotations
@@ -50,7 +54,10 @@ class Library:
         self._derived: dict[str, DerivedTable] = {}
 
     def demand(self, requests: Mapping[str, RawQuantity], *, passive: bool = False) -> Demand:
-        """Return the demand for these capacities. Their spelling matters, because results may record it."""
+        """Return the cached ``Demand`` for these amounts.
+
+        Equal amounts that are spelt differently get separate entries, because a result may record the spelling.
+        """
         key = passive, tuple((name, raw if isinstance(raw, str) else parse(raw).text) for name, raw in requests.items())
         if key not in self._demands:
             self._demands[key] = Demand(requests, self.rules, passive=passive)
@@ -90,6 +97,7 @@ class Preparation:
             plan = RequestPlan(self._targets(index, position, name, request), prioritized=bool(request.first_available))
             plans.append(plan)
 
+            # A count can be as large as 64 bits allow, and the sums wrap around as they do in Go.
             fewest = min(target.needed for target in plan.targets)
             if self._rules.fixed and fewest > wrap64(RESULTS_LIMIT - min_devices):
                 raise AllocationFailed(
@@ -124,7 +132,10 @@ class Preparation:
                 raise AllocationFailed(message, claim, f"subrequest {subrequest.name}")
 
     def _targets(self, index: int, position: int, claim: str, request: DeviceRequest) -> list[Target]:
-        """Return one target per subrequest, or a single one for a request without subrequests."""
+        """Return one target per subrequest, or a single one for a request without subrequests.
+
+        ``index`` is the claim's index in the attempt, and ``position`` the request's index in the claim.
+        """
         if not request.first_available:
             exactly = request.exactly or ExactRequest()
             return [

@@ -1,6 +1,9 @@
 """Turn the devices that a search chose for a claim into its ``status.allocation``.
 
 That has three parts: one result per device, the configuration, and a selector for the nodes that can use all devices.
+
+A *target* is the request or subrequest that a device was chosen for. Its ``name`` is ``request/subrequest`` or
+``request``, ``of_request`` is the first part of that name, and ``label`` the last. *Upstream* is Kubernetes' allocator.
 """
 
 from __future__ import annotations
@@ -68,7 +71,10 @@ def _device_result(claim: ResourceClaim, choice: Choice, rules: Rules, ids: Shar
 
 
 def _tolerations(claim: ResourceClaim, target: Target) -> list[DeviceToleration] | None:
-    """Look up the tolerations by name, as upstream does: of two requests of one name, the first one's are recorded."""
+    """Return the target's tolerations, looked up by its name as upstream does.
+
+    So if two requests have the same name, the results of both record the first request's tolerations.
+    """
     for request in claim.spec.devices.requests or ():
         if request.name != (target.of_request or target.label):
             continue

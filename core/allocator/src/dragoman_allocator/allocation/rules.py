@@ -56,9 +56,9 @@ class Rules:
     groups: bool
     node_operations: bool
     fixed: bool
-    """Rules of 1.37.2 rather than those of 1.36.2 where a change had no gate."""
+    """Whether the rules are those of 1.37.2 or later, which fixed bugs of 1.36.2 without a feature gate."""
     since_1_38: bool = False
-    """Rules of 1.38, whose three implementations differ only in ``locates_errors``."""
+    """Whether the rules are those of 1.38, whose three implementations differ only in ``locates_errors``."""
     parse: Parser = quantity.parse
     """The release's parser for quantities."""
 
@@ -93,7 +93,10 @@ class Rules:
 
     @property
     def stable(self) -> bool:
-        """Whether this is the oldest implementation, which does not sort, tries permutations and lacks bindsToNode."""
+        """Whether this is the oldest implementation.
+
+        It does not sort pools or slices, it tries the same devices again in every order, and it lacks ``bindsToNode``.
+        """
         return self.implementation is Implementation.STABLE
 
     @property

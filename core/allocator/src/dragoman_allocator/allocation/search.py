@@ -1,13 +1,15 @@
 """The backtracking search that chooses devices for claims, in the same order as the scheduler.
 
 It goes depth first through the claims, their requests and each request's devices. The first complete solution wins.
-Upstream does this by recursion. Here the stack is an explicit list of frames, so that its depth has no limit:
+Kubernetes' own allocator (*upstream*) recurses. Here the stack is an explicit list of frames, with no limit on depth:
 
 - a ``Choice`` is one device of a request, which is replaced by the next candidate on backtracking;
 - a ``_Preference`` is a request with subrequests, which are tried in order;
 - a ``_ClaimEnd`` marks where the search moved on to the next claim.
 
-One *step* corresponds to one call of upstream's recursion.
+One *step* corresponds to one call of upstream's recursion. A *target* is a request, or one of its subrequests. The
+search *marks* a device that it takes as a whole with the claim's index. A ``passive`` target asks for admin access as
+in 1.38, and takes no capacity or counters.
 """
 
 from __future__ import annotations
@@ -49,7 +51,8 @@ class _Outcome(Enum):
 class Choice:
     """The choice of one device for a target, with the state that is needed to undo it.
 
-    ``index`` counts the target's devices. ``position`` is where in its candidates the search for a device continues.
+    ``index`` says which of the target's devices this is: 0 for the first. ``position`` is the index of the next
+    candidate device to try.
     """
 
     __slots__ = ("_charged", "_groups", "_pushed", "_taken", "amounts", "device", "index", "pool", "position", "target")
@@ -61,6 +64,7 @@ class Choice:
         self._charged = self._taken = False
         self._groups: Saved | None = None
         self._pushed = 0
+        """How many of the target's constraints have accepted the device, and must be popped on release."""
 
     def take(self, device: DeviceRecord, pool: Pool, amounts: Amounts, rules: Rules) -> Check | None:
         """Run the checks that depend on other devices and take the device. Return the failed check, if any.
@@ -69,7 +73,7 @@ class Choice:
         """
         self.device, self.pool, self.amounts = device, pool, amounts
         if rules.since_1_38 and not (device.shareable or self.target.admin) and device.use.shared:
-            return Check.IN_USE  # it was shareable when others got their shares
+            return Check.IN_USE  # no longer shareable, but other claims still hold shares from when it was
 
         failed = self._charge(rules) if device.consumes else None
         if failed is None and device.blocking and untolerated(device.blocking, self.target.tolerations):
@@ -117,7 +121,8 @@ class Choice:
         if self.target.passive:
             return None
 
-        # A shared device is charged only once, for its first share.
+        # A shared device consumes its counters only once, for its first share. Before 1.37 (``rules.fixed`` is off), an
+        # existing share counts only if it records a consumed capacity.
         use = self.device.use
         if self.device.shareable and (use.attempt_shares or (use.shared if rules.fixed else use.recorded)):
             return None
@@ -182,9 +187,11 @@ class Search:
         self._plans = plans
         self._rules = rules
         self._permute = rules.stable
+        """Whether the search for each device starts at the first candidate again, and so tries every order."""
         self._refuse_skips = rules.implementation is Implementation.EXPERIMENTAL and not (
             rules.node_operations and _NODE_OPERATIONS in (node.status.declared_features or ())
         )
+        """Whether to reject devices with ``skipNodeOperations``, because the cluster or node lacks that feature."""
 
         self._stack: list[Choice | _Preference | _ClaimEnd] = []
         self._results = [0] * len(plans)  # how many devices each claim has so far
@@ -282,7 +289,7 @@ class Search:
         elif isinstance(frame, _Preference):
             return self._next_preference(frame, outcome)
         else:
-            # A claim's device limit does not concern the claims before it.
+            # This claim failed or exceeded its device limit. Either way, the previous claim tries other devices.
             outcome = _Outcome.FAILED
         self._stack.pop()
         return outcome
@@ -319,6 +326,7 @@ class Search:
             # ``Wanted.blocked``, inlined to save a call: in a search that backtracks, most devices are rejected here.
             if (target.claim in use.marks if admin else use.held or use.marks) or target.claim in use.admin_marks:
                 failed = Check.IN_USE
+            # A candidate has no amounts yet if it was in use when it was listed. It is examined only now.
             elif amounts is None and (amounts := selection.settle(position - 1, target)) is None:
                 continue
             elif not amounts.fit(use):

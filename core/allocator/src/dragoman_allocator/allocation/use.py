@@ -1,7 +1,8 @@
 """Track who uses each device: as a whole, or as shares that consume capacity.
 
-Use by stored results (the allocations that claims already have) is counted apart from use by the running attempt,
-which the search adds and takes back as it goes.
+Use by stored results (the allocations that claims already have) is counted apart from use by the running *attempt*, the
+search for new allocations, which takes and returns devices as it goes. Amounts are integers in units of 1n, a
+billionth.
 """
 
 from __future__ import annotations

@@ -31,7 +31,10 @@ class NodeView:
         self._selections: dict[tuple[Chain, Demand], Selection] = {}
 
     def selection(self, wanted: Wanted, *, fresh: bool = False) -> Selection:
-        """Return the cached candidates for such a request. ``fresh`` resets them, to observe rejections again."""
+        """Return the candidates for a request, cached by its selectors and capacity.
+
+        ``fresh`` discards the cached ones, so that devices are examined again and an observer sees their rejections.
+        """
         key = (wanted.chain, wanted.demand)
         selection = None if fresh else self._selections.get(key)
         if selection is None:
@@ -49,13 +52,14 @@ class NodeView:
             return Check.BINDING_CONDITIONS
 
         try:
-            failed = wanted.chain.first_false(device)
+            rejection = wanted.chain.first_false(device)
         except SelectorFailed as problem:
             if problem.of_class:
                 raise AllocationFailed(str(problem), part=f"class {wanted.class_name}") from problem
             raise AllocationFailed(str(problem), wanted.claim_name) from problem
-        if failed is not None:
-            return Check.CLASS_SELECTOR if failed[0] else Check.REQUEST_SELECTOR
+        if rejection is not None:
+            # The first element says whether the selector that rejects the device belongs to the class.
+            return Check.CLASS_SELECTOR if rejection[0] else Check.REQUEST_SELECTOR
 
         if device.per_device and not self._reaches(device):
             return Check.NODE

@@ -37,13 +37,14 @@ class Wanted:
     """The requested capacity."""
     tolerations: Sequence[DeviceToleration]
     admin: bool
+    """Whether the request is for admin access."""
     takes_all: bool
     """Whether ``allocationMode`` is ``All``."""
     derived: dict[str, str]
     """The CEL expressions of derived attributes, by the attribute's name."""
     observer: Observer | None
     passive: bool = False
-    """Admin access as in 1.38: it takes no capacity or counters, and keeps the device from no other claim."""
+    """Whether this is admin access as in 1.38, which takes no capacity or counters and does not block other claims."""
 
     @property
     def class_name(self) -> str:
@@ -62,6 +63,8 @@ class Wanted:
 
     def blocked(self, use: DeviceUse) -> bool:
         """Return whether the device is already taken. For admin access, only this claim's own use counts."""
+        # ``held`` counts existing allocations. The marks are the indexes of the claims for which the running search
+        # has taken the device.
         return (self.claim in use.marks if self.admin else bool(use.held or use.marks)) or self.claim in use.admin_marks
 
     def report(self, device: DeviceId, check: Check) -> None:

@@ -71,7 +71,7 @@ class World:
 
 
 def cached(claims: Iterable[ResourceClaim]) -> list[ResourceClaim]:
-    """Return the claims that the scheduler's cache would hold: of several with one name, the first."""
+    """Return the claims that the scheduler's cache would hold. If several have the same name, only the first stays."""
     kept: dict[tuple[str, str], ResourceClaim] = {}
     for claim in claims:
         kept.setdefault((claim.metadata.namespace, claim.metadata.name), claim)

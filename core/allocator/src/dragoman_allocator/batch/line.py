@@ -51,6 +51,7 @@ class Line(Mapping[str, Any]):
     def raw(self, name: str) -> memoryview | None:
         """Return the JSON of a member, which is not copied, or None if it is missing or null."""
         member = self._members.get(name)
+        # Copy at most five bytes of a member that may be huge: one more than "null" has.
         return None if member is None or bytes(memoryview(member)[:5]) == b"null" else memoryview(member)
 
     def typed(self, name: str, kind: type[T], default: T) -> T:

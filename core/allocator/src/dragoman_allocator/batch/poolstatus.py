@@ -21,7 +21,7 @@ NOW: Final = "2000-01-01T00:00:00Z"
 
 @dataclass(frozen=True, slots=True)
 class World:
-    """The objects in a line. Slices and claims are decoded into lean structs, because tens of megabytes are usual."""
+    """The objects in a line. Slices and claims are often tens of megabytes, so only the needed fields are decoded."""
 
     slices: list[LeanSlice]
     claims: list[LeanClaim]

@@ -3,6 +3,9 @@
 cel-go calls such a chain an *attribute*, which has nothing to do with a device's attributes. It is a root value and the
 steps from it. A step on an optional value, and every step from ``.?`` or ``[?`` on, yields ``optional.none()`` where a
 plain step would fail.
+
+Kubernetes limits what an evaluation may *cost*, so each closure adds to the cost in the ``Frame``, the state of one
+evaluation, exactly what cel-go would count: 1 per step, plus the cost of reading the root.
 """
 
 from __future__ import annotations
@@ -75,6 +78,7 @@ class Attribute:
         """Return the closure for the chain. Without ``counted`` the root is free, as in a branch of ``?:``."""
         cost = self.base_cost if counted else 0
         if self.test:
+            # cel-go counts a presence test as 1 less than the selection that it tests.
             return _presence(self.root, self.steps, cost - 1) if counted else _bare_presence(self.root, self.steps)
         if not self.steps:
             return _bare(self.root, cost) if cost else self.root
@@ -132,7 +136,11 @@ def _presence(root: Evaluate, steps: tuple[Step, ...], cost: int) -> Evaluate:
 
 
 def _bare_presence(root: Evaluate, steps: tuple[Step, ...]) -> Evaluate:
-    """Test for the last step; after an optional step the answer is an optional, which a branch of ``?:`` keeps."""
+    """Return the closure that tests whether the last step finds something, without the cost of the root.
+
+    If an earlier step was optional, the answer is an optional instead of a bool. ``_presence`` turns that into a bool.
+    A branch of ``?:`` uses this closure directly, and so returns the optional.
+    """
     *before, last = steps
 
     def run(frame: Frame) -> Value:

@@ -1,7 +1,8 @@
 """Build the closures that evaluate CEL's operators and function calls. ``plan`` chooses among them.
 
 Each function here takes the closures of the operands and returns a new one. That closure adds the operation's cost to
-the frame, and treats errors as cel-go does: some operators ignore the error of an operand that does not matter.
+the ``Frame``, the state of one evaluation, because Kubernetes limits the total cost. It treats errors as cel-go
+(*upstream*) does: some operators ignore the error of an operand that does not matter.
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ FAILED = object()
 _ALL_EVALUATED = 2
 """With up to this many arguments, upstream evaluates all of them and charges for the call, even if one fails."""
 _PATTERNS = ("matches", "find", "findAll")
+"""The functions whose second argument is a regular expression."""
 
 
 def conjunction(terms: tuple[Evaluate, ...]) -> Evaluate:
@@ -35,7 +37,7 @@ def disjunction(terms: tuple[Evaluate, ...]) -> Evaluate:
 
 
 def _absorbing(terms: tuple[Evaluate, ...], *, decisive: bool) -> Evaluate:
-    """Evaluate terms until one is ``decisive``. The first error is raised only if none is."""
+    """Evaluate terms until one has the value ``decisive``. If no term has it, raise the first error, if any."""
     other = not decisive
 
     def run(frame: Frame) -> bool:
@@ -72,7 +74,10 @@ def conditional(condition: Evaluate, then: Evaluate, other: Evaluate) -> Evaluat
 
 
 def _both(frame: Frame, first: Evaluate, second: Evaluate) -> tuple[Value, Value, EvaluationError | None]:
-    """Evaluate two arguments; the second also where the first fails, since it may cost too much."""
+    """Return the values of two arguments, and the first error.
+
+    The second is evaluated even if the first fails, because its cost still counts and may exceed the limit.
+    """
     a = b = FAILED
     failure: EvaluationError | None = None
     try:
@@ -91,6 +96,7 @@ def equality(left: Evaluate, right: Evaluate) -> Evaluate:
 
     def run(frame: Frame) -> bool:
         a, b, failure = _both(frame, left, right)
+        # A tenth of the smaller operand's size, rounded up. Kubernetes' own types, such as quantities, cost 1.
         frame.cost += -(-min(size(a), size(b)) // 10) if type(a) not in WRAPPERS else 1
         if failure is not None:
             raise failure.with_traceback(None)
@@ -100,11 +106,11 @@ def equality(left: Evaluate, right: Evaluate) -> Evaluate:
 
 
 def inequality(left: Evaluate, right: Evaluate) -> Evaluate:
-    """Evaluate ``a != b``, which is true where ``a == b`` fails."""
+    """Evaluate ``a != b``. It is true for values that cannot be compared, for which ``a == b`` is an error."""
 
     def run(frame: Frame) -> bool:
         a, b, failure = _both(frame, left, right)
-        frame.cost += -(-min(size(a), size(b)) // 10)
+        frame.cost += -(-min(size(a), size(b)) // 10)  # a tenth of the smaller operand's size, rounded up
         if failure is not None:
             raise failure.with_traceback(None)
         try:

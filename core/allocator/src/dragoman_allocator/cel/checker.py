@@ -2,6 +2,9 @@
 
 It follows cel-go's checker, including its error messages, and writes its results into the tree. ``unify`` decides which
 types fit each other.
+
+An *overload* is one signature of a function. ``dyn`` is the type of a value that is known only at run time. Operators
+are calls with names such as ``_&&_`` or ``_?._``, and a ``Fold`` is the loop into which a macro like ``all`` expands.
 """
 
 from __future__ import annotations
@@ -21,6 +24,7 @@ from dragoman_allocator.cel.values import type_of
 
 _LOGICAL: Final = ("_&&_", "_||_")
 _UNKNOWN_RANGE: Final = (Kind.DYN, Kind.ERROR, Kind.PARAM)
+"""The kinds of type that may turn out to be a list or a map, so that a loop over them is allowed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +60,7 @@ class Checker:
     def check(self, node: Node) -> Type:
         """Check the whole expression and return its type. Raises ``CompileError`` for the first error."""
         self._check(node)
+        # Type parameters may be bound late, so they are filled in only now. Those still unbound become ``dyn``.
         for seen in self._seen:
             assert seen.type is not None
             seen.type = self._types.substitute(seen.type, free_to_dyn=True)
@@ -131,6 +136,7 @@ class Checker:
                 raise self._error(node, f"undefined field '{name}'")
             return field_type
         if target.kind is Kind.PARAM:
+            # ``assignable`` is called for its side effect: it binds the type parameter to ``dyn``.
             self._types.assignable(DYN, target)
         elif not target.dynamic:
             raise self._error(node, f"type '{target}' does not support field selection")
@@ -277,7 +283,7 @@ class Checker:
         elif over.kind is Kind.MAP:
             first, second = over.params
         elif over.kind in _UNKNOWN_RANGE:
-            self._types.assignable(DYN, over)
+            self._types.assignable(DYN, over)  # binds a type parameter to ``dyn``
             first = second = DYN
         else:
             raise self._error(

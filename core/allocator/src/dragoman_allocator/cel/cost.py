@@ -3,6 +3,9 @@
 This is the static estimate; ``costs`` counts the actual cost during an evaluation. The rules are those of cel-go's
 ``checker/cost.go``, with the largest sizes that devices can have (``DeviceAttributeMaxValueLength`` and the like).
 Every cost and size is a ``Span`` from least to most, which stops at 2**64 - 1. That also stands for "unknown".
+
+Many calls cost more for longer strings or lists. So the estimator tracks each value's possible *size*, and its *path*,
+which says from which part of the device the value comes and therefore how large it can be.
 """
 
 from __future__ import annotations
@@ -20,12 +23,16 @@ NEW_LIST: Final = Span(10, 10)
 NEW_MAP: Final = Span(30, 30)
 NEW_MESSAGE: Final = Span(40, 40)
 _ACCUMULATORS: Final = ("@result", "__result__")
+"""The names that cel-go has for the variable in which a loop collects its result."""
 _SELECTED: Final = (Kind.MAP, Kind.STRUCT, Kind.PARAM)
+"""The kinds of type on which selecting a field costs 1."""
 _SCALARS: Final = (Kind.BOOL, Kind.DOUBLE, Kind.DURATION, Kind.INT, Kind.TIMESTAMP, Kind.UINT)
 
 Path = tuple[str, ...]
 """Where a value comes from, such as ``("device", "attributes", "@values")``. Names with ``@`` stand for any entry."""
 
+# The API's limits for a device: the number of attributes and capacities, and the lengths of a name's domain, of the
+# rest of the name, and of a string value.
 _ENTRIES: Final = 32
 _DOMAIN: Final = 63
 _IDENTIFIER: Final = 32
@@ -52,7 +59,7 @@ def _size_of_path(path: Path) -> Span | None:
         return None
     rest = tuple("@values" if part == "@items" else part for part in path[1:])
     if len(rest) == 3 and rest[:2] == ("attributes", "@values") and rest[2] != "@keys":
-        return Span(0, _ATTRIBUTE)  # also by name
+        return Span(0, _ATTRIBUTE)  # an attribute's value, whether it is reached by ``@values`` or by its name
     return Span(0, _SIZES[rest]) if rest in _SIZES else None
 
 
@@ -247,9 +254,9 @@ class Estimator:
     def _operand(self, node: Node) -> Operand:
         path = self._path(node)
         assert node.type is not None
-        hidden = bool(path) and path[0] in _ACCUMULATORS
+        is_accumulator = bool(path) and path[0] in _ACCUMULATORS
         literal = node.value if isinstance(node, Literal) else None
-        items = () if hidden or not path else (*path, "@items")
+        items = () if is_accumulator or not path else (*path, "@items")
         return Operand(node.type, self._size(node), literal, _size_of_path(items))
 
     def _size_or_unknown(self, node: Node) -> Span:

@@ -1,7 +1,10 @@
 """The tables from which ``cost`` estimates a function call: what it may cost, and how large its result may be.
 
 The rules are those of cel-go's ``checker/cost.go`` and ``ext/lists.go``, and of Kubernetes'
-``k8s.io/apiserver/pkg/cel/library/cost.go``.
+``k8s.io/apiserver/pkg/cel/library/cost.go``, and so are all the factors here.
+
+Every cost and size is a ``Span`` from least to most. A *price* is a function that estimates one call. Its ``target`` is
+the value on which a method is called, and an *overload* is one signature of a function.
 """
 
 from __future__ import annotations
@@ -19,9 +22,13 @@ SCAN: Final = 0.1
 REGEX: Final = 0.25
 """The cost of one character of a regular expression, which is multiplied by the cost of reading the text."""
 FORMAT_SIZE: Final = 64
+"""The size that Kubernetes assumes for a named format, such as ``format.uuid()``, when two are compared."""
 FORMAT_REGEX_SIZE: Final = 128
+"""The length that Kubernetes assumes for the regular expression of a named format."""
 _NEW_LIST: Final = Span(11, 11)
+"""The cost of a call that builds a list: 10 for the list, and 1 for the call."""
 _ADDRESS: Final = Span(4, 16)
+"""The size of an IP address in bytes, from IPv4 to IPv6."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,6 +78,8 @@ def _one(_: str, __: Operand | None, ___: list[Operand]) -> Estimate:
 
 
 def _scan_argument(factor: float, *, sized: bool = False) -> Price:
+    """Return the price of reading the first argument. With ``sized``, the result is as large as that argument."""
+
     def price(_: str, __: Operand | None, args: list[Operand]) -> Estimate | None:
         return Estimate(args[0].sized.times(factor), args[0].sized if sized else None) if args else None
 
@@ -111,7 +120,11 @@ def _replace(_: str, target: Operand | None, args: list[Operand]) -> Estimate | 
 
 
 def _replaced(size: int, old: int, none: bool) -> tuple[int, int]:
-    """Return how often a text of length ``old`` is replaced in one of length ``size``, and how much of that stays."""
+    """Return how often a text of length ``old`` is replaced in one of length ``size``, and how many characters stay.
+
+    ``none`` means that replacing nothing gives the bound that the caller wants. An empty ``old`` matches at every
+    position, including the end.
+    """
     if old == 0:
         return min(size + 1, LARGEST), size
     return (0, size) if none else (min(ceil(float(size) / float(old)), LARGEST), 0)
@@ -121,7 +134,7 @@ def _split(_: str, target: Operand | None, args: list[Operand]) -> Estimate | No
     if target is None:
         return None
     limit = args[1].literal if len(args) > 1 else None
-    most = limit % 2**64 if type(limit) is int else target.sized.most
+    most = limit % 2**64 if type(limit) is int else target.sized.most  # Go reads a negative limit as unsigned
     return Estimate(target.sized.times(2 * SCAN), Span(0, most))
 
 
@@ -209,6 +222,8 @@ def _reverse(_: str, target: Operand | None, __: list[Operand]) -> Estimate | No
 
 
 def _compared(factor: float, *, by: bool = False) -> Price:
+    """Return the price of comparing all pairs of a list. With ``by``, that list is the first argument: sort keys."""
+
     def price(_: str, target: Operand | None, args: list[Operand]) -> Estimate | None:
         operand = args[0] if by else target
         return None if operand is None else _new_list(operand.sized * operand.sized, factor)
@@ -231,6 +246,8 @@ def _sorting(name: str, *, by: bool) -> Price:
 
 
 def _converted(least: Callable[[int], int], most: Callable[[int], int]) -> Price:
+    """Return the price of a conversion. ``least`` and ``most`` map the argument's size to the result's bounds."""
+
     def price(_: str, __: Operand | None, args: list[Operand]) -> Estimate | None:
         size = args[0].sized
         return Estimate(size.times(SCAN), Span(least(size.least) % 2**64, most(size.most) % 2**64))
@@ -304,6 +321,7 @@ PRICES: Final = Prices(
     },
     standard={
         "string_format": _format,
+        # A character takes one to four bytes. Quoting adds two quotes, and at most one backslash per character.
         "string_to_bytes": _converted(lambda least: least, lambda most: most * 4),
         "bytes_to_string": _converted(lambda least: least // 4, lambda most: most),
         "strings_quote": _converted(lambda least: least + 2, lambda most: most * 2 + 2),

@@ -1,8 +1,9 @@
 """Count the actual cost of an evaluation in Kubernetes' units, and abort it at the limit (KEP-2876).
 
 A name and every step of ``a.b[c]`` cost 1, building a list 10 and a map 30, and a call what the tables here say.
-Strings cost a tenth of their length. The rules are those of cel-go for its own functions, and of the API server for
-Kubernetes' functions. The estimate that is made before any evaluation is in ``cost``.
+Strings cost a tenth of their length. The rules and all factors are those of cel-go (*upstream*) for its own functions,
+and of the API server for Kubernetes' functions. A *price* is a function that computes the cost of one call, and an
+*overload* is one signature of a function. The estimate that is made before any evaluation is in ``cost``.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ LIMIT: Final = 1_000_000
 NEW_LIST: Final = 10
 NEW_MAP: Final = 30
 _WHOLE: Final = frozenset((str, bytes)) | LISTS | MAPS
+"""The classes whose size is their length."""
 
 Price: TypeAlias = Callable[[tuple[Value, ...], Value], int]
 """The cost of a call from its arguments and its result."""
@@ -67,6 +69,7 @@ def traversal(value: Value) -> int:
     """Return the cost of looking at all elements once."""
     cls = type(value)
     if cls in LISTS or cls in MAPS:
+        # This walk itself takes time, so it counts against this library's own limit on work.
         work.container(len(value))
     if cls is str:
         return int(len(value.encode("utf-8", "surrogatepass")) * 0.1)
@@ -163,7 +166,7 @@ BY_FUNCTION: Final[dict[str, Price]] = {
     **dict.fromkeys(("cidr", "ip", "isIP", "isCIDR", "quantity", "isQuantity", "semver", "isSemver"), _first(0.1)),
     **dict.fromkeys(("replace", "split", "ip.isCanonical"), _first(0.2)),
     **dict.fromkeys(("find", "findAll"), _regex),
-    "check": lambda _, __: 350_000,
+    "check": lambda _, __: 350_000,  # an authorization check, which Kubernetes prices at about a third of the limit
     "join": lambda _, result: _part(size(result), 0.2),
     "containsIP": _contains_ip,
     "containsCIDR": _contains_cidr,

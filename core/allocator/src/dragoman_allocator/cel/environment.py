@@ -80,7 +80,8 @@ class Program:
 class Environment:
     """Compiles expressions against the variables and functions of a Kubernetes release, and caches the programs.
 
-    ``stored`` ignores feature gates, as the scheduler does for expressions that the API server has already accepted.
+    With ``stored``, the environment has everything that any feature gate provides. The scheduler compiles so, because
+    its expressions are already stored: the API server has accepted them, perhaps while other gates were on.
     """
 
     def __init__(self, features: Features | None = None, *, stored: bool = True) -> None:
@@ -89,6 +90,7 @@ class Environment:
         self.lists = stored or gates.on("DRAListTypeAttributes")
         self._stored = stored
         self.attribute_type = DYN if self.lists else ANY
+        """The type of an attribute's value. It is ``dyn`` if attributes can be lists, so that loops accept them."""
         self._declarations = _declarations(
             self.attribute_type,
             shared=stored or gates.on("DRAConsumableCapacity"),

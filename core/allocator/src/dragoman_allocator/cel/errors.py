@@ -32,7 +32,7 @@ class NoSuchKey(EvaluationError):
 
 
 class Aborted(EvaluationError):
-    """The evaluation was aborted: it cost too much, its values were too large, or upstream would fail too."""
+    """The evaluation was aborted: it cost too much, its values were too large, or Kubernetes has an internal error."""
 
 
 class Abort(Exception):

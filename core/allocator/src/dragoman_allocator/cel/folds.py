@@ -1,6 +1,7 @@
 """Build the closures that run the loops into which macros such as ``all`` and ``map`` expand (``syntax.Fold``).
 
-A loop keeps its variables and its accumulator, the result so far, in numbered slots of the frame.
+A loop keeps its variables and its accumulator, the result so far, in numbered *slots* of the ``Frame``, the state of
+one evaluation. ``frame.check()`` aborts the evaluation if its cost so far is above the limit.
 """
 
 from __future__ import annotations
@@ -81,7 +82,7 @@ def _advance(frame: Frame, slot: int, condition: Evaluate, step: Evaluate) -> bo
 
 
 def loop(over: Evaluate, slots: tuple[int, int], condition: Evaluate, step: Evaluate, result: Evaluate) -> Evaluate:
-    """Loop over the elements of a list or the keys of a map."""
+    """Loop over the elements of a list or the keys of a map. ``slots`` are for the accumulator and the variable."""
     accumulated, element = slots
 
     def run(frame: Frame) -> Value:

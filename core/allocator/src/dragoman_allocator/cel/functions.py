@@ -1,4 +1,4 @@
-"""The records that declare CEL functions and their overloads, which the checker resolves and calls run.
+"""The records that declare CEL functions and their overloads. The checker resolves a call by them, ``calls`` runs it.
 
 Each module in ``libraries`` is a table of overloads, written with ``function`` and ``method``. An overload without
 ``run`` is served by its function's common implementation, or is an operator that the planner evaluates itself.

@@ -29,6 +29,7 @@ _STRINGS: Final = "|".join(
         rf"'(?:{_ESCAPE}|[^\\'\n\r])*'",
     )
 )
+"""The forms of a string: raw (with ``r``) or with escapes, in three quotes or one. The longer forms must come first."""
 _TOKENS: Final = re.compile(
     "|".join(
         (

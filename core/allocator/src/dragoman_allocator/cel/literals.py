@@ -33,6 +33,7 @@ def uint_value(text: str) -> Uint:
 
 def _number(text: str) -> int:
     digits = text.removeprefix("-")
+    # Python refuses to read thousands of digits. The first 40 are enough to exceed 64 bits, which the callers reject.
     value = int(digits, 16) if digits.startswith("0x") else int(digits.lstrip("0")[:40] or "0")
     return -value if text.startswith("-") else value
 
@@ -84,7 +85,7 @@ def _character(match: re.Match[str]) -> str:
 
 
 def _code_point(value: int) -> str:
-    if value > 0x10FFFF or 0xD800 <= value <= 0xDFFF:
+    if value > 0x10FFFF or 0xD800 <= value <= 0xDFFF:  # beyond Unicode, or a surrogate
         raise ValueError("invalid unicode code point")
     return chr(value)
 

@@ -1,7 +1,9 @@
 """Expand CEL's macros, such as ``has``, ``all``, ``map`` and ``cel.bind``, while an expression is parsed.
 
 A macro looks like a call, but is replaced by other nodes before types are checked. Most become a ``Fold``: a loop that
-updates an accumulator. The expansions are those of cel-go. The argument ``at`` is the call's offset in the text.
+updates an accumulator. The expansions are those of cel-go. The argument ``at`` is the call's offset in the text, and
+``target`` is the value before the dot. Operators are calls with names such as ``_&&_``. Names that begin with ``@`` are
+internal, because an expression cannot spell them.
 """
 
 from __future__ import annotations
@@ -45,7 +47,7 @@ def _has(arg: Node, at: int) -> Node:
 def _variable(node: Node, message: str = "argument must be a simple name") -> str:
     if not isinstance(node, Ident):
         raise MacroError(node.at, message)
-    if node.name == "__result__":
+    if node.name == "__result__":  # cel-go's older name for the accumulator, which is still reserved
         raise MacroError(node.at, _OVERWRITES)
     return node.name
 
@@ -70,6 +72,7 @@ def _loop(
 
 
 def _all(target: Node, names: tuple[str, str | None], body: Node, at: int) -> Node:
+    # ``@not_strictly_false`` is also true for an error, so the loop goes on: a later element may decide the result.
     condition = Call("@not_strictly_false", [_accumulated(at)], at=at)
     step = Call("_&&_", [_accumulated(at), body], at=at)
     return _loop(target, names, Literal(value=True, at=at), condition, step)

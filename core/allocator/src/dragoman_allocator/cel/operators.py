@@ -1,6 +1,7 @@
 """Implement CEL's equality, ordering, ``in`` and arithmetic on values.
 
-They follow cel-go's rules for operands of mixed types, and its errors for an overflow of 64 bits.
+They follow cel-go's rules for operands of mixed types, and its errors for an overflow of 64 bits. ``values`` has the
+classes that stand for CEL's types. Calls of ``work`` count towards a limit on an evaluation's time and memory.
 """
 
 from __future__ import annotations
@@ -66,7 +67,10 @@ def equal(a: Value, b: Value) -> bool:
 
 
 def same(a: Value, b: Value) -> bool:
-    """Return whether two values are equal, as a search in a list decides it: null is no special case."""
+    """Return whether two values are equal, as a search in a list decides it.
+
+    Unlike in ``equal``, null gets no special treatment, so comparing a quantity with null is an error.
+    """
     cls = type(a)
     if cls in _PLAIN and cls is type(b):
         if cls is str:
@@ -100,7 +104,8 @@ def _equal_lists(a: list[Value], b: list[Value]) -> bool:
                 return False
         except EvaluationError as error:
             failure = failure or error
-    if failure is not None and type(a) is Joined:  # other lists treat elements that cannot be compared as equal
+    # cel-go reports the error only for a list that ``+`` has built. For any other, it ignores such elements.
+    if failure is not None and type(a) is Joined:
         raise failure
     return True
 
@@ -161,7 +166,7 @@ def is_in(value: Value, container: Value) -> bool:
 
 
 def has_key(entries: Map, key: Value) -> bool:
-    """Return whether the map has the key; the default of ``device.attributes`` does not count."""
+    """Return whether the map has the key. An unknown domain is not in ``device.attributes``, though it can be read."""
     if isinstance(entries, Named):
         return type(key) is str and key in entries
     return entries.look_up(key) is not MISSING
@@ -213,6 +218,7 @@ _BOUNDS: Final[dict[type, tuple[int, int, str]]] = {
     Duration: (INT_MIN, INT_MAX, "integer overflow"),
     Timestamp: (-62135596800 * 10**9, 253402300799 * 10**9 + 999_999_999, "timestamp overflow"),
 }
+"""For each integer class, its range and the error beyond it. Timestamps are nanoseconds, in the years 1 to 9999."""
 
 
 def bounded(cls: type, value: int) -> Value:
@@ -298,6 +304,7 @@ def _divide_doubles(a: float, b: float) -> float:
         return a / b
     if isnan(b) or isnan(a) or a == 0:
         return nan
+    # The divisor is 0.0 or -0.0, which differ only in their text.
     return inf if (a > 0) == (str(b)[0] != "-") else -inf
 
 

@@ -1,6 +1,9 @@
 """Parse the text of a CEL expression into the tree of ``syntax``, and expand macros on the way.
 
-Operators become calls with cel-go's names for them, such as ``_+_`` or ``_?_:_``. The limits on nesting are cel-go's.
+Operators become calls with cel-go's names for them, such as ``_+_`` or ``_?_:_``.
+
+cel-go limits nesting in two ways, which this parser copies so as to reject the same expressions. It counts how deep
+each rule of the grammar is nested (``_enter``), and how deep the operators and selections of the tree are (``depth``).
 """
 
 from __future__ import annotations
@@ -145,6 +148,7 @@ class Parser:
 
     def _unary(self) -> Node:
         kind, at = self._token.kind, self._token.at
+        # A minus before a number is part of the literal, or the smallest int could not be written.
         if kind not in ("!", "-") or (kind == "-" and self._tokens[self._next + 1].kind in _NUMBERS):
             return self._member()
 
@@ -158,6 +162,7 @@ class Parser:
         return _as_deep(Call("!_" if kind == "!" else "-_", [node], at=at), node)
 
     def _member(self, *, signed: bool = True) -> Node:
+        """Read a value with its selections, indexes and method calls. ``signed`` allows a minus before a number."""
         node = self._primary(signed=signed)
         while self._token.kind in (".", "["):
             token = self._take()
@@ -259,6 +264,7 @@ class Parser:
         at = self._take().at
         elements: list[Node] = []
         optional: set[int] = set()
+        # The grammar allows a lone comma in an empty list: [,]
         if self._token.kind == "," and self._tokens[self._next + 1].kind == "]":
             self._take()
 

@@ -119,10 +119,11 @@ class _Evaluation:
 
         if node.operator == "?":
             condition, then, otherwise = node.operands
-            chosen = self._verdict(condition)
-            branch = then if chosen else otherwise
-            is_guard = chosen is False and branch.text == "false"  # another spelling of &&
-            yield from self.failing(condition if isinstance(chosen, str) or is_guard else branch)
+            condition_verdict = self._verdict(condition)
+            branch = then if condition_verdict else otherwise
+            # Blame the condition if it is an error, or in ``a ? b : false``, which is another spelling of ``a && b``.
+            is_guard = condition_verdict is False and branch.text == "false"
+            yield from self.failing(condition if isinstance(condition_verdict, str) or is_guard else branch)
         elif causes := [operand for operand in node.operands if self._verdict(operand) == verdict]:
             # An error beside a false operand of && is ignored, so only operands with the node's own outcome count.
             for cause in causes:
@@ -198,7 +199,8 @@ def _reads(operand: _Operand) -> Iterator[tuple[str, str]]:
         if root.text not in roots or (start and operand_tokens[start - 1].kind == "."):
             continue
 
-        # Without the question marks, an optional read fails where the attribute is missing.
+        # Drop the question marks of optional reads, so that a missing attribute is an error and is shown as missing.
+        # Fifteen tokens are enough for the longest chain, device.attributes[?"DOMAIN"][?"NAME"].
         rest = [token for token in operand_tokens[start + 1 : start + 16] if token.kind != "?"]
         name = path = root.text
         while step := _step(rest):
@@ -218,7 +220,10 @@ def _step(rest: Sequence[Token]) -> int:
 
 
 def _program(text: str, within: _Operand) -> str:
-    """Return ``text`` as an expression of its own, inside the bindings of ``within``."""
+    """Return ``text`` as an expression of its own, inside the bindings of ``within``.
+
+    ``dyn`` makes it compile as a selector whatever its type is.
+    """
     for name, value in reversed(within.bindings):
         text = f"cel.bind({name}, {value}, {text})"
     return f"dyn({text})"

@@ -1,7 +1,10 @@
 """Turn a type-checked tree into nested closures that evaluate it. cel-go calls this step planning.
 
-The closures come from ``attributes``, ``calls`` and ``folds``. Constants are folded exactly where cel-go folds them,
-because that decides what costs nothing, and which errors are found before any device is evaluated.
+The closures come from ``attributes``, ``calls`` and ``folds``. An ``Attribute`` here is cel-go's name for a chain of
+selections and indexes, such as ``device.capacity["d"].links``, and a ``Fold`` is the loop into which a macro expands.
+
+Constant parts are evaluated at compile time exactly where cel-go does so. That decides which parts cost nothing at run
+time, and which errors are found before any device is evaluated.
 """
 
 from __future__ import annotations
@@ -132,6 +135,7 @@ class Planner:
     def _conditional(self, node: Call) -> Plan:
         condition = self.plan(node.args[0]).run
         then, other = (self._branch(arg) for arg in node.args[1:])
+        # cel-go treats ``?:`` as a chain with a free root. It does not charge for the root of a branch either.
         return chain(Attribute(calls.conditional(condition, then, other), 0))
 
     def _branch(self, node: Node) -> Evaluate:

@@ -3,6 +3,9 @@
 The parse tree is reduced to a formula of *and* and *or* over tests of single attributes. Negations are pushed down to
 the tests, and variables are replaced by their values, so equivalent spellings give the same answers. A part that is not
 understood counts as possibly true. So "cannot match" is certain, and "may match" is not.
+
+The tree is that of ``syntax``: operators are calls with names such as ``_&&_``, and macros have become ``Fold`` loops.
+An *outcome* is the result, true or false, that a part must have.
 """
 
 from __future__ import annotations
@@ -82,11 +85,11 @@ class Selection:
         return not self.allows({attribute: _ABSENT})
 
     def wanted(self, attribute: str) -> list[object]:
-        """Return the values that are asked for, if only as one alternative."""
+        """Return the values that the selectors ask the attribute to have, including those of mere alternatives."""
         return [value for value in self._named(self._path(attribute)) if self.allows({attribute: value})]
 
     def required(self, attribute: str) -> list[str]:
-        """Return the strings of which the attribute must be one, or none if other values may match too."""
+        """Return the strings of which the attribute must be one. Return an empty list if other values may match too."""
         if self.allows({attribute: _UNKNOWN}):
             return []
         return [value for value in self.wanted(attribute) if isinstance(value, str)]
@@ -108,6 +111,7 @@ class _Test:
     values: tuple[object, ...] = ()
     equals: bool = False
     holds_if_absent: bool = False
+    """Whether the test passes on a device that lacks the value."""
 
     def may_hold(self, known: Mapping[Path, object]) -> bool:
         if self.path not in known:
@@ -147,7 +151,7 @@ def _formula(expression: str) -> _Formula:
     try:
         return _Reducer().reduce(_Term(parse(expression), {}), outcome=True)
     except RecursionError:
-        return _all(())
+        return _all(())  # too complex, so assume that any device may match
 
 
 class _Term(NamedTuple):
@@ -204,7 +208,11 @@ class _Reducer:
         return formula
 
     def _not_understood(self, term: _Term) -> _Formula:
-        """Keep only which attributes are read, and that a function fails for an argument that is missing."""
+        """Reduce a term whose meaning is not known to tests that only say which values it reads.
+
+        Such a test passes for any value. It fails for a missing value only if that is a direct, non-optional operand,
+        because the term is then an error.
+        """
         tests = []
         for operand in map(term.child, _operands(term.node)):
             is_strict = bool(_path(operand)) and not _is_optional(operand)
@@ -239,7 +247,7 @@ def _tested_for_presence(term: _Term) -> Path | None:
             return _path(term.child(optional))
         case Call("@in", [name, operand]):
             parent = _path(term.child(operand))
-            if parent and len(parent) < 3:  # a map, and not the list in an attribute
+            if parent and len(parent) < 3:  # three keys, (attributes, DOMAIN, NAME), lead to a value and not to a map
                 return _below(parent, _constant(term.child(name)))
     return None
 

@@ -18,7 +18,8 @@ T = TypeVar("T")
 def with_deep_recursion(run: Callable[[], T]) -> T:
     """Call ``run``. If it hits Python's recursion limit, raise the limit and call it once more.
 
-    That takes an expression of some 60 levels. The limit is not lowered again, because other threads may need it.
+    Python's default limit is hit by an expression that is nested about 60 levels deep. The limit is not lowered again,
+    because other threads may need it.
     """
     try:
         return run()

@@ -2,6 +2,8 @@
 
 They run on RE2, whose time is linear in the text. Its syntax differs from Go's in the names of Unicode character
 classes, so a pattern is translated first. Compiled patterns are cached up to a total size.
+
+Calls of ``work`` count towards a limit on an evaluation's time and memory.
 """
 
 from __future__ import annotations
@@ -32,6 +34,7 @@ _QUOTED_OR_ESCAPED: Final = re.compile(
     r"\\Q.*?(?:\\E|$)|\\(?P<sign>[pP])(?:\{(?P<negated>\^?)(?P<name>[^}]*)\}|(?P<letter>[^{]))|\\(?P<other>.)",
     re.DOTALL,
 )
+r"""Matches quoted text (``\Q...\E``), a Unicode class (``\p{name}``, ``\p{^name}``, ``\pL``), or any other escape."""
 _NAMES: Final = {
     "closepunctuation": "Pe", "combiningmark": "M", "connectorpunctuation": "Pc", "control": "Cc", "cntrl": "Cc",
     "currencysymbol": "Sc", "dashpunctuation": "Pd", "decimalnumber": "Nd", "digit": "Nd", "enclosingmark": "Me",
@@ -53,6 +56,7 @@ _COMPOSED: Final = {
 _TOKEN: Final = re.compile(
     rf"(?P<brackets>\[\^?+\]?+(?>(?:\[:\^?\w+:\]|\\.|[^\]\\])*)\]?)|{_QUOTED_OR_ESCAPED.pattern}", re.DOTALL
 )
+"""Matches a whole class in brackets, or else one escape. An escape is translated differently inside brackets."""
 
 
 def _translate(token: re.Match[str]) -> str:
@@ -76,7 +80,7 @@ def _as_re2(match: re.Match[str], *, in_brackets: bool) -> str:
         if negated and in_brackets:
             raise UnsupportedPattern(f"{match[0]} inside brackets is not supported by this library")
         return members if in_brackets else f"[{'^' * negated}{members}]"
-    # RE2's scripts of several words have an underscore, so they are not found: nor does Go find them.
+    # A script name of several words, such as Old_Italic, has lost its underscore, so RE2 rejects it. Go does too.
     return f"\\{match['sign']}{{{match['negated'] or ''}{_NAMES.get(name) or name.capitalize()}}}"
 
 
@@ -94,6 +98,7 @@ _WORDS_OF_GO: Final = {
 _LARGEST_CACHE: Final = 400_000
 """The total size of the cached patterns, in RE2's instructions of some hundred bytes each."""
 _TOO_LARGE: Final = 1_000_000
+"""The work that is counted for a pattern that RE2 gives up on as too large."""
 _cache: Final[dict[str, Any]] = {}
 _lock: Final = threading.Lock()
 

@@ -1,4 +1,7 @@
-"""Parse and print CEL's durations and timestamps as Go does, and convert a timestamp to the date in a time zone."""
+"""Parse and print CEL's durations and timestamps as Go does, and convert a timestamp to the date in a time zone.
+
+Both are integers of nanoseconds. Calls of ``work`` count towards a limit on an evaluation's time and memory.
+"""
 
 from __future__ import annotations
 
@@ -28,10 +31,12 @@ _UNITS: Final = {
     "h": 3600 * _SECOND,
 }
 _PART: Final = re.compile(r"([0-9]*)(?:(\.)([0-9]*))?(ns|us|µs|μs|ms|s|m|h)(?![a-zµμ])")
+"""One part of a duration, such as ``1.5h``. The groups are the whole number, the point, the fraction and the unit."""
 _TIME: Final = re.compile(
     r"([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{1,2}):([0-9]{2}):([0-9]{2})(?:[.,]([0-9]+))?"
     r"(?:Z|([+-])([0-9]{2}):([0-9]{2}))"
 )
+"""A timestamp. Groups 1 to 6 are year to second, 7 the fraction, and 8 to 10 the offset's sign, hours and minutes."""
 _EPOCH: Final = date(1970, 1, 1).toordinal()
 _LIMIT: Final = 2**63
 _NUMBER: Final = re.compile("[+-]?[0-9]+")
@@ -40,7 +45,7 @@ _LOOKING_UP: Final = 128
 _CYCLE: Final = 146_097 * 86_400
 """Seconds of 400 years, after which the calendar repeats itself."""
 _SAFE: Final = 60_000_000_000
-"""Seconds from 1970 within which no zone leaves the years that ``datetime`` knows."""
+"""Within this many seconds of 1970, a time is in the years that ``datetime`` supports, whatever its time zone."""
 
 
 def _no_duration() -> EvaluationError:
@@ -113,6 +118,7 @@ def parse_timestamp(text: str) -> Timestamp:
 
 def _valid(match: re.Match[str]) -> bool:
     year, month, day = int(match[1]), int(match[2]), int(match[3])
+    # Year 0, which Python lacks, is a leap year like year 4. Go accepts offsets up to 24 hours and 60 minutes.
     if not 1 <= month <= 12 or not 1 <= day <= monthrange(year or 4, month)[1]:
         return False
     if int(match[4]) > 23 or int(match[5]) > 59 or int(match[6]) > 59:
@@ -139,6 +145,7 @@ class Civil(NamedTuple):
 
 def civil(seconds: int) -> Civil:
     """Return date and time of seconds since 1970."""
+    # Move a time near the limits of ``datetime`` by 400 years towards 1970, and correct the year afterwards.
     cycles = (seconds > _SAFE) - (seconds < -_SAFE)
     moment = datetime(1970, 1, 1) + timedelta(seconds=seconds - cycles * _CYCLE)
     return Civil(moment.year + 400 * cycles, moment)

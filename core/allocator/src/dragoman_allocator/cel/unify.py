@@ -2,6 +2,9 @@
 
 The rules are those of cel-go's checker. The bindings of parameters are kept in one table with a journal, so that they
 can be rolled back when an overload turns out not to fit.
+
+A *type parameter*, or variable, is a placeholder such as the ``A`` in ``list<A>``. It is *bound* once the checker knows
+which type it stands for. ``dyn`` is the type of a value that is known only at run time, and fits every type.
 """
 
 from __future__ import annotations
@@ -82,8 +85,8 @@ class Unifier:
 
     def _fits(self, a: Type, b: Type) -> bool:
         if b.kind is Kind.PARAM:
-            valid, bound = self._substitutes(a, b)
-            if valid or bound:
+            valid, was_bound = self._substitutes(a, b)
+            if valid or was_bound:
                 return valid
         if a.kind is Kind.PARAM:
             return self._substitutes(b, a)[0]
@@ -98,7 +101,10 @@ class Unifier:
         return a == b or (a.kind is Kind.TYPE and b.kind is Kind.TYPE)
 
     def _substitutes(self, t: Type, variable: Type) -> tuple[bool, bool]:
-        """Return whether the variable may stand for the type, and whether it stood for something already."""
+        """Bind the variable to the type if it can stand for it. Return whether it can, and whether it was bound before.
+
+        A variable that is already bound to a fitting type is bound again, to the more general of the two.
+        """
         if t == variable:
             return True, True
         current = self._bound.get(variable.name)

@@ -2,7 +2,7 @@
 
 bool, int, float (double), str, bytes, None (null) and list stand for themselves. The other types have classes of their
 own, because an int64, a uint64 and a bool must never be mistaken for one another. A value's exact class decides its CEL
-type; ``KINDS`` has the table.
+type; ``KINDS`` has the table. *Upstream* is cel-go, the implementation that Kubernetes uses.
 """
 
 from __future__ import annotations
@@ -80,8 +80,9 @@ class Growing(list[Value]):
 class Map(dict[Value, Value]):
     """A map.
 
-    A string is its own key. Other keys are pairs of class and value, because 1, 1u, 1.0 and true are four keys, or an
-    ``_Identity`` where two equal values are two keys.
+    The dict's keys are not always CEL's keys; ``key_of`` converts them. A string is kept as it is. Numbers and other
+    simple values become pairs of class and value, because Python would treat 1, 1u, 1.0 and true as one key. Any other
+    value is wrapped in ``_Identity``, because two such values are different keys even if they are equal.
     """
 
     __slots__ = ()

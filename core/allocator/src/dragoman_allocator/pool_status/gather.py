@@ -35,7 +35,7 @@ class PoolSlices:
 
     @property
     def incomplete(self) -> bool:
-        """Whether slices are missing; more than expected count as complete (controller of 1.36 and 1.37)."""
+        """Whether slices are missing. As in Kubernetes 1.36 and 1.37, a pool with too many slices is complete."""
         return len(self.slices) < self.expected
 
     @property
@@ -58,7 +58,7 @@ class PoolSlices:
 
 
 def gather(slices: Iterable[AnySlice], driver: str | None, pool: str | None) -> dict[PoolKey, PoolSlices]:
-    """Group slices by pool, in sorted order. A ``driver`` of None selects all drivers, and no ``pool`` all pools."""
+    """Group slices by pool, in sorted order. Without a ``driver`` or ``pool``, all drivers or pools are selected."""
     slices_by_pool: dict[PoolKey, list[AnySlice]] = {}
     for resource_slice in slices:
         spec = resource_slice.spec

@@ -42,9 +42,11 @@ def partition_summary(
 ) -> list[PartitionSummary]:
     """Return the summary sorted by attribute and type; empty if nothing names a grouping attribute.
 
-    ``default`` is the request's ``defaultPartitionTypeAttribute``: it applies, to every device of the pool, only where
-    no slice with devices declares one. ``strict``: what devices consume must be known and not negative (1.38).
-    Raises ``NoView``.
+    ``in_use`` has the names of the allocated devices. ``default`` is the request's ``defaultPartitionTypeAttribute``.
+    It applies to all devices of the pool, but only if no slice with devices declares its own attribute. With
+    ``strict`` (1.38), every counter that a device consumes must exist, and no amount may be negative.
+
+    Raises ``NoView`` if the summary cannot be computed.
     """
     devices = list(_with_attribute(pool, default))
     if not devices:
@@ -119,7 +121,7 @@ def _type(pool: PoolSlices, device: Device | LeanDevice, attribute: str) -> str:
 
 
 def _cost(costs: Costs) -> list[str]:
-    # Compared as text, as upstream does: 1Gi is 1024Mi, but not 1073741824.
+    # Kubernetes compares costs by their canonical text, so 1Gi equals 1024Mi but differs from 1073741824.
     return sorted(
         f"{consumption.counter_set}/{name}={parse(counter.value).text}"
         for consumption in costs

@@ -18,10 +18,10 @@ _ZERO: Final = "0"
 
 
 def shareable_summary(pool: PoolSlices, used: PoolUsage, *, either_spelling: bool = False) -> ShareableSummary | None:
-    """Return the summary, or None if no device of the pool can be shared. Raises ``NoView``.
+    """Return the summary, or None if no device of the pool can be shared. Raises ``NoView`` if it is too large.
 
-    A device with any share counts as partially available, also when nothing of it is left. ``either_spelling``:
-    a share may name a capacity with or without the driver's domain (1.38).
+    A device with any share counts as partially available, even if none of its capacity is left. With
+    ``either_spelling`` (1.38), a share may name a capacity with or without the driver's domain.
     """
     devices = [device for device in pool.devices() if device.allow_multiple_allocations]
     if not devices:

@@ -1,7 +1,8 @@
-"""Count the devices of pools, and answer a ResourcePoolStatusRequest as kube-controller-manager does.
+"""Count the devices of DRA pools, and answer a ResourcePoolStatusRequest as kube-controller-manager does.
 
 ``describe`` computes one ``PoolStatus`` per pool. ``pool_status`` wraps these in a request's status, and decides what
-happens while a pool is incomplete. A pool's *views* are its partition summary and its shareable summary.
+happens while a pool is *incomplete*, that is, while some of its slices are missing. An incomplete pool has no device
+counts. A pool's *views* are its partition summary and its shareable summary.
 """
 
 from __future__ import annotations
@@ -89,6 +90,7 @@ def describe(
             allocated, unavailable = _taken(pool, held, selectors, features)
             statuses.append(_counted(pool, allocated, unavailable, views))
         else:
+            # Before 1.37, every allocation result counts as an allocated device, and taints are ignored.
             statuses.append(_counted(pool, held.results, 0, _Views()))
     return len(selected), statuses
 

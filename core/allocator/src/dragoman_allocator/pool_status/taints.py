@@ -1,4 +1,7 @@
-"""Find a pool's unavailable devices: those with a NoSchedule or NoExecute taint, from the driver or from a rule."""
+"""Find a DRA pool's unavailable devices: those with a NoSchedule or NoExecute taint.
+
+A taint comes from the driver or from a DeviceTaintRule. A ``LeanDevice`` is a device of which fewer fields are decoded.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,12 @@
 
 The search in ``allocation`` stops at a device's first failed check. This module repeats those checks without stopping,
 and adds the details: which selector is false, who holds the device, which counter is short.
+
+Some errors, such as a selector that cannot be evaluated, abort the scheduler's whole attempt. The scheduler never meets
+such an error in a check that comes after a failed one, so this module ignores it there too.
+
+Three flags recur. ``takes_all``: the request has ``allocationMode: All``. ``passive``: the request is for admin access
+under the rules of 1.38, and takes no capacity or counters. ``rules.fixed``: the rules are those of 1.37 or later.
 """
 
 from __future__ import annotations
@@ -31,7 +37,7 @@ from dragoman_allocator.reasons.model import Finding
 UNWANTED: Final = frozenset(
     {Check.BINDING_CONDITIONS, Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR, Check.NODE, Check.CAPACITY_UNFIT}
 )
-"""The checks that a device fails because the request does not ask for it, no matter what is free."""
+"""The checks that a device fails because it is not what the request asks for, whether the device is free or not."""
 
 _NODE_OPERATIONS: Final = "DRAOptionalNodeOperations"
 _ORDER: Final = {check: rank for rank, check in enumerate(Check)}
@@ -40,7 +46,7 @@ _ORDER_OF_ALL: Final = _ORDER | {Check.IN_USE: _ORDER[Check.CAPACITY_UNFIT] + 0.
 
 
 class Checking:
-    """Checks devices of a node for one request, as if the attempt held nothing else."""
+    """Checks devices of a node for one request on its own, as if no other request had taken a device yet."""
 
     def __init__(self, facts: Facts, library: Library, view: NodeView, target: Target, *, takes_all: bool) -> None:
         self._facts = facts
@@ -61,7 +67,7 @@ class Checking:
         """
         held = self._held(device)
         try:
-            passes = isinstance(self._view.examine(self._target, device), Amounts)
+            is_candidate = isinstance(self._view.examine(self._target, device), Amounts)
         except AllocationFailed:
             # The scheduler skips a device in use before it examines it, unless the request is for all devices.
             if held and not self._takes_all:
@@ -74,8 +80,9 @@ class Checking:
             findings.append(
                 Finding(check=Check.NODE_OPERATIONS, text="skips node operations, which the node does not support")
             )
+        # ``examine`` has checked the selectors and the node, so only a device that it rejected can fail those.
         findings += (
-            self._needs(device, findings) if passes else [*self._selectors(device, request), *self._scope(device)]
+            self._needs(device, findings) if is_candidate else [*self._selectors(device, request), *self._scope(device)]
         )
         return tuple(sorted(findings, key=lambda finding: self._order[finding.check]))
 
@@ -175,6 +182,7 @@ class Checking:
         if not rules.partitionable:
             yield Finding(check=Check.COUNTERS_OFF, text="consumes counters, which are off in this cluster")
             return
+        # A shared device consumes its counters only once, so one that already has shares needs no more.
         if self._target.passive or (device.shareable and (use.shared if rules.fixed else use.recorded)):
             return
 
@@ -265,6 +273,7 @@ def _named(held: Sequence[Holder]) -> str:
     if not held:
         return "a claim that is gone"
     names = list(dict.fromkeys(_holder(holder) for holder in held))
+    # Name at most three holders, to keep the sentence short.
     return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")
 
 

@@ -1,7 +1,7 @@
 """Find and describe a minimal set of requests and constraints that cannot be satisfied together.
 
-``Core`` starts with everything that the claims ask for. It drops one part at a time, as long as a trial allocation of
-the rest still fails. ``describe`` turns what remains into a ``Conflict``.
+``Core`` starts with everything that the claims ask for. It drops one *part*, a request or a constraint, at a time, as
+long as a trial allocation of the rest still fails. ``describe`` turns what remains into a ``Conflict``.
 """
 
 from __future__ import annotations
@@ -29,6 +29,7 @@ class Core:
         self._trials = trials
         self.claims = claims
         self.minimal = True
+        """False if a trial was undecided, so that the set may have parts that the conflict does not need."""
         self.requests = [
             (claim_index, index) for claim_index, claim in enumerate(claims) for index in range(len(_requests(claim)))
         ]
@@ -40,8 +41,8 @@ class Core:
 
     def shrink(self) -> None:
         """Remove what the conflict does not need. Try each request alone first, then remove parts one at a time."""
-        # Requests for capacity go last: a capacity may only count the devices of other requests, whose own shortfall
-        # then says more.
+        # Try requests for capacity last. A capacity may serve only to count the devices that other requests take, and
+        # then it is more helpful to report that one of those requests lacks devices.
         for part in sorted(self.requests, key=self._asks_for_capacity):
             if self._misfits([part], []):
                 self.requests, self.constraints, self.minimal = [part], [], True
@@ -127,6 +128,7 @@ def _cause(
         return words.over_limit(names, least)
 
     fitting = {device.device for request in reasons for device in request.devices if not device.findings}
+    # The counts can be added up only if no request has subrequests, and none asks for all devices.
     wanted = sum(request.wanted or 0 for request in reasons)
     if alone and len(reasons) == len(names) and all(request.wanted for request in reasons) and wanted > len(fitting):
         return words.scarce(names, wanted, fitting)
@@ -154,7 +156,7 @@ def _refused(reasons: Iterable[RequestReasons], refusals: Refusals) -> Counter[C
                 counts.update(set(by_device.get(device.device, ())))
 
     if len(counts) > 1:
-        del counts[Check.IN_USE]  # in use by one of these same requests, which explains nothing
+        del counts[Check.IN_USE]  # these devices were taken by the conflict's own requests; other checks say more
     return counts
 
 

@@ -28,7 +28,7 @@ from dragoman_allocator.reasons.trials import Trials
 from dragoman_allocator.reasons.values import Values
 
 SEARCH_STEPS: Final = 1_000_000
-"""The main search's step limit. The scheduler would have given up by then (DRASchedulerFilterTimeout, 10 s)."""
+"""The main search's step limit. By then the scheduler would have timed out (DRASchedulerFilterTimeout, 10 s)."""
 TRIAL_STEPS: Final = 10_000
 """The step limit of one trial search, for a conflict or a remedy."""
 ALL_TRIALS: Final = 100_000
@@ -38,7 +38,8 @@ ALL_TRIALS: Final = 100_000
 class Explainer:
     """Explains an allocator's results. Pass the objects that the allocator was built from. Not thread-safe.
 
-    ``nearest`` limits the non-fitting devices listed per request; None lists all.
+    ``nearest`` is how many of the devices that do not fit are listed per request, starting with those that fail the
+    fewest checks. None lists all.
     """
 
     def __init__(

@@ -68,7 +68,7 @@ class Facts:
     def taints(
         self, device: DeviceRecord, tolerations: Sequence[DeviceToleration]
     ) -> Iterator[tuple[DeviceTaint, str]]:
-        """Return the taints that block the device for the request, each with its rule ("" for the driver)."""
+        """Yield each taint that the request does not tolerate, with its rule's name, or "" if the driver set it."""
         sources: list[tuple[str, Sequence[DeviceTaint]]] = [("", device.spec.taints or ())]
         for rule in self._taint_rules:
             for name, taint in rules_for([rule], device.slice, fixed=self.rules.fixed):
@@ -81,7 +81,11 @@ class Facts:
                     yield taint, rule_name
 
     def shortages(self, device: DeviceRecord, ledger: CounterLedger) -> list[Shortage]:
-        """Return the counters of the pool that would be short with the device, also those that it does not consume."""
+        """Return the pool's counters that would be below zero if the device were allocated.
+
+        That includes counters that are already below zero and that the device does not consume, because the scheduler
+        rejects the device for those too.
+        """
         totals = self._totals(device)
         left = _left(totals, ledger)
         needed: dict[tuple[str, str], Quantity] = {}

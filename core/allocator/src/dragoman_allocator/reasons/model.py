@@ -116,7 +116,7 @@ class ConstraintName:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conflict:
-    """Requests and constraints that cannot be satisfied together on the node, although any subset can."""
+    """Requests and constraints that cannot be satisfied together on the node, although any smaller subset can."""
 
     requests: tuple[RequestName, ...]
     constraints: tuple[ConstraintName, ...]
@@ -175,6 +175,7 @@ class NodeReasons:
 
 
 _FAR = 100
+"""The distance of a device that does not exist. It is far more than the number of checks that one device can fail."""
 
 
 def _distance(request: RequestReasons) -> int:

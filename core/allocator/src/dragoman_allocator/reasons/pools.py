@@ -1,4 +1,8 @@
-"""Report the pools that have slices for a node but offer it no devices: incomplete, invalid or obsolete ones."""
+"""Report the DRA pools that have slices for a node but offer it no devices.
+
+Such a pool is *incomplete* (some of its slices are missing), *invalid* (its slices contradict each other) or *obsolete*
+(the node's slices belong to an older generation than the pool's other slices).
+"""
 
 from __future__ import annotations
 
@@ -49,7 +53,7 @@ def _fault(facts: Facts, node: Node, pool_id: PoolId, pool: Pool | None) -> Iter
 def _counted(facts: Facts, node: Node, pool_id: PoolId) -> str:
     """Say how many of an incomplete pool's slices exist."""
     slices = facts.slices[pool_id]
-    # Before 1.37, slices with counters concern every node whatever their scope.
+    # No slice may select this node: before 1.37, a slice with counters brings its pool to every node.
     slices_here = [resource_slice for resource_slice in slices if _reaches(resource_slice, node)] or slices
     newest = max((resource_slice.spec.pool for resource_slice in slices_here), key=lambda pool: pool.generation)
 

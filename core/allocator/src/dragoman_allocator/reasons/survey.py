@@ -1,6 +1,7 @@
 """Check every device of a node against each request on its own, to produce the ``RequestReasons`` of an explanation.
 
-The scheduler's search skips most of these checks, because it stops as soon as it knows the outcome.
+The scheduler's search skips most of these checks, because it stops as soon as it knows the outcome. A check that a
+device fails is a *finding*. The fewer findings a device has, the *nearer* it is to fitting.
 """
 
 from __future__ import annotations
@@ -48,6 +49,7 @@ class Survey:
             error = str(failure)
 
         fits = sum(not device.findings for device in devices)
+        # A request for all devices lacks each matching device that it cannot get, or one device if none matches.
         missing = (_blocking(devices) or int(not fits)) if takes_all else max(0, part.count - fits)
         return RequestReasons(
             claim=claim_name(claim),
@@ -94,7 +96,7 @@ def _alone(claim: ResourceClaim, request: DeviceRequest, name: str) -> ResourceC
     else:
         request = replace(request, exactly=replace(request.exactly or ExactRequest(), **one_device))
 
-    # All constraints are kept, so that errors count them as the claim does: those of other requests do not apply.
+    # Keep all constraints, so that errors name each by its original index. Those of other requests have no effect.
     devices = ClaimDevices(requests=[request], constraints=claim.spec.devices.constraints)
     return replace(claim, spec=ClaimSpec(devices=devices))
 
@@ -105,6 +107,9 @@ def _blocking(devices: Iterable[DeviceReasons]) -> int:
 
 
 def _nearness(device: DeviceReasons) -> tuple[bool, int, bool, tuple[str, str, str]]:
-    """Return a sort key: devices of the class first, then by fewest failed checks, then taken before unwanted."""
+    """Return a sort key: devices of the request's class first, then those with the fewest failed checks.
+
+    Among equals, a device that is only unavailable comes before one that the request does not ask for.
+    """
     unwanted = any(finding.check in UNWANTED for finding in device.findings)
     return device.foreign, len(device.findings), unwanted, device.device

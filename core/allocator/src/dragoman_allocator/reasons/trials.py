@@ -52,7 +52,7 @@ class Trials:
             self._left -= limit
             return Verdict.UNKNOWN
         except FailedOnNode:
-            self._left -= 1  # the number of steps is not known
+            self._left -= 1  # the error does not say how many steps the search took, so count the least
             return Verdict.MISFITS
         except AllocationFailed:
             return Verdict.UNKNOWN

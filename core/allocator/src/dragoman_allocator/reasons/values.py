@@ -35,7 +35,8 @@ class Values:
         typed_values: set[tuple[str, str]] = set()
         for device in request.devices:
             if not device.findings:
-                # The device fits, so an error can only come from another request of the same name.
+                # The lookup worked when the device was found to fit. It can fail here only if two requests have the
+                # same name, so that the other request's expression is used.
                 with suppress(AllocationFailed):
                     typed_values.update(_pairs(lookup(self._devices[device.device])))
 
@@ -62,7 +63,8 @@ def _derived(claim: ResourceClaim, request: str) -> dict[str, str]:
 def _pairs(value: Value | None) -> Iterator[tuple[str, str]]:
     """Yield the text and the type of a value, or of each element of a set."""
     if value == UNKNOWN:
-        yield "a list", UNKNOWN  # with lists off, the one kind of value that a server stores and nothing equals
+        # With DRAListTypeAttributes off, a list is the only stored attribute that has no comparable value.
+        yield "a list", UNKNOWN
     elif isinstance(value, tuple):
         for element in value[1] if isinstance(value[1], frozenset) else (value[1],):
             yield str(element).lower() if isinstance(element, bool) else str(element), value[0]

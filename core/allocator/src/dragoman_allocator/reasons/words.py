@@ -1,4 +1,9 @@
-"""Put the records of an explanation into English. No sentence ends with a full stop, so that they can be joined."""
+"""Put the records of an explanation into English. No sentence ends with a full stop, so that they can be joined.
+
+A *finding* is a check that a device fails for a request. The *nearest* device is the rejected one that comes closest to
+fitting. A *tally* counts the rejected devices per check. An error with ``everywhere`` set, such as a broken selector,
+aborts scheduling on all nodes; it is then the whole explanation.
+"""
 
 from __future__ import annotations
 
@@ -15,10 +20,11 @@ from dragoman_allocator.reasons.model import (
 )
 
 _SHOWN = 3
+"""How many findings or device names a sentence lists."""
 
 
 def summary(reasons: NodeReasons) -> str:
-    """Summarise the outcome on the node in one sentence, with the nearest device if one is missing."""
+    """Summarise the outcome on the node in one sentence. If a request lacks devices, name its nearest device."""
     near = [] if reasons.everywhere else [nearest(request) for request in reasons.requests if request.missing]
     return "; nearest: ".join(filter(None, [gist(reasons), *near[:1]]))
 
@@ -56,6 +62,8 @@ def shortfall(request: RequestReasons, title: str = "") -> str:
 
 
 def _lacks_some_of_all(request: RequestReasons) -> str:
+    """Say why a request for all matching devices (``allocationMode: All``) fails."""
+    # A device that fails an ``UNWANTED`` check does not match the request, so the request does not need it.
     in_the_way = {check: number for check, number in request.tally.items() if check not in UNWANTED}
     if in_the_way:
         return f"{request.missing} of them cannot be had: {tallied(in_the_way)}"
@@ -65,10 +73,12 @@ def _lacks_some_of_all(request: RequestReasons) -> str:
 
 
 def _lacks_some(request: RequestReasons) -> str:
+    """Say why a request for a number of devices fails."""
     offered = sum(request.tally.values()) + request.fits
     if not offered:
         return "the node offers no devices at all"
     fits = f"{request.fits or 'none'} of {offered} {'fit' if request.fits > 1 else 'fits'}"
+    # ``causes`` counts each device under a lasting reason if it has one; ``tally`` under the first check that it fails.
     return f"{fits}: {tallied(request.causes or request.tally)}" if request.tally else fits
 
 
@@ -83,6 +93,7 @@ def nearest(request: RequestReasons) -> str:
     first = next((device for device in request.devices if device.findings), None)
     if first is None:
         return ""
+    # ``first.device`` is (driver, pool, name).
     return f"{first.device[2]}: {', and '.join(finding.text for finding in first.ranked[:_SHOWN])}"
 
 
@@ -122,7 +133,7 @@ def listed(names: Sequence[str]) -> str:
 
 
 def _devices(devices: Iterable[DeviceId]) -> str:
-    names = sorted(device[2] for device in devices)
+    names = sorted(device[2] for device in devices)  # each is (driver, pool, name)
     return ", ".join(names[:_SHOWN]) + (f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else "")
 
 

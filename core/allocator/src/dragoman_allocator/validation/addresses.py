@@ -30,6 +30,7 @@ def _address(text: str) -> IPv4Address | IPv6Address | None:
     if not text.isascii() or "%" in text:
         return None
     try:
+        # Python rejects leading zeros, so remove them from each part of the address first.
         return ip_address(re.sub("(?<![0-9a-fA-F])0+(?=[0-9a-fA-F])", "", text))
     except ValueError:
         return None
@@ -42,6 +43,6 @@ def _shown(address: IPv4Address | IPv6Address) -> str:
 
 
 def _prefix(address: IPv4Address | IPv6Address, prefix: int) -> int:
-    """Return the prefix length that belongs to the address as shown."""
+    """Return the prefix length for the canonical text. An IPv4-mapped address loses its first 96 bits there."""
     mapped = isinstance(address, IPv6Address) and address.ipv4_mapped
     return prefix - 96 if mapped and prefix > 32 else prefix

@@ -1,4 +1,10 @@
-"""Validate a device's ``nodeAllocatableResources``: how much of the node's cpu or memory it takes (KEP-5517)."""
+"""Validate a device's ``nodeAllocatableResources``: how much of the node's cpu or memory it takes (KEP-5517).
+
+A *mapping* is an amount that the device stands for, and an *overhead* is an extra cost per pod or per container.
+
+``covered`` marks an error that a generated rule of Kubernetes may replace, and the *origin* names that rule (see
+``merging``).
+"""
 
 from __future__ import annotations
 

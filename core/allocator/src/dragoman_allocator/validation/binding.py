@@ -1,4 +1,8 @@
-"""Validate binding conditions and ``skipNodeOperations``, which appear both in slices and in allocation results."""
+"""Validate binding conditions and ``skipNodeOperations``, which appear both in slices and in allocation results.
+
+A device's ``bindingConditions`` must all be true before the scheduler binds the pod to its node. If one of its
+``bindingFailureConditions`` becomes true, the scheduler gives up.
+"""
 
 from __future__ import annotations
 
@@ -19,6 +23,7 @@ def binding(value: JsonObject, path: str) -> Errors:
     conditions, failure_conditions = value.get(_BEFORE, []), value.get(_FAILED, [])
     errors: Errors = []
     for name, entries in ((_BEFORE, conditions), (_FAILED, failure_conditions)):
+        # Check the list's length and each entry's format, then look for duplicates, which no declared rule does.
         errors += formats.listed(entries, f"{path}.{name}", MOST_CONDITIONS, formats.label_key)
         errors += formats.repeated(entries, f"{path}.{name}", by_rule=False)
     errors += [

@@ -1,6 +1,8 @@
 """Validate an update of a ResourceClaim's status: its allocation, its reservations and the drivers' reports.
 
-A *report* is an entry of ``status.devices``, in which a driver describes an allocated device.
+A *result* is an entry of ``status.allocation.devices.results``, in which the scheduler assigns a device. A *report* is
+an entry of ``status.devices``, in which a driver describes an allocated device. The argument ``known`` has the names of
+the claim's requests. ``covered`` marks an error that a generated rule of Kubernetes may replace (see ``merging``).
 """
 
 from __future__ import annotations
@@ -59,7 +61,7 @@ def device_key(value: JsonObject) -> tuple[str, ...]:
 
 
 def update(claim: JsonObject, old: JsonObject, features: Features = Features(), *, admin: bool) -> Errors:
-    """Check an update of the status, with the stored spec. ``admin`` means that the namespace allows admin access."""
+    """Check a status update. ``claim`` has the stored spec. ``admin`` means that the namespace allows admin access."""
     errors = [] if admin else _admin_access(claim, old)
     errors += metadata.check_update(claim["metadata"], old["metadata"])
 

@@ -1,6 +1,7 @@
 """Validate the creation and update of ResourceClaims and ResourceClaimTemplates.
 
-``requests`` checks the content of their spec, and ``claim_status`` a claim's status.
+``requests`` checks the content of their spec, and ``claim_status`` a claim's status. ``covered`` marks an error that a
+generated rule of Kubernetes may replace (see ``merging``).
 """
 
 from __future__ import annotations
@@ -43,7 +44,7 @@ def admin_access(spec: JsonObject) -> Errors:
 
 
 def create_template(template: JsonObject, features: Features, compiler: Compiler, *, admin: bool) -> Errors:
-    """Check a new template, or all of a changed one."""
+    """Check a new template. ``admin`` means that its namespace has the label that allows admin access."""
     errors = [] if admin else admin_access(template["spec"]["spec"])
     return errors + _template(template, features, compiler)
 

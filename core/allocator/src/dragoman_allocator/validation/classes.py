@@ -1,4 +1,7 @@
-"""Validate the creation and update of DeviceClasses, DeviceTaintRules and ResourcePoolStatusRequests."""
+"""Validate the creation and update of DeviceClasses, DeviceTaintRules and ResourcePoolStatusRequests.
+
+``covered`` marks an error that a generated rule of Kubernetes may replace (see ``merging``).
+"""
 
 from __future__ import annotations
 
@@ -31,8 +34,10 @@ def update_class(value: JsonObject, old: JsonObject, compiler: Compiler) -> Erro
 
 def _class(spec: JsonObject, old: JsonObject | None, compiler: Compiler) -> Errors:
     def stored(name: str) -> bool:
+        """Return whether this is an update that leaves the field unchanged."""
         return old is not None and same(spec.get(name), old.get(name))
 
+    # Without a budget for their cost, the selectors are not compiled.
     budget = None if stored("selectors") else Budget(compiler)
     errors = selectors(spec.get("selectors", []), "spec.selectors", budget)
 
@@ -83,7 +88,11 @@ def _taint_rule(spec: JsonObject, old: JsonObject | None) -> Errors:
 
 
 def update_pool_request_status(value: JsonObject, old: JsonObject, features: Features = Features()) -> Errors:
-    """Check an update of a ResourcePoolStatusRequest's status. Only ``WaitingForPools`` (1.38) can be replaced."""
+    """Check an update of a ResourcePoolStatusRequest's status.
+
+    A status is immutable once it is set. The exception, from 1.38 on, is a status that has no results yet and says
+    ``WaitingForPools``: another status may replace it.
+    """
     errors = metadata.check_update(value["metadata"], old["metadata"])
     can_wait = features.since("1.38")
     was_waiting = can_wait and _is_waiting(old.get("status", {})) and not _beside_waiting(old["status"])

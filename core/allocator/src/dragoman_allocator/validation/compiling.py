@@ -1,6 +1,7 @@
 """Connect validation to the ``cel`` package: compile an object's CEL expressions and estimate their cost.
 
-They are compiled as *new* expressions, which can use only what the enabled feature gates provide.
+Kubernetes accepts more in an expression that is already stored than in a *new* one, which can use only what the enabled
+feature gates provide. Validation compiles every expression as a new one.
 """
 
 from __future__ import annotations
@@ -39,4 +40,4 @@ def _environment(features: Features) -> Environment:
     return Environment(features, stored=False)
 
 
-_: type[Compiler] = CelCompiler
+_: type[Compiler] = CelCompiler  # makes the type checker verify that the class implements the protocol

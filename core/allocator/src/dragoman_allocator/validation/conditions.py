@@ -1,4 +1,8 @@
-"""Validate a list of status conditions (``metav1.Condition``) by the API server's handwritten rules."""
+"""Validate a list of status conditions (``metav1.Condition``) by the API server's handwritten rules.
+
+Kubernetes also has *declared* rules, generated from tags on its API types. ``covered`` marks an error that the error
+of such a rule may replace (see ``merging``).
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,11 @@
 
 There is one ``Struct`` per Go type. ``declared`` defines what the entries mean, and runs them. Declarations of alpha
 stability are left out, because they do not change the API server's answer.
+
+In short: ``most`` is the maximum number of items, ``unique`` names the keys by which items must differ (``()`` compares
+whole items), ``matched`` pairs old and new items by those keys on update, and ``fixed`` means immutable. Many declared
+rules repeat a *handwritten* rule, one that Kubernetes has as Go code, and their errors then replace that rule's.
+``beta=False`` marks a rule that replaces none. The numbers are the limits in Kubernetes' tags.
 """
 
 from __future__ import annotations
@@ -303,13 +308,17 @@ def _since_1_38() -> Mapping[str, Struct]:
 
 
 def _one_slash(field: Field) -> Field:
-    """Return the field with 1.38's check of qualified names, which rejects more than one slash, if it has such."""
+    """If the field is checked as a qualified name, return it with 1.38's check, which rejects more than one slash."""
     return replace(field, checks=(formats.qualified_since_1_38,)) if formats.qualified in field.checks else field
 
 
 @lru_cache(maxsize=16)
 def table(version: str, *, since_1_38: bool = False) -> Mapping[str, Struct]:
-    """Return the declarations of a version; v1beta1 has requests without ``exactly``, devices with ``basic``."""
+    """Return the declarations of an API version.
+
+    Objects are validated in the shape of v1, but declared errors have the paths of the object's own version. In v1beta1
+    a request's fields are not under ``exactly``, and a device's fields are under ``basic``.
+    """
     rows = _since_1_38() if since_1_38 else _TABLE
     if version != "v1beta1":
         return rows

@@ -3,6 +3,9 @@
 Kubernetes generates one Go function per struct. Here a ``Struct`` lists its fields, a ``Field`` says what is checked,
 and ``Walk`` applies them to an object. On update, a field that did not change is not checked again, nor is an item of a
 list or map that the old object already had.
+
+Kubernetes also has *handwritten* rules, as plain Go code, and many rules exist in both forms. ``FieldError.declared``
+marks the errors from here that replace their handwritten counterparts (see ``merging``).
 """
 
 from __future__ import annotations
@@ -61,9 +64,9 @@ class Field:
     beta: bool = True
     """Whether its errors replace the matching handwritten ones. Otherwise both are reported."""
     inline: bool = False
-    """Whether paths leave out the field's name."""
+    """Whether error paths leave out the field's name, as v1beta1 does with ``exactly``."""
     suffix: str = ""
-    """What paths have after each item's index."""
+    """Text that error paths have after each item's index, such as ``.basic`` for the devices of v1beta1."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,11 +92,11 @@ class Walk:
 
     def struct(self, name: str, path: str, new: JsonObject, old: JsonObject | None) -> Errors:
         """Check a struct; ``old`` is None if there is nothing to compare with."""
-        row = self.table[name]
-        errors = [replace(error, declared=row.beta) for error in self._union(row, path, new, old)]
-        errors += self._alone(row.alone, path, new, old)
+        rules = self.table[name]
+        errors = [replace(error, declared=rules.beta) for error in self._union(rules, path, new, old)]
+        errors += self._alone(rules.alone, path, new, old)
 
-        for field in row.fields:
+        for field in rules.fields:
             at = path if field.inline else f"{path}.{field.name}" if path else field.name
             before = None if old is None else old.get(field.name)
             value = new.get(field.name)
@@ -102,6 +105,7 @@ class Walk:
         return errors
 
     def _union(self, row: Struct, path: str, new: JsonObject, old: JsonObject | None) -> Errors:
+        """Check that exactly one field of the union is set, unless an update keeps the same fields set as before."""
         present = _members(row, new)
         if not row.union or (self.update and old is not None and present == _members(row, old)) or len(present) == 1:
             return []
@@ -112,6 +116,7 @@ class Walk:
         return [invalid(path, f"{{{', '.join(present)}}}", f"must specify exactly one of: {names}", "union")]
 
     def _alone(self, names: tuple[str, ...], path: str, new: JsonObject, old: JsonObject | None) -> Errors:
+        """Reject each field that is set together with the first of ``names``, unless the old object had both."""
         return [
             replace(forbidden(f"{path}.{name}", f"may not be set when {names[0]} is set"), declared=False)
             for name in names[1:]

@@ -1,7 +1,8 @@
 """The checks of single values that the table in ``declarations`` refers to: name formats, lengths and ranges.
 
-Each check takes a value and its path, and returns the errors. Messages and origins are those of
-``k8s.io/apimachinery/pkg/api/validate``. ``formats`` has the counterparts for the handwritten rules.
+Each check takes a value and its path, and returns the errors. An error's *origin* is the name of the rule that found
+it. Messages and origins are those of ``k8s.io/apimachinery/pkg/api/validate``, which Kubernetes' generated validation
+calls. ``formats`` has the counterparts for the rules that Kubernetes has as handwritten Go code.
 """
 
 from __future__ import annotations
@@ -69,6 +70,7 @@ def extended_resource(value: str, path: str) -> Errors:
         texts.append('must not have "kubernetes.io/" domain')
     if value.startswith("requests."):
         texts.append('must not have "requests." prefix')
+    # The name must stay valid with the prefix "requests.", which it gets in a ResourceQuota.
     return complaints(path, value, [*texts, *names.label_key(f"requests.{value}")], _EXTENDED)
 
 

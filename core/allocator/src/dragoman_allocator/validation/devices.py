@@ -1,6 +1,9 @@
 """Validate the devices of a ResourceSlice by the handwritten rules: attributes, capacity, counters, taints and scope.
 
 A device's *scope* is the nodes that it selects. It has one only if its slice sets ``perDeviceNodeSelection``.
+
+*Handwritten* rules are those that Kubernetes has as Go code; *declared* ones are generated from tags on its API types.
+``covered`` marks an error that the error of a declared rule may replace (see ``merging``).
 """
 
 from __future__ import annotations
@@ -25,7 +28,9 @@ from dragoman_allocator.validation.errors import (
 from dragoman_allocator.validation.reading import same
 
 MOST_MEMBERS: Final = 32
+"""The limit for a device's attributes and capacities together."""
 MOST_VALUES: Final = 48
+"""The limit for a device's attribute values, where each element of a list counts as one."""
 MOST_CONSUMPTIONS: Final = 2
 MOST_COUNTERS: Final = 32
 MOST_TAINTS: Final = 16
@@ -167,6 +172,7 @@ def _version(value: str, path: str) -> Errors:
 def _short_version(value: str, path: str) -> Errors:
     """Check a version as 1.38 does, which limits the digits of its numbers."""
     text = "must be a string compatible with semver.org spec 2.0.0, with at most 18 digits in numbers"
+    # A version has the form RELEASE-LABELS+BUILD. Numbers in the build metadata are not limited.
     release, _, labels = value.partition("+")[0].partition("-")
     numbers = [part for part in f"{release}.{labels}".split(".") if part.isdigit()]
     is_valid = semver.is_version(value) and all(len(number) <= VERSION_DIGITS for number in numbers)

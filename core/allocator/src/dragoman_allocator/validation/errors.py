@@ -41,8 +41,9 @@ WORDS: Final = {
 class FieldError:
     """What is wrong with one field.
 
-    The last three attributes only serve to merge handwritten and declared errors (KEP-5073). They are not part of the
-    API server's answer.
+    Kubernetes has *handwritten* rules, as Go code, and *declared* rules, generated from tags on its API types
+    (KEP-5073). The last three attributes only serve to merge the errors of both (see ``merging``). They are not part of
+    the API server's answer.
     """
 
     field: str
@@ -122,7 +123,7 @@ def too_many(path: str, count: int, limit: int, origin: str = "maxItems") -> Fie
 
 
 def covered(errors: Iterable[FieldError], origin: str | None = None) -> Errors:
-    """Mark errors as ones that a declared rule may replace, with the origin that both carry."""
+    """Mark handwritten errors as replaceable by those of a declared rule. ``origin``, if given, names that rule."""
     return [replace(error, covered=True, origin=error.origin if origin is None else origin) for error in errors]
 
 

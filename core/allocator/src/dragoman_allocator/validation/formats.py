@@ -1,7 +1,10 @@
 """Building blocks of the handwritten rules: checks of name formats, and of lists and their items.
 
-A check takes a value and its path, and returns the errors. The ``format=`` constants are origins: they pair an error
-with that of the declared rule that may replace it (see ``merging``).
+*Handwritten* rules are those that Kubernetes has as Go code; *declared* ones are generated from tags on its API types.
+Many rules exist in both forms. A handwritten error that is marked as ``covered`` gives way to a declared error with the
+same *origin*, which is the rule's name (see ``merging``). The ``format=`` constants are such origins.
+
+A check takes a value and its path, and returns the errors.
 """
 
 from __future__ import annotations
@@ -104,7 +107,7 @@ def capacity_names(amounts: JsonObject, path: str, features: Features) -> Errors
 
 
 def fully_qualified(value: str, path: str, features: Features = Features()) -> Errors:
-    """Check a name that needs its domain; upper case in the domain is left to the declared rule."""
+    """Check a name that must have a domain. Upper case in the domain passes here; the declared rule rejects it."""
     errors = qualified(value, path, features)
     if "/" not in value:
         text = "a fully qualified name must be a domain and a name separated by a slash"
@@ -123,6 +126,7 @@ def uuid(value: str, path: str) -> Errors:
 
 def _uuid_fault(value: str) -> str:
     """Return why the text is not a UUID in any notation (plain, without dashes, in braces, or as a URN), or ""."""
+    # The length selects the notation: 32 without dashes, 36 plain, 38 in braces, 45 with the prefix "urn:uuid:".
     length = names.size(value)
     if length == 45 and value[:9].lower() != "urn:uuid:":
         return f'invalid urn prefix: "{value[:9]}"'
@@ -141,8 +145,8 @@ def shown_key(key: str, limit: int = KEY_SIZE) -> str:
     raw = key.encode("utf-8", "surrogatepass")
     if len(raw) <= limit:
         return key
-    rest = limit - 3
-    return (raw[: (rest + 1) // 2] + b"..." + raw[len(raw) - rest // 2 :]).decode("utf-8", "replace")
+    kept = limit - 3  # the three dots count towards the limit
+    return (raw[: (kept + 1) // 2] + b"..." + raw[len(raw) - kept // 2 :]).decode("utf-8", "replace")
 
 
 Check = Callable[[Any, str], Errors]
@@ -160,7 +164,7 @@ def listed(items: list[Any], path: str, most: int | None, check: Check, *, size_
 
 
 def repeated(items: Iterable[Any], path: str, *, by_rule: bool = True) -> Errors:
-    """Return an error for each duplicate item. ``by_rule`` means that a declarative rule reports it too."""
+    """Return an error for each duplicate item. ``by_rule`` means that a declared rule checks for duplicates too."""
     seen: set[Any] = set()
     errors: list[FieldError] = []
     for index, item in enumerate(items):

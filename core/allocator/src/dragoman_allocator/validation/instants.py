@@ -16,12 +16,14 @@ _PARTS: Final = (
 _CYCLE: Final = 400
 """Years after which the calendar repeats; year 0, which Python does not have, is like year 400."""
 _CYCLE_SECONDS: Final = 146_097 * 86_400
+"""The seconds in those 400 years, which have 146,097 days."""
 
 
 class Instant(int):
     """A point in time, in nanoseconds since 1970. Go's zero time, in the year 1, is false."""
 
     ZERO: Final = -62135596800 * 10**9
+    """Go's zero time, 0001-01-01T00:00:00Z, which stands for a time that is not set."""
 
     def __bool__(self) -> bool:
         return int(self) != Instant.ZERO
@@ -43,6 +45,7 @@ class Instant(int):
 
 def _nanoseconds(text: str, values: list[str]) -> int:
     """Check the ranges of a timestamp's parts, which are in the order of ``_PARTS``, and return the time."""
+    # The odd indexes are the separators, except for the last, which is the time zone.
     year, month, day, hour, minute = (int(values[index]) for index in (0, 2, 4, 6, 8))
     second, _, fraction = values[10].replace(",", ".").partition(".")
     for name, number, limit in (("hour", hour, 23), ("minute", minute, 59), ("second", int(second), 59)):

@@ -67,6 +67,8 @@ def header_problem(body: JsonObject) -> Problem | None:
 
 @lru_cache(maxsize=256)
 def _type_problem(version: str, kind: str) -> Problem | None:
+    """Return what is wrong with a version and kind, if they are or resemble those of a pod or a DRA object."""
+    # 0.9 and 0.85 are how similar a name must be, from 0 to 1, to count as a misspelling.
     group = version.rpartition("/")[0]
     if group and not unknown_fields.closest(group, [GROUP], 0.9):
         return None  # other groups have their own kinds with these names
@@ -105,9 +107,11 @@ def _beside_template(body: JsonObject, prefix: str) -> list[Problem]:
 
 
 def completed(template: JsonObject) -> JsonObject:
-    """Return a partial pod template with the containers and names that its controller would add.
+    """Return the pod template of a custom resource as a pod that can be checked.
 
-    The controller's own fields are left out, unless they look like misspelt fields of a pod.
+    Such a template may be partial, because the resource's controller completes it. So this adds a container if there
+    is none, and a name to each container that lacks one. The template may also have fields that only the controller
+    knows. These are left out, unless they look like misspelt fields of a pod.
     """
     fields = pod_spec.FIELDS["PodSpec"]
     spec = {key: value for key, value in template["spec"].items() if unknown_fields.closest(key, fields, 0.9)}
@@ -155,7 +159,7 @@ def _as_submitted(body: JsonObject) -> JsonObject:
     metadata = {**metadata, "namespace": namespace}
     prefix = metadata.get("generateName")
     if prefix and metadata.get("name") in (None, "", prefix):
-        metadata["name"] = f"{prefix}x"
+        metadata["name"] = f"{prefix}x"  # "x" stands for the random suffix that the API server appends
     return {**body, "metadata": metadata}
 
 

@@ -1,7 +1,8 @@
 """Merge the errors of the handwritten and of the declared rules into the API server's answer (KEP-5073).
 
-Many rules exist in both forms. The declared error then replaces the handwritten one, if that is marked as ``covered``
-and both have the same type, path and origin.
+*Handwritten* rules are those that Kubernetes has as Go code; *declared* ones are generated from tags on its API types.
+Many rules exist in both forms. The declared error then replaces the handwritten one, if the handwritten error is marked
+as ``covered`` and both have the same type, path and *origin*, which is the name of the rule.
 """
 
 from __future__ import annotations
@@ -35,6 +36,7 @@ def merged(by_hand: Iterable[FieldError], declared: Errors) -> Errors:
 
 
 def _is_replaced(error: FieldError, replacing: set[tuple[str, str, str]]) -> bool:
+    # Many different rules report "Invalid value", so without an origin such an error has no known counterpart.
     if error.type == INVALID and not error.origin:
         return False
     return (error.type, error.field, error.origin) in replacing

@@ -48,7 +48,7 @@ def check(meta: JsonObject, *, namespaced: bool) -> Errors:
 
 
 def check_class(meta: JsonObject) -> Errors:
-    """Check the metadata of a class, whose name a declared rule checks as well."""
+    """Check the metadata of a DeviceClass. A generated rule also checks its name, and may replace those errors."""
     prefix, name = meta.get("generateName", ""), meta.get("name", "")
     errors: Errors = []
     if prefix and not name:
@@ -72,7 +72,7 @@ def _name(meta: JsonObject, rule: Callable[[str], names.Complaints] = names.subd
 
 
 def _standard(meta: JsonObject) -> Errors:
-    """Check that finalizers without a domain are ones of Kubernetes."""
+    """Check that each finalizer without a domain is one of Kubernetes' standard finalizers."""
     text = "name is neither a standard finalizer name nor is it fully qualified"
     return [
         invalid(f"metadata.finalizers[{index}]", finalizer, text)
@@ -103,7 +103,7 @@ def check_update(new: JsonObject, old: JsonObject) -> Errors:
 
 
 def check_any_update(new: JsonObject, old: JsonObject) -> Errors:
-    """Check what holds for updates of all kinds of Kubernetes."""
+    """Check the rules for updates that apply to objects of every kind."""
     errors: Errors = []
     if "deletionTimestamp" in old:
         added = sorted({*new.get("finalizers", [])} - {*old.get("finalizers", [])})

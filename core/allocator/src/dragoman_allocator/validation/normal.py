@@ -74,7 +74,10 @@ def _slice(value: JsonObject, *, flat: bool) -> None:
 
 
 def _unwrapped(device: JsonObject) -> JsonObject:
-    """Return a device without ``basic``; conversion loses empty lists and maps, which v1 keeps apart from none."""
+    """Return a v1beta1 device with the fields of ``basic`` moved up one level.
+
+    The API server's conversion drops the fields in ``lost`` if they are empty, so they then count as missing.
+    """
     basic: dict[str, Any] = device.pop("basic", {})
     lost = ("attributes", "capacity", "consumesCounters", "taints")
     return device | {key: value for key, value in basic.items() if value or key not in lost}
@@ -99,7 +102,7 @@ def _mode(request: JsonObject) -> None:
 
 
 def _nested(request: JsonObject) -> None:
-    """Move what v1beta1 has in the request itself to ``exactly``; without a class nothing is defaulted."""
+    """Move the fields of a v1beta1 request into ``exactly``, in place. ``exactly`` is added only if there are any."""
     exactly = {key: request.pop(key) for key in REQUEST_MEMBERS if key in request}
     if exactly:
         request["exactly"] = exactly

@@ -40,7 +40,7 @@ def parameters(raw: bytes, path: str, *, stored: bool = False) -> Errors:
 
 
 def _number(text: str) -> float:
-    """Read a number as the API server does. Raises ``ValueError`` with its text for one that is beyond 64 bits."""
+    """Read a number as a float. Raises ``ValueError`` with the API server's message if it overflows a float64."""
     number = float(text)
     if isinf(number):
         raise ValueError(f"json: cannot unmarshal number {text} into Go value of type float64")

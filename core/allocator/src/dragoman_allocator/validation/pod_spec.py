@@ -30,11 +30,12 @@ _FIELDS: Final = {
     "ContainerClaim": "name request",
     "PodClaim": "name resourceClaimName resourceClaimTemplateName",
 }
+"""The field names of each struct, separated by blanks. ``field:Struct`` means that the field holds that struct."""
 FIELDS: Final[Mapping[str, Mapping[str, str]]] = {
     struct: {field.partition(":")[0]: field.partition(":")[2] for field in fields.split()}
     for struct, fields in _FIELDS.items()
 }
-"""By struct, each field and the struct that it holds; empty where the content is not checked."""
+"""``_FIELDS`` parsed: by struct, each field and the struct that it holds, or "" if its content is not checked."""
 
 
 def check(spec: PodSpec) -> Iterator[FieldError]:
@@ -82,13 +83,14 @@ def _pod_claim(claim: PodClaim, path: str) -> Iterator[FieldError]:
 
 
 def _container_claims(resources: ResourceRequirements, declared: Collection[str], path: str) -> Iterator[FieldError]:
-    used: dict[str, set[str]] = {}
+    requests_by_claim: dict[str, set[str]] = {}
     for index, claim in enumerate(resources.claims or ()):
-        # An entry without a request covers all requests of the claim.
-        earlier = used.setdefault(claim.name, set())
-        if earlier and (not claim.request or earlier & {"", claim.request}):
+        # An entry whose request is "" stands for all requests of the claim, so it overlaps with any other entry for
+        # that claim. Two entries that name requests overlap only if they name the same one.
+        earlier_requests = requests_by_claim.setdefault(claim.name, set())
+        if earlier_requests and (not claim.request or earlier_requests & {"", claim.request}):
             yield duplicate(f"{path}[{index}]", claim.name)
-        earlier.add(claim.request)
+        earlier_requests.add(claim.request)
 
         if claim.name not in declared:
             choices = ", ".join(sorted(declared)) or "it is empty"
@@ -122,6 +124,6 @@ def _amount_problem(name: str, amount: quantity.Quantity, limit: quantity.Quanti
         return "must not be negative"
     if not names.extended_resource(name):
         return f"must not exceed the limit of {limit.text}" if limit is not None and amount > limit else ""
-    if amount != quantity.parse(amount.units):
+    if amount != quantity.parse(amount.units):  # ``units`` is the amount rounded up to a whole number
         return "must be an integer"
     return "an extended resource needs a limit that is equal to its request" if limit is None or amount != limit else ""

@@ -1,6 +1,11 @@
 """Validate a capacity's ``requestPolicy``, which limits the amounts that a share of the device may consume.
 
 A policy has a default, and either a list of valid values or a range with an optional step.
+
+The errors must equal the API server's, so the code copies how Kubernetes calculates. Kubernetes holds a quantity either
+*narrow*, in 64 bits, or *wide*, as a decimal of any size. Negative and huge amounts round differently in the two forms
+(see ``amounts``). With the feature gate DRAFractionalCapacityRange, a range that has a fraction is checked in
+thousandths (``millis``). Any other range is checked in whole numbers (``units``).
 """
 
 from __future__ import annotations
@@ -21,7 +26,7 @@ _BOTH: Final = 'exactly one policy can be specified, cannot specify "validValues
 
 
 def policy(capacity: Quantity, value: JsonObject, path: str, features: Features) -> Errors:
-    """Check the policy ``value`` of a capacity whose total is ``capacity``."""
+    """Check a ``requestPolicy``, given as ``value``. ``capacity`` is the device's total amount of that capacity."""
     values, default = value.get("validValues", []), value.get("default")
     fractions = features.on("DRAFractionalCapacityRange")
     if values and "validRange" in value:
@@ -38,6 +43,7 @@ def policy(capacity: Quantity, value: JsonObject, path: str, features: Features)
 
 
 def _values(default: Quantity, capacity: Quantity, values: list[Quantity], path: str, features: Features) -> Errors:
+    """Check ``validValues``: ascending, few enough, within the capacity, unique, and including the default."""
     errors = [
         invalid(f"{path}[{index}]", later.text, "values must be sorted in ascending order")
         for index, (earlier, later) in enumerate(pairwise(values), 1)
@@ -52,6 +58,7 @@ def _values(default: Quantity, capacity: Quantity, values: list[Quantity], path:
         errors += [
             invalid(f"{path}[{index}]", value.text, text) for index, value in enumerate(values) if value > capacity
         ]
+        # No declared rule checks for duplicates here, so these errors are always reported.
         errors += formats.repeated(_keys(values, features), path, by_rule=False)
         default_is_listed = default in values
     if not default_is_listed:
@@ -60,21 +67,31 @@ def _values(default: Quantity, capacity: Quantity, values: list[Quantity], path:
 
 
 def _keys(values: list[Quantity], features: Features) -> list[str]:
-    """Return the keys by which duplicates are found: the decimal text with fractions, else the amount rounded up."""
+    """Return one text per value. Kubernetes reports two values as duplicates if their texts are equal.
+
+    If DRAFractionalCapacityRange is off, the text is the amount rounded to a whole number, so 1.2 and 1.5 are
+    duplicates. If the gate is on, the text is the exact amount. 1.38 prints that in canonical form, so 1 and 1000m are
+    duplicates. Earlier releases print it as ``_decimal`` does, so the two differ.
+    """
     fractions = features.on("DRAFractionalCapacityRange")
     if features.since("1.38"):
+        # ``SaturatingQuantity`` is the quantity of 1.38, which prints huge amounts differently.
         return [SaturatingQuantity(*value.decimal, DECIMAL).text if fractions else str(value.units) for value in values]
     return [_decimal(value) if fractions else str(value.units) for value in _compared(values)]
 
 
 def _compared(values: list[Quantity]) -> list[Quantity]:
-    """Return the values as Kubernetes holds them after comparing neighbours: one before a wide value becomes wide."""
+    """Return the values in the form, narrow or wide, that they have in Kubernetes before 1.38 after its order check.
+
+    That check compares each value with the next. As a side effect, Go converts a value to the wide form if the next
+    value is wide. The amount stays the same, but ``units`` may then round it differently.
+    """
     pairs = zip(values, [*values[1:], values[-1]], strict=True)
     return [Quantity(*value.decimal, value.format, wide=value.is_wide or later.is_wide) for value, later in pairs]
 
 
 def _decimal(value: Quantity) -> str:
-    """Return an amount with as many digits after the point as it is held with, so that 1 and 1000m differ."""
+    """Return an amount as a plain decimal that keeps trailing zeros, as Go's ``AsDec()`` does: 1000m is "1.000"."""
     mantissa, exponent = value.decimal
     if exponent >= 0:
         return str(mantissa * 10**exponent)
@@ -83,6 +100,7 @@ def _decimal(value: Quantity) -> str:
 
 
 def _range(default: Quantity, capacity: Quantity, value: JsonObject, path: str, *, fractions: bool) -> Errors:
+    """Check ``validRange``, given as ``value``. ``fractions`` is whether DRAFractionalCapacityRange is on."""
     low, high, step = value.get("min"), value.get("max"), value.get("step")
     if low is None:
         return [required(f"{path}.min", "required when validRange is defined")]

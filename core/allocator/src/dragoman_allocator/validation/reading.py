@@ -32,6 +32,7 @@ _MEMBERS: Final = msgspec.json.Decoder(dict[str, msgspec.Raw])
 _ITEMS: Final = msgspec.json.Decoder(list[msgspec.Raw])
 _TEXT: Final = msgspec.json.Decoder(str)
 _BOUNDS: Final = {"int64": 63, "int32": 31}
+"""The number of bits of each integer type, without the sign."""
 _INLINE: Final = {"opaque": "DeviceConfiguration"}
 """Fields that Go has in an embedded struct, with the name of that struct, which appears in error messages."""
 
@@ -89,6 +90,7 @@ def _read(raw: msgspec.Raw, features: Features) -> Reading:
         raise DecodeError(reader.mismatch)
 
     if version == CORE:
+        # The schema has only those fields of a pod that concern claims, so it cannot tell which fields are unknown.
         return Reading(kind, version, value)
     unknown = list(dict.fromkeys(reader.unknown))[:MAX_REPORTED]
     return Reading(kind, version, value, unknown, repeated(bytes(raw), kind, types)[:MAX_REPORTED])
@@ -179,6 +181,7 @@ class _Reader:
 
         if kind.kind == "pointer":
             pointee = self.value(raw, kind.of, place)
+            # A time that is not set stays missing. Any other pointer that is present has at least the zero value.
             return self.zero(kind.of) if pointee is None and kind.of.kind != "Time" else pointee
         if kind.kind == "Quantity":
             return _quantity(text, self._parse)
@@ -248,6 +251,7 @@ def _quantity(text: bytes, parse: Callable[[str], Quantity]) -> Quantity:
 
 def _refusal(text: str) -> str:
     """Return the API server's error message for an invalid quantity."""
+    # The first pattern is a number followed by anything made of suffix characters; the second is a valid suffix.
     form = re.fullmatch(r"[+-]?0*\d*(?:\.\d*)?([eEinumkKMGTP]*[+-]?\d*)", text, re.ASCII)
     if form is None or not text:
         return "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"

@@ -1,7 +1,8 @@
 """Find duplicate keys in an object's JSON text, which the API server reports with unknown fields.
 
-Its decoder checks only the API's structs and maps, so raw JSON such as parameters may repeat keys. Here the last
-duplicate wins, whereas the API server merges structs and maps.
+The API server looks for duplicates only in the API's own structs and maps, so raw JSON such as a driver's parameters
+may repeat keys. The value of a repeated key can differ: this library reads only the last one, whereas the API server
+merges the values if they are structs or maps.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Validate ``spec.devices`` of a claim or template by the handwritten rules: requests, constraints, configuration."""
+"""Validate ``spec.devices`` of a claim or template by the handwritten rules: requests, constraints, configuration.
+
+*Handwritten* rules are those that Kubernetes has as Go code. ``covered`` marks an error that one of its generated rules
+may replace (see ``merging``). A ``Budget`` compiles CEL expressions and limits their estimated cost.
+"""
 
 from __future__ import annotations
 
@@ -70,7 +74,7 @@ class References:
 
     @classmethod
     def of(cls, spec: JsonObject) -> Self:
-        """Read the names from the spec of a claim; of requests with one name the last counts."""
+        """Read the names from a claim's spec. If several requests have the same name, the last one counts."""
         return cls(
             {
                 request.get("name", ""): frozenset(
@@ -100,7 +104,7 @@ def config(value: JsonObject, path: str, known: References, *, stored: bool) -> 
 
 
 def selectors(entries: list[JsonObject], path: str, budget: Budget | None) -> Errors:
-    """Check selectors. Without a budget, their expressions count as stored and are not compiled."""
+    """Check selectors. Pass no budget for selectors that are already stored: their expressions are not compiled."""
 
     def selector(value: JsonObject, at: str) -> Errors:
         if "cel" not in value:
@@ -138,6 +142,7 @@ class _Requests:
 
     budget: Budget
     constrained: dict[str, set[str]]
+    """The attributes that constraints compare, by request; ``""`` stands for all requests."""
     features: Features
 
     def request(self, value: JsonObject, path: str) -> Errors:

@@ -1,4 +1,8 @@
-"""Validate the creation and update of a ResourceSlice by the handwritten rules. ``devices`` checks each device."""
+"""Validate the creation and update of a ResourceSlice by the handwritten rules. ``devices`` checks each device.
+
+*Handwritten* rules are those that Kubernetes has as Go code; *declared* ones are generated from tags on its API types.
+``covered`` marks an error that the error of a declared rule may replace (see ``merging``).
+"""
 
 from __future__ import annotations
 
@@ -84,6 +88,7 @@ def _scope(spec: JsonObject) -> Errors:
         if len(terms) != 1:
             path = "spec.nodeSelector.nodeSelectorTerms"
             errors.append(invalid(path, terms, "must have exactly one node selector term"))
+    # The last two scopes are booleans, which must not be false.
     errors += [invalid(f"spec.{name}", False, _UNSET_OR_TRUE) for name in SCOPES[2:] if name in spec and not spec[name]]
 
     chosen = [f"`{name}`" for name in SCOPES if spec.get(name) or (name == "nodeSelector" and name in spec)]

@@ -1,7 +1,8 @@
 """What the API server does with an object of each kind before it stores it (``pkg/registry/resource``).
 
 A ``Strategy`` first *prepares* the object in place: it resets the fields that the request may not set, and drops those
-of disabled feature gates. It then runs the kind's handwritten rules. ``STRATEGIES`` has one per kind and subresource.
+of disabled feature gates. It then runs the kind's *handwritten* rules, those that Kubernetes has as Go code and does
+not generate. ``STRATEGIES`` has one strategy per kind and subresource.
 """
 
 from __future__ import annotations
@@ -51,6 +52,7 @@ class Strategy:
             if self.create is None:
                 raise InvalidInput("a status is only ever updated: give the stored object as old")
             self.prepare(new, None, setting)
+            # On create, the checks for all kinds run only if the kind's own rules find nothing.
             return self.create(new, setting) or self._common(new, None)
 
         _keep(new["metadata"], old["metadata"], "generation")
@@ -120,7 +122,7 @@ def _prepare_template(new: JsonObject, old: JsonObject | None, setting: Setting)
 
 
 def _keep_parameters(spec: JsonObject, old: JsonObject | None, features: Features) -> None:
-    """From 1.38 on, parameters that are only formatted differently are no change of the spec."""
+    """From 1.38 on, replace parameters by the stored ones if only their formatting differs, so that they are equal."""
     if old is None or not features.since("1.38"):
         return
     for new, stored in zip(spec["devices"].get("config", []), old["devices"].get("config", []), strict=False):

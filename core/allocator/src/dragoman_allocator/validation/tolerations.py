@@ -1,4 +1,8 @@
-"""Validate the taints of devices and of DeviceTaintRules, and the tolerations of requests, by the handwritten rules."""
+"""Validate the taints of devices and of DeviceTaintRules, and the tolerations of requests, by the handwritten rules.
+
+*Handwritten* rules are those that Kubernetes has as Go code. ``covered`` marks an error that one of its generated rules
+may replace (see ``merging``).
+"""
 
 from __future__ import annotations
 

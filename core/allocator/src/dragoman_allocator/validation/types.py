@@ -12,7 +12,7 @@ from dragoman_allocator.validation.fields import PODS, SINCE_1_38, V1, V1BETA1
 
 GROUP: Final = "resource.k8s.io"
 CORE: Final = "core"
-"""Stands for v1 of Kubernetes' own group, of which only pods are known, and those in part."""
+"""The pseudo version for Kubernetes' core group (``apiVersion: v1``). The schema has only a few fields of its Pod."""
 VERSIONED: Final = ("ResourceSlice", "ResourceClaim", "ResourceClaimTemplate", "DeviceClass")
 KINDS: Final[Mapping[str, frozenset[str]]] = {
     "v1": frozenset({*VERSIONED, "DeviceTaintRule"}),
@@ -42,6 +42,7 @@ _TEXTS: Final = frozenset(
 )
 """The types that are strings in JSON."""
 _PACKAGES: Final = {"UID": "types.", "Quantity": "resource.", "Raw": "runtime."}
+"""The Go package by which error messages name each of these types."""
 _OF_CORE: Final = frozenset(
     {
         "ObjectMeta",
@@ -58,6 +59,7 @@ _OF_CORE: Final = frozenset(
         "ResourceName",
     }
 )
+"""Types from outside resource.k8s.io. Error messages name them ``v1.NAME``, whatever the object's version is."""
 
 
 @dataclass(frozen=True, slots=True)

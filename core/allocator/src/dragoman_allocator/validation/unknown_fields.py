@@ -37,6 +37,7 @@ def hint(kind: str, version: str, path: str) -> str:
         return "source was removed in Kubernetes 1.31; move its content up one level"
     if (kind, name) == ("Pod", "claims"):
         return "a pod lists claims in spec.resourceClaims, a container in resources.claims"
+    # Only v1beta1 has ``basic``, and only v1beta1 lacks ``exactly``.
     if name in ("basic", "exactly") and (version == "v1beta1") == (name == "exactly"):
         return f"{version} has no {name}; move its content up one level"
 
@@ -49,7 +50,10 @@ def hint(kind: str, version: str, path: str) -> str:
 
 
 def closest(name: str, known: Iterable[str], cutoff: float = 0.7) -> str:
-    """Return the known name that looks most like ``name``, ignoring case; an empty string if none is similar."""
+    """Return the known name that looks most like ``name``, ignoring case, or "" if none is similar.
+
+    ``cutoff`` is the least similarity that counts, from 0 to 1.
+    """
     by_lower = {candidate.lower(): candidate for candidate in known}
     return next((by_lower[match] for match in get_close_matches(name.lower(), by_lower, 1, cutoff)), "")
 

@@ -40,9 +40,10 @@ _LIBRARIES = (
 
 
 def functions(*, includes: bool = True, since_1_38: bool = False, stored: bool = True) -> dict[str, Function]:
-    """Return all functions by name, with or without ``includes`` (list attributes, or Kubernetes 1.37).
+    """Return all functions by name. The argument ``includes`` says whether the function of that name is among them.
 
-    What 1.38 adds is only for ``stored`` expressions: new ones must also compile after a rollback to 1.37.
+    The function that 1.38 adds, ``isMask``, is only for expressions that are already ``stored``, because new ones must
+    still compile after a rollback to 1.37.
     """
     overloads = [overload for library in _LIBRARIES for overload in library.OVERLOADS]
     if since_1_38:

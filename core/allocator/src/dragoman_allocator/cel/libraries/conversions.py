@@ -19,11 +19,14 @@ _UINT: Final = re.compile(r"[0-9]+")
 _DECIMAL: Final = re.compile(r"[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?")
 _SPECIAL: Final = re.compile(r"[+-]?(?:inf|infinity|nan)", re.IGNORECASE)
 _BETWEEN_DIGITS: Final = re.compile(r"(?<=[0-9])_(?=[0-9])")
+"""An underscore between two digits, which Go ignores."""
 _HEX: Final = re.compile(r"([+-]?)0[xX]_?([0-9a-fA-F_]*\.?[0-9a-fA-F_]*)[pP]([+-]?[0-9]+)")
+"""A hexadecimal float such as ``0x1.8p3``. The groups are the sign, the digits and the power of two."""
 _TRUE: Final = ("1", "t", "T", "TRUE", "true", "True")
 _FALSE: Final = ("0", "f", "F", "FALSE", "false", "False")
 _MOST_DIGITS: Final = 400
 _EXPONENT_FROM: Final = 6
+"""The power of ten from which a double is printed with an exponent."""
 
 
 def _failed(source: str, target: str) -> EvaluationError:

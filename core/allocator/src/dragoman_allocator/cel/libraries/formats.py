@@ -27,7 +27,10 @@ _TIME: Final = re.compile("([0-9]{2}):([0-9]{2}):([0-9]{2})(.[0-9]+)?(z|([+-][0-
 
 @dataclass(frozen=True, slots=True)
 class Format:
-    """A value of type ``kubernetes.NamedFormat``; ``size`` is the length of its pattern, which counts for the cost."""
+    """A value of type ``kubernetes.NamedFormat``.
+
+    ``size`` is the length that Kubernetes assumes for the format's regular expression. A call's cost grows with it.
+    """
 
     name: str
     check: Callable[[str], Sequence[str]]
@@ -54,6 +57,7 @@ def _as_prefix(check: Callable[[str], Sequence[str]]) -> Callable[[str], Sequenc
     """Return the check for a prefix of such names, which may end in a dash."""
 
     def run(name: str) -> Sequence[str]:
+        # Kubernetes allows a trailing dash by replacing it, and the character before it, with a letter.
         return check(f"{name[:-2]}a" if len(name) > 1 and name.endswith("-") else name)
 
     return run
@@ -68,6 +72,7 @@ def _is_date(text: str) -> bool:
     match = _DATE.fullmatch(text)
     if match is None or not 1 <= int(match[2]) <= 12:
         return False
+    # Year 0, which Python lacks, is a leap year like year 4.
     return 1 <= int(match[3]) <= monthrange(int(match[1]) or 4, int(match[2]))[1]
 
 

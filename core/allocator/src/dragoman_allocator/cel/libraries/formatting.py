@@ -1,7 +1,7 @@
 """The CEL method ``format`` of strings, as in ``"%s: %d".format([name, 1])``.
 
 It follows version 2 of cel-go's strings extension, in the English locale. Doubles are grouped by thousands and rounded
-from their exact value. Upstream treats the precision of ``%e`` as a width, and so does this module.
+from their exact value. cel-go (*upstream*) treats the precision of ``%e`` as a width, and so does this module.
 """
 
 from __future__ import annotations
@@ -21,10 +21,12 @@ from dragoman_allocator.cel.types import Kind, Type
 from dragoman_allocator.cel.values import LISTS, MAPS, Duration, Timestamp, Uint, Value, type_of
 
 _CLAUSE: Final = re.compile(r"%(?:%|(?:\.([0-9]+))?([sdfebxXo]))")
+"""A clause: ``%%``, or ``%`` with an optional precision (group 1) and a letter (group 2)."""
 _DEFAULT_PRECISION: Final = 6
 _MOST_PRECISION: Final = 10_000_009
-"""The largest precision that golang.org/x/text reads; beyond it, the letter after it is not seen."""
+"""The largest precision that Go's formatter (golang.org/x/text) reads. After a larger one, it misses the letter."""
 _UNREAD: Final = "%!(NOVERB)"
+"""What Go prints for a clause whose letter it has missed."""
 _SUPERSCRIPT: Final = str.maketrans("0123456789-", "⁰¹²³⁴⁵⁶⁷⁸⁹⁻")
 _SPECIAL: Final = ("NaN", "Infinity", "-Infinity")
 _ESCAPES: Final = {
@@ -203,7 +205,8 @@ def _fixed(value: Value, precision: int | None) -> str:
     if special is not None:
         return special
 
-    # Upstream keeps the least number of places in 8 bits and the most in 16, where below zero means all there are.
+    # Upstream stores the precision twice, and both overflow: as the least number of places in 8 unsigned bits, and as
+    # the most in 16 signed bits. If the most is negative, all digits are printed.
     least, most = places % 2**8, (places + 2**15) % 2**16 - 2**15
     digits = f"{abs(number):.{most}f}" if most >= 0 else f"{Decimal(repr(abs(number))):f}"
     whole, _, fraction = digits.partition(".")
@@ -216,7 +219,7 @@ def _scientific(value: Value, precision: int | None) -> str:
     width = _DEFAULT_PRECISION if precision is None else precision
     if width > _MOST_PRECISION:
         return _UNREAD
-    width %= 2**16
+    width %= 2**16  # upstream stores it in 16 bits
     special = _infinite(number)
     if special is not None:
         return special.rjust(width)

@@ -1,7 +1,8 @@
 """CEL's functions on lists, such as ``slice``, ``sort``, ``sets.contains``, ``sum`` and ``includes``.
 
 They come from version 3 of cel-go's lists extension, its sets extension, and Kubernetes' own list library. The
-insertion into maps, which the ``transformMap`` macros use, is here too.
+insertion into maps, which the ``transformMap`` macros use, is here too. Calls of ``work`` count towards a limit on an
+evaluation's time and memory.
 """
 
 from __future__ import annotations
@@ -27,6 +28,7 @@ _COMPARABLE: Final = (
     ("string", "string"),
     ("bytes", "bytes"),
 )
+"""The types that have an order, each by its name in signatures and by its name in the IDs of cel-go's overloads."""
 LONGEST: Final = 1_000_000
 """The longest list that ``lists.range`` makes."""
 _SUMMABLE: Final = (("int", 0), ("uint", Uint(0)), ("double", 0.0), ("duration", Duration(0)))
@@ -156,7 +158,10 @@ def _sum(zero: Value) -> Run:
 
 
 def _best(name: str, prefers: int) -> Run:
-    """Return ``max`` (``prefers`` is -1) or ``min`` (1). An element wins if the best so far compares so with it."""
+    """Return the function ``max`` (``prefers`` is -1) or ``min`` (1).
+
+    An element becomes the best if ``_order(best, element)`` equals ``prefers``.
+    """
 
     def run(elements: list[Value]) -> Value:
         if not elements:

@@ -17,7 +17,9 @@ from dragoman_allocator.cel.types import CIDR, IP
 
 _Address: TypeAlias = IPv4Address | IPv6Address
 _BITS: Final = re.compile(r"0|[1-9][0-9]{0,2}")
+"""A prefix length, without leading zeros."""
 _MAPPED: Final = 0xFFFF
+"""The upper 96 bits of an IPv4-mapped IPv6 address (::ffff:0:0/96)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,7 +114,7 @@ def _contains(outer: Prefix, inner: Prefix) -> bool:
 
 def _global_unicast(address: Address) -> bool:
     ip = address.ip
-    if ip.version == 4 and int(ip) in (0, 2**32 - 1):
+    if ip.version == 4 and int(ip) in (0, 2**32 - 1):  # 0.0.0.0 and 255.255.255.255
         return False
     return not (ip.is_unspecified or ip.is_loopback or ip.is_multicast or _link_local(ip))
 

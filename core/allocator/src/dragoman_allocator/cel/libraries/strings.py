@@ -1,6 +1,6 @@
 """CEL's functions on strings, such as ``split`` and ``replace``, as in version 2 of cel-go's strings extension.
 
-Positions count code points.
+Positions count code points. Calls of ``work`` count towards a limit on an evaluation's time and memory.
 """
 
 from __future__ import annotations

@@ -13,6 +13,8 @@ from dragoman_allocator.cel.functions import function, method
 from dragoman_allocator.cel.types import URL
 from dragoman_allocator.cel.values import Map
 
+# The ``_IN_`` sets have the bytes that Go leaves unescaped in that part of a URL. A part that consists only of the
+# bytes of its ``_VALID_`` set is printed as it was written.
 _UNRESERVED: Final = frozenset(b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.~")
 _IN_PATH: Final = _UNRESERVED | frozenset(b"$&+,/:;=@")
 _IN_HOST: Final = _UNRESERVED | frozenset(b"!$&'()*+,;=:[]<>\"")
@@ -114,7 +116,11 @@ def _text(raw: bytes) -> str:
 
 
 def parse(text: str, *, request: bool) -> Location:
-    """Parse a URL. A ``request`` URL must be absolute, and has no fragment split off. Raises ``ValueError``."""
+    """Parse a URL. Raises ``ValueError``.
+
+    With ``request``, parse as Go's ``ParseRequestURI`` does: the text must be an absolute URL or path, and "#" does not
+    begin a fragment.
+    """
     fragment = ""
     if not request:
         text, _, fragment = text.partition("#")
@@ -197,6 +203,7 @@ def _literal_host(host: str) -> str:
 
 def _url(text: str) -> Location:
     try:
+        # As in Kubernetes, the stricter parse validates the text, and the other one splits off the fragment.
         parse(text, request=True)
         return parse(text, request=False)
     except ValueError as error:
