@@ -48,7 +48,7 @@ class Resource:
             return self.cluster.create(self._path() + ("?dryRun=All" if dry_run else ""), body)
 
     def annotate(self, pod: JsonObject, annotations: dict[str, str]) -> None:
-        """Set annotations of a pod. With its UID, a pod that is gone is not created."""
+        """Set annotations of a pod. The request has the pod's UID, so it cannot recreate a pod that is gone."""
         metadata = {"name": pod["metadata"]["name"], "uid": pod["metadata"]["uid"], "annotations": annotations}
         with self._needing("patch"):
             self.cluster.apply(self._path(metadata["name"]), {"apiVersion": "v1", "kind": "Pod", "metadata": metadata})
@@ -72,7 +72,7 @@ class Resource:
         try:
             yield
         except ApiRefused as error:
-            # Admission, such as a quota, refuses a new object with the same status.
+            # Admission, such as a quota, also answers 403. Only RBAC's message says "cannot VERB".
             if error.status == HTTPStatus.FORBIDDEN and (verb == "get" or f"cannot {verb} " in str(error)):
                 raise MissingRight(verb, self.kind.plural + subresource, self.namespace) from error
             raise

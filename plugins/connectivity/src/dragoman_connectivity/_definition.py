@@ -30,7 +30,7 @@ class Definition:
 
     @property
     def is_refused(self) -> bool:
-        """Whether new pods cannot use it. Its class stays as long as old pods do."""
+        """Whether new pods cannot use it. That its DeviceClass exists proves nothing: the class stays for old pods."""
         return self.status.state in (NetworkState.REFUSED, NetworkState.LEFT_TO_MULTUS)
 
 

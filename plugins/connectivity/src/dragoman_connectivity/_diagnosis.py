@@ -1,5 +1,8 @@
 """Turns the measurements of ``dragoman connectivity`` into findings, and lists what they leave untested. No I/O.
 
+A *probe* is the test pod on a node. A *path* is one direction from a probe to another probe or to a gateway, and a
+*finding* is a fault as the report shows it.
+
 Lost carriers, address conflicts and unequal MTUs show directly. For the other faults, ``_inference`` finds the places
 that explain the failing paths, and ``_findings`` puts them into words.
 """
@@ -29,7 +32,8 @@ def diagnose(nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: _findi
     conflicts = list(_evidence.conflicts(nodes, paths))
     flapping = [node for node in nodes.values() if node.carrier_losses]
 
-    # An outage can look like any other fault, depending on the measurement that it hits.
+    # A lost carrier can look like any other fault, depending on the measurement that it hits. So can an address
+    # conflict. Leave out the paths that either may have disturbed.
     interrupted = {node.name for node in flapping}
     steady = [path for path in paths if interrupted.isdisjoint(path.ends)]
     reliable = [path for path in steady if not any(conflict.disturbs(path) for conflict in conflicts)]
@@ -47,7 +51,7 @@ def diagnose(nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: _findi
 
 
 def gaps(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[str]:
-    """Yield what the results leave open."""
+    """Yield a phrase for each thing that could not be tested, with the reason."""
     yield from _unpaired_nodes(nodes, paths)
     yield from _untested_gateways(paths)
     yield from _old_probes(nodes)

@@ -1,8 +1,12 @@
 """Turns the measured paths of ``dragoman connectivity`` into evidence for locating faults. No I/O.
 
-A path is one direction from a node's probe to another probe or a gateway. An observation states whether a path shows
-one symptom, such as packet loss. Good observations count too, because they rule places out. The module also finds the
-addresses for which a second host answers.
+A *probe* is the test pod on a node. A *path* is one direction from a probe to another probe or a gateway, and a *pair*
+is both paths between two ends, in one IP family. An *observation* states whether a path shows one symptom, such as
+packet loss. Good observations count too, because they rule places out. The module also finds the addresses for which a
+second host answers.
+
+In a path's result, ``neighbour`` says whether the next hop answered ARP or neighbour discovery, and ``resolves``
+whether it answered a request that the probe broadcast. None means not measured. ``target.via`` is the router, if any.
 """
 
 from __future__ import annotations
@@ -22,7 +26,7 @@ _VIRTUAL_ROUTERS: Final = (
     "00:05:73:a0",
     "00:07:b4",
 )
-"""How the MACs of VRRP, HSRP and GLBP start."""
+"""How the MACs of VRRP, HSRP and GLBP start. Several such MACs for one gateway are redundancy, not a conflict."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
@@ -116,8 +120,8 @@ def observe(symptom: State, paths: Sequence[Path]) -> list[Observation]:
         return list(_broadcasts(paths))
 
     observer = {State.UNREACHABLE: _silence, State.FILTERED: _protocols, State.SMALL: _sizes, State.LOSSY: _losses}
-    # A pair has both directions between two ends, in one IP family.
     pairs = grouped(paths, lambda path: (frozenset(path.ends), path.family))
+    # A router that does not answer is reported on its own, so the paths through it would add nothing.
     dead = {path.key for path in paths if path.result.neighbour is False}
     observations: list[Observation] = []
     for pair in pairs.values():
@@ -128,7 +132,11 @@ def observe(symptom: State, paths: Sequence[Path]) -> list[Observation]:
 
 
 def _broadcasts(paths: Sequence[Path]) -> Iterator[Observation]:
-    """Yield whether requests for a MAC were answered, where unicast shows that there is somebody to answer."""
+    """Yield whether each probe's broadcast requests for a MAC were answered.
+
+    A missing answer counts as bad only if the target is known to be there, because unicast packets or another node's
+    broadcasts reach it.
+    """
     direct = [path for path in paths if not path.target.via and path.result.resolves is not None]
     answering = {path.target.address for path in direct if path.result.resolves}
     for from_node in grouped(direct, lambda path: (path.source, path.family)).values():
@@ -136,7 +144,8 @@ def _broadcasts(paths: Sequence[Path]) -> Iterator[Observation]:
             path.result.resolves for path in from_node
         )
         for path in from_node:
-            # A gateway does not make itself known, so to a node that sends no broadcasts it looks dead.
+            # A peer sends requests of its own, from which the probe learns its MAC. A gateway does not, so it looks
+            # dead to a node whose broadcasts are all lost.
             misses_gateway = sends_none and not path.destination and path.target.address in answering
             is_bad = path.lacks_broadcast or misses_gateway
             if is_bad or path.result.resolves:
@@ -187,5 +196,6 @@ def _losses(pair: Sequence[Path]) -> Iterator[Observation]:
         for leg, sent, arrived in ((there, count.sent, count.received), (back, count.received, count.answered)):
             if sent:
                 loss = (sent - arrived) / sent
+                # One of the two directions of a lossy round trip has at least half of the loss.
                 is_bad = path.is_lossy and loss >= LOSS_THRESHOLD / 2
                 yield replace(round_trip, legs=(leg,), is_bad=is_bad, severity=loss, sent=sent)

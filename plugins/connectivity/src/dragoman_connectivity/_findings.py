@@ -2,6 +2,10 @@
 
 A fault from ``_inference`` is a symptom at a place, such as packet loss at the switch port of one node. It becomes one
 or more ``NetworkFinding``, which name the nodes and the equipment to check.
+
+A *probe* is the test pod on a node, and a *path* is one direction from a probe to another probe or to a gateway. The
+``Site`` is the kind of place: a gateway, the way to it, one node's switch port, the link between two groups of nodes,
+one pair of nodes, or everywhere. *Silence* means that not even ARP or neighbour discovery is answered.
 """
 
 from __future__ import annotations
@@ -40,7 +44,7 @@ _AT_GATEWAY: Final = (Site.GATEWAY, Site.WAY_TO_GATEWAY)
 def describe(
     faults: Sequence[Fault], nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: DeniedBy
 ) -> Iterator[NetworkFinding]:
-    """Yield the findings. Ports with the same fault share one."""
+    """Yield the findings. Switch ports that have the same fault are reported together in one finding."""
     for first, *others in grouped(faults, _likeness).values():
         near, explains = set(first.place.near or ()), dict(first.explains)
         for other in others:
@@ -131,7 +135,8 @@ class _Description:
 
     def _loss(self) -> NetworkFinding:
         loss = self._fault.loss
-        if self._site in _AT_GATEWAY:  # pings show only the round trip
+        # A rate is that of one direction, but pings measure only the round trip, so report the loss of both together.
+        if self._site in _AT_GATEWAY:
             loss = 1 - (1 - loss) ** 2
         message = f"packet loss of {percent(loss)}{self._over} {self._where()}"
         advice = f"Read the error and drop counters of {self._equipment()}. "
@@ -140,7 +145,7 @@ class _Description:
 
     def _lost_broadcasts(self) -> NetworkFinding:
         (sender, receiver), *others = {path.ends for path in self._paths}
-        # Only a third party shows whether the sender's port drops them or the receiver's.
+        # If only one path fails and no other shows that broadcasts work, either port may be at fault. Name the pair.
         has_witness = any(path.result.resolves and {*path.ends} != {sender, receiver} for path in self._tested)
         if not others and not has_witness:
             self._site, self._direction = Site.PAIR, Direction.FROM
@@ -184,12 +189,14 @@ class _Description:
     def _direction_of_silence(self) -> Direction:
         """Return in which direction a port drops everything.
 
-        A probe learns the MAC of a peer whose request arrives, even if the answer does not.
+        A probe learns the MAC of a peer whose ARP request arrives, even if its own answer is then lost. So if only the
+        probes behind the port have learnt MACs, packets reach them and those from them are lost, and vice versa.
         """
-        hearing = {path.source in self._near for path in self._paths if path.destination and path.result.macs}
-        if len(hearing) != 1:
+        # For each probe that has learnt a MAC, whether it is behind the port.
+        learners_are_near = {path.source in self._near for path in self._paths if path.destination and path.result.macs}
+        if len(learners_are_near) != 1:
             return Direction.BOTH
-        return Direction.FROM if True in hearing else Direction.TO
+        return Direction.FROM if True in learners_are_near else Direction.TO
 
     def _silence(self) -> Iterator[NetworkFinding]:
         """Yield the findings for a place through which not even ARP or neighbour discovery passes."""
@@ -283,14 +290,17 @@ class _Description:
         return self._finding(FaultKind.FILTER, message, f"{verdict} for {suspects}.")
 
     def _flows(self, flows: Collection[tuple[str, str]]) -> str:
-        """Name protocols, and their family if the other one is not affected."""
+        """Name the protocols of these flows, and add their IP family unless all tested families are affected."""
         affected = in_order(family for family, _ in flows)
         protocols = listed(protocol if protocol == ICMP else f"{protocol} port {PORT}" for _, protocol in flows)
         return protocols if affected == families(self._tested) else f"{protocols} over {listed(affected)}"
 
 
 def _cut_off(node: Node, *, is_heard: bool) -> tuple[str, str]:
-    """Return the end of the message for a node that reaches nobody, and the advice."""
+    """Return the end of the message for a node that reaches nobody, and the advice.
+
+    ``is_heard`` means that the node's probe answers the ARP requests of other nodes.
+    """
     assert node.link
     network, parent = _network(node), node.parent or "the link"
     if node.lacks_uplink:

@@ -91,7 +91,10 @@ def _details(report: Report) -> Iterator[Element]:
 
 
 def _groups(report: Report) -> list[list[str]]:
-    """Return the tested nodes, by the groups of findings that they are in. The few that stand out come first."""
+    """Group the tested nodes so that nodes named in the same findings are together. The smallest group comes first.
+
+    If there are only a few nodes, they form one group.
+    """
     memberships = collections.defaultdict(list)
     finding_groups = [group for finding in report.findings for group in finding.groups]
     for index, group in enumerate(finding_groups):

@@ -1,8 +1,12 @@
 """Finds the smallest set of faults that explains what the probes of ``dragoman connectivity`` measured. No I/O.
 
-A fault is a symptom, such as packet loss, at a place, such as a node's switch port. It explains the observations whose
-packets cross that place. Each symptom is a set cover problem of its own. A *candidate* is a fault that no observation
-contradicts. The search is exhaustive for up to two faults of one symptom, and greedy beyond that.
+A *path* is one direction from a node's test pod to another one or to a gateway. An *observation* says whether a path
+shows one symptom, such as packet loss; if so it is *bad*. A *count* is an observation of loss, whose ``severity`` is
+the share of packets that were lost.
+
+A fault is a symptom at a place, such as a node's switch port. It explains the observations whose packets cross that
+place. For each symptom on its own, the task is to cover all bad observations with few faults. A *candidate* is a fault
+that no observation contradicts. The search is exhaustive for up to two faults of one symptom, and greedy beyond that.
 """
 
 from __future__ import annotations
@@ -20,13 +24,16 @@ from dragoman_connectivity._places import Place, Site, suspects
 _EXHAUSTIVE: Final = 2
 """The most faults of one symptom for which every combination is tried."""
 _VLAN_TAG: Final = 4
-"""Bytes by which the limits of one port may differ from path to path."""
+"""The size of a VLAN tag: by this many bytes, the size limit of one port may differ from path to path."""
 _DEVIATIONS, _RATE_TOLERANCE = 4.5, 0.1
 """A count fits a loss rate within this many standard deviations, or within this share of the rate."""
 _MIN_DELIVERY_FOR_ARP, _MIN_DELIVERY_FOR_PROTOCOL = 0.25, 0.1
-"""Where a smaller share of round trips succeeds, loss alone can make that fail. ARP is tried only once a second."""
+"""If a smaller share of round trips succeeds, the loss alone can explain why ARP or a protocol got no answer.
+
+ARP needs the larger share, because it is tried only once a second.
+"""
 _MIN_DELIVERY_FOR_BROADCAST: Final = 0.5
-"""Higher, because the requests of one direction must succeed by themselves."""
+"""The same for the test of broadcasts. It is higher, because there the peer's own requests cannot help."""
 _DIRECTED: Final = (State.NO_BROADCAST, State.FILTERED, State.LOSSY)
 """The symptoms whose fault may affect only one direction."""
 
@@ -104,7 +111,10 @@ def _round_trip(observation: Observation) -> Observation:
 
 
 def _candidates(symptom: State, observations: Sequence[Observation]) -> Iterator[Fault]:
-    """Yield the faults that explain a bad observation. Of places that look the same to all, only the plainest."""
+    """Yield the faults that explain at least one bad observation.
+
+    If several places explain exactly the same observations, only the most plausible one is yielded.
+    """
     by_end = collections.defaultdict(list)
     for observation in observations:
         for end in observation.path.ends:
@@ -127,11 +137,15 @@ def _candidates(symptom: State, observations: Sequence[Observation]) -> Iterator
 
 
 def _fit_to_observations(fault: Fault) -> Fault:
-    """Return the worst fault at a place that what passed there leaves possible. It may explain nothing."""
+    """Narrow a fault down to what the good observations at its place leave possible. It may then explain nothing.
+
+    On entry, ``fault.explains`` has all observations that cross the place, good and bad.
+    """
     if fault.symptom is State.LOSSY:
         return _fit_loss(fault)
     if fault.symptom is State.SMALL:
         return _fit_mtu(fault)
+    # What passes the place on any path is not blocked there. Symptoms other than ``FILTERED`` have the protocol "".
     passing = {observation.protocol for observation in fault.explains if not observation.is_bad}
     explains = {observation: 1 for observation in fault.explains if observation.protocol not in passing}
     return replace(fault, explains=explains)
@@ -139,14 +153,14 @@ def _fit_to_observations(fault: Fault) -> Fault:
 
 def _fit_loss(fault: Fault) -> Fault:
     counts = list(fault.explains)
-    # At a low rate, a few counts can lose nothing by chance.
+    # Most counts across a lossy place must show loss. Not all, because at a low rate a few lose nothing by chance.
     is_plausible = sum(count.severity > 0 for count in counts) > 0.8 * len(counts)
     return _with_rate(fault, counts, []) if is_plausible else replace(fault, explains={})
 
 
 def _fit_mtu(fault: Fault) -> Fault:
     sizes = {observation: observation.path.result.largest or 0 for observation in fault.explains}
-    # A path with a lower limit than the best one has another fault.
+    # The place lets through the largest size that any path carries across it. A path with less has another fault.
     limit = max(sizes.values()) - _VLAN_TAG
     at_limit = {observation: 1 for observation, size in sizes.items() if observation.is_bad and size >= limit}
     largest = min((sizes[observation] for observation in at_limit), default=0)
@@ -175,7 +189,11 @@ def _smallest(candidates: Sequence[Fault], bad: Sequence[Observation]) -> list[F
 
 
 def _greedy(candidates: Sequence[Fault], bad: Sequence[Observation]) -> list[Fault]:
-    """Choose faults one by one, the widest first. Pairs could explain anything, so only a few may explain the rest."""
+    """Choose faults one by one, starting with the kinds of place that affect the most paths.
+
+    Faults between single pairs of nodes could explain anything, so they are not chosen here. Only ``_smallest`` may add
+    a few of them for what remains.
+    """
     chosen: list[Fault] = []
     unexplained = set(bad)
     for site in (Site.EVERYWHERE, Site.GATEWAY, Site.PORT, Site.GROUP, Site.WAY_TO_GATEWAY):
@@ -219,6 +237,7 @@ def _with_rates(faults: Sequence[Fault]) -> list[Fault]:
 
 def _with_rate(fault: Fault, counts: Sequence[Observation], others: Sequence[Fault]) -> Fault:
     """Return the fault with the loss rate that these counts show beyond what the other faults lose."""
+    # Use the counts that cross the place least often. Each crossing lets the same share pass, hence the root below.
     times = min(fault.explains[count] for count in counts)
     samples = [count for count in counts if fault.explains[count] == times]
     arrived = sum(count.sent * (1 - count.severity) for count in samples)

@@ -15,6 +15,7 @@ PORT: Final = 7471
 """Where a probe answers UDP and TCP, on the link under test only."""
 ICMP, UDP, TCP = "ICMP", "UDP", "TCP"
 LOOKUPS_PER_SECOND: Final = 20
+"""The rate at which a probe asks for the MACs of the addresses in ``Order.look_up``."""
 
 
 class _Message(msgspec.Struct, frozen=True, kw_only=True, rename="camel", omit_defaults=True):
@@ -104,8 +105,11 @@ class Order(_Message, frozen=True, kw_only=True):
     """The link on which to answer and to test."""
     targets: tuple[Target, ...] = ()
     seconds: float = 12.0
-    """How long to try each target. The default outlasts the 5 s after which the kernel checks a neighbour that it has
-    only heard of, the 3 s of that check, and a new broadcast."""
+    """How long to try each target.
+
+    The default is long enough for the kernel to wait 5 s before it checks a neighbour whose MAC it has only overheard,
+    to spend 3 s on that check, and then to ask again by broadcast.
+    """
     look_up: tuple[str, ...] = ()
     """Addresses whose MACs to ask for, before the targets are tried."""
     linger: float = 0

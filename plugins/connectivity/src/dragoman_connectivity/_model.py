@@ -1,4 +1,7 @@
-"""The data of ``dragoman connectivity``: the tested nodes, the paths between them, the findings and the report."""
+"""The data of ``dragoman connectivity``: the tested nodes, the paths between them, the findings and the report.
+
+A *probe* is the test pod on a node. A *finding* is a fault as the report shows it.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +15,7 @@ from typing import Final, TypeVar
 from dragoman_connectivity._messages import ICMP, UDP, Count, Link, Result, Target
 
 _WORKS, _FAULT, _INCOMPLETE = 0, 3, 4
+"""The command's exit codes."""
 PROBE_LABEL: Final = ("app.kubernetes.io/name", "dragoman-connectivity")
 LOSS_THRESHOLD: Final = 0.01
 """The share of lost round trips from which a path is faulty."""
@@ -97,10 +101,16 @@ class Path:
 
     @property
     def count(self) -> Count | None:
-        """The measurement of loss. None for a gateway that limits pings: unlike loss, a limit depends on their rate."""
+        """The measurement of loss, or None if there is none or a gateway seems to limit its answers to pings.
+
+        A probe that loses pings counts again at a lower rate. Real loss is the same at both rates, whereas a limit
+        drops more of the fast pings.
+        """
         fast, slow = self.result.count, self.result.slow_count
         if fast and slow:
+            # The sample size for comparing the shares of two counts.
             packets = 1 / (1 / fast.sent + 1 / slow.sent)
+            # Assume a limit if no slow ping is lost, nearly all fast ones are, or the two differ by more than chance.
             if not slow.lost or fast.loss > 0.9 or abs(deviation(fast.loss, slow.loss, packets)) > 3.5:
                 return None
         return fast if fast and fast.sent else None
@@ -124,7 +134,10 @@ class Path:
 
     @property
     def lacks_broadcast(self) -> bool:
-        """Whether packets pass only because the peer has made itself known: a request for its MAC gets no answer."""
+        """Whether packets reach a peer although the probe's broadcast request for its MAC gets no answer.
+
+        That happens when the probe has learnt the MAC from the peer's own requests.
+        """
         is_neighbour = self.destination and not self.target.via
         return bool(is_neighbour and self.result.passed) and self.result.resolves is False
 
@@ -176,11 +189,17 @@ class NetworkFinding:
     """The nodes that it concerns. It lies between the groups if there are several."""
     families: tuple[str, ...]
     largest: int | None = None
+    """The largest packet that still passes, in bytes."""
     policies: tuple[str, ...] = ()
+    """The network policies that deny the traffic."""
     place: str | None = None
+    """The kind of place that has the fault, such as ``port`` or ``gateway``."""
     direction: str | None = None
+    """For a port, which of the node's packets are affected: ``from``, ``to`` or ``both``."""
     loss: float | None = None
+    """The share of packets that are lost, from 0 to 1."""
     macs: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """For an address conflict, the MACs that answered for each address."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -206,7 +225,10 @@ class Report:
 
 
 def deviation(observed: float, expected: float, packets: float) -> float:
-    """Return by how many standard deviations a share of packets exceeds another. The arcsine makes that hold near 0."""
+    """Return by how many standard deviations an observed share of ``packets`` exceeds the expected share.
+
+    The arcsine transformation gives all shares the same variance, so the result is also valid for shares near 0.
+    """
     return 2 * math.sqrt(packets) * (math.asin(math.sqrt(observed)) - math.asin(math.sqrt(expected)))
 
 

@@ -1,6 +1,6 @@
 """Finds the DeviceClass or Multus definition that ``dragoman connectivity`` is to test, with its AddressPool.
 
-It refuses a network that probes cannot test, such as one that gives every pod the same address.
+It refuses a network that the *probes*, the test pods, cannot test, such as one that gives every pod the same address.
 """
 
 from __future__ import annotations
@@ -111,7 +111,8 @@ def _of_definition(cluster: Cluster, definition: _definition.Definition, driver:
     if definition.is_static:
         raise DragomanError(f"{definition.name} has static addresses, so none is free for the probes; {_USE_A_RANGE}")
 
-    # host-local has a gateway even if the definition names none. Then it matters only if a route uses it.
+    # The IPAM type host-local assumes a gateway even if the definition names none. Such a gateway may not exist, so it
+    # is tested only if one of the pod's routes uses it.
     gateways = network.gateways if definition.names_gateway else ()
     return replace(network, gateways=gateways, node_label=definition.node_label, status=str(definition.status))
 
@@ -146,6 +147,7 @@ def _unknown(name: str, resources: Sequence[Resource]) -> DragomanError:
         for resource in resources
     )
 
+    # Classes named "multus." are generated from definitions, so they are not suggested.
     similar = similar_names(name, [other for other in names if not other.startswith("multus.")], cutoff=0.6)
     if resources[0].namespace:
         with contextlib.suppress(MissingRight):

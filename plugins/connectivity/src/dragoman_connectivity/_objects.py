@@ -19,14 +19,18 @@ from dragoman_kit.commands.kinds import DAEMON_SETS
 ORDER: Final = "connectivity.dragoman.dev/order"
 """The pod's annotation through which the command tells a probe what to measure."""
 HOLDERS: Final = "dragoman.dev/address-holders"
-"""With this label, the agent asks who else has a pod's addresses. Its event has the answers in this annotation."""
+"""A pod label that makes the agent ask the network who else has the pod's addresses.
+
+The agent reports the answers in an event, in an annotation of the same name.
+"""
 CILIUM: Final = "dragoman.dev/cilium-links"
-"""On that event: the node's links below the pod's that have Cilium's programs, each with the VLAN on it or 0."""
+"""Another annotation of that event: the host links under the pod's link that have Cilium's programs, with VLAN or 0."""
 _BY_BROADCAST: Final = "dragoman.dev/resolve-by-broadcast"
-"""With this label too, the agent has the pod's kernel confirm its neighbours by broadcast."""
+"""A pod label that, together with ``HOLDERS``, makes the agent set the pod to confirm its neighbours by broadcast."""
 CONTAINER: Final = "probe"
 MODULE: Final = "dragoman_connectivity"
 _NOBODY: Final = 65532
+"""The unprivileged user and group ID of the probes."""
 _NO_MESH_LABELS: Final = {"sidecar.istio.io/inject": "false", "istio.io/dataplane-mode": "none"}
 _NO_MESH_ANNOTATIONS: Final = {"sidecar.istio.io/inject": "false", "linkerd.io/inject": "disabled"}
 
@@ -93,6 +97,7 @@ class Objects:
             # Without the finalizer, deleting a Job through the API orphans what it owns.
             "metadata": self._metadata(self.run, None) | {"finalizers": ["foregroundDeletion"]},
             "spec": {
+                # With a parallelism of 0, the Job starts no pod and never completes.
                 "parallelism": 0,
                 "completions": 1,
                 "activeDeadlineSeconds": math.ceil(self.seconds),
@@ -174,6 +179,7 @@ class Objects:
                 **({"runAsUser": self.user} if self.user else {}),
                 "runAsGroup": _NOBODY,
                 "seccompProfile": {"type": "RuntimeDefault"},
+                # This lets the probe's group open ping sockets without any capability.
                 "sysctls": [{"name": "net.ipv4.ping_group_range", "value": f"{_NOBODY} {_NOBODY}"}],
             },
         }

@@ -94,7 +94,7 @@ def _offer(node: JsonObject, devices: Mapping[str, Device], network: Network, dr
         mtu = _number(device, "parentMtu")
         if 0 < mtu < network.mtu:
             small_parents.append((parent(device), mtu))
-    # A device in use keeps its old attributes. If the devices disagree, the probe finds out.
+    # A device in use keeps its old attributes, so devices can disagree about the MTU. The test pod then finds out.
     problem = "the MTU of its parent is too small" if len(small_parents) == len(devices) else ""
     return Offer(devices=devices, problem=problem, small_parent=min(small_parents, default=None))
 
@@ -104,7 +104,7 @@ def _is_unhealthy(device: Device, driver: str) -> bool:
 
 
 def faults(cluster: Cluster, network: Network, driver: str, untested: Mapping[str, Offer]) -> Iterator[NetworkFinding]:
-    """Yield the faults among the reasons for which these nodes ran no probe."""
+    """Yield findings for the nodes that ran no test pod because of unhealthy devices or a parent's small MTU."""
     unhealthy = {name: offer for name, offer in untested.items() if offer.is_unhealthy}
     causes = dict(_reported_causes(cluster, driver, unhealthy)) if unhealthy else {}
     for cause, names in grouped(unhealthy, lambda name: causes.get(name, unhealthy[name].problem)).items():

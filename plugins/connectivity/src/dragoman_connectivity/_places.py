@@ -3,6 +3,9 @@
 The command does not know the switches. So a place is defined by the paths that cross it: all paths of one node stand
 for its switch port, and those between two groups of nodes for the link between their switches. ``_inference`` chooses
 among the places.
+
+A *path* is one direction from a node to another node or to a gateway. An *observation* says whether a path shows one
+symptom; if so it is *bad*, and its ``severity`` says how bad. Its *legs* are the directions that it measured.
 """
 
 from __future__ import annotations
@@ -24,14 +27,19 @@ _FEW_PARTS: Final = 6
 
 
 class Site(enum.IntEnum):
-    """The kinds of place. Of two explanations of the same size, that with the lower sites wins."""
+    """The kinds of place. The number is a cost: of two explanations with equally many faults, the cheaper one wins."""
 
     GATEWAY = 0
+    """A router, or its own switch port."""
     EVERYWHERE = 1
     PORT = 2
+    """The switch port of one node."""
     GROUP = 4
+    """The link between two groups of nodes."""
     WAY_TO_GATEWAY = 5
+    """The link between some of the nodes and a gateway."""
     PAIR = 6
+    """The link between two single nodes."""
 
 
 class Direction(enum.StrEnum):
@@ -55,7 +63,7 @@ class Place:
     family: str | None = None
     """The only IP family that is affected, or None for both."""
     spares_gateways: bool = False
-    """The place lies only between nodes."""
+    """Whether paths to gateways are not affected, as with port isolation."""
 
     @property
     def cost(self) -> int:
@@ -81,7 +89,10 @@ class Place:
 
 
 def suspects(observations: Sequence[Observation], *, is_directed: bool) -> list[Place]:
-    """Return the places that may explain a bad observation, the plainest first."""
+    """Return the places that may explain a bad observation, the most plausible first.
+
+    ``is_directed`` means that the symptom can affect only one direction, so that such places are added too.
+    """
     bad = [observation.path for observation in observations if observation.is_bad]
     places = [Place(Site.EVERYWHERE), *_ports(bad), *_groups(observations)]
     places += [replace(place, spares_gateways=True) for place in places]
@@ -136,13 +147,14 @@ def _sides(observations: Sequence[Observation]) -> Iterator[frozenset[str]]:
         pairs = grouped(of_flow, lambda observation: (min(observation.path.ends), max(observation.path.ends)))
         worst = {pair: max(observation.severity for observation in of_pair) for pair, of_pair in pairs.items()}
 
-        # Split at the widest steps between severities: the pairs below a step join their nodes into parts.
+        # Sort the gaps between successive severities, the widest first, and try each gap's lower end as a threshold.
+        # The pairs of nodes that are no worse than the threshold connect the nodes into parts.
         steps = sorted(itertools.pairwise(sorted(set(worst.values()))), key=lambda step: step[0] - step[1])
         for level, _ in steps[:_LEVELS]:
             parts = _plan.groups(nodes, (pair for pair, severity in worst.items() if severity <= level))
             joined = {name for part in parts if len(part) > 1 for name in part}
             for side in _unions(parts):
-                # A side on which no two nodes reach each other is only a set of bad ports.
+                # Both sides need nodes that reach each other. Otherwise one side is only a set of nodes with bad ports.
                 if joined & side and joined - side:
                     yield from sorted((side, nodes - side), key=len)
 

@@ -1,7 +1,8 @@
 """Chooses the paths that ``dragoman connectivity`` measures: which node's probe tests which peer or gateway. No I/O.
 
-Each node tests only a few peers at first, so the number of paths grows in proportion to the number of nodes. Later
-rounds add paths between the groups of nodes that have not reached each other.
+A *probe* is the test pod on a node, and a *path* is one direction from a probe to another probe or to a gateway. Each
+node tests only a few peers at first, so the number of paths grows in proportion to the number of nodes. Later rounds
+add paths between the groups of nodes that have not reached each other.
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ def first_round(nodes: Mapping[str, Node], gateways: Collection[str]) -> list[Pa
     counting = collections.Counter[str]()
     for node in nodes.values():
         for gateway, mtu in _gateway_mtus(node, gateways).items():
-            # A router's CPU answers pings, so only a few nodes count them.
+            # A router answers pings with its CPU, so to spare it only the first few nodes measure loss to it.
             counting[gateway] += 1
             packets = PINGS if node.can_count and counting[gateway] <= PEERS else 0
             target = Target(address=gateway, mtu=mtu, protocols=(ICMP,), packets=packets)
@@ -52,6 +53,7 @@ def next_round(nodes: Mapping[str, Node], paths: Sequence[Path]) -> list[Path]:
         faultless = [path for path in of_family if path.works]
         for joining in (answered, faultless):
             # The first node of each smaller group tests a node of the largest, and a few of the other first nodes.
+            # ``largest * 2`` gives each node of the largest group at most two such tests.
             largest, *others = groups(nodes, (path.ends for path in joining))
             leaders = [group[0] for group in others]
             pairs += [*zip(leaders, largest * 2, strict=False), *_ring(leaders)]
@@ -98,7 +100,10 @@ def _network(text: str) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
 
 
 def _ring(names: Sequence[str]) -> Iterable[tuple[str, str]]:
-    """Pair each node with a near, a middle and a far one, since nodes with similar names often share a switch."""
+    """Pair each node with a near, a middle and a far one, since nodes with similar names often share a switch.
+
+    Each node is also chosen by three others, which gives it ``PEERS`` peers. With few nodes, return all pairs.
+    """
     count = len(names)
     if count <= PEERS + 1:
         return itertools.combinations(names, 2)

@@ -14,6 +14,7 @@ _HOPELESS: Final = frozenset(
 )
 """The reasons of a waiting container for which the test does not wait."""
 _OTHER_NODES: Final = re.compile(r"^0/\d+ nodes are available: 1 |, \d+ node\(s\) didn't satisfy .*NodeAffinity\]")
+"""The parts of the scheduler's message that only count the nodes which the probe's affinity excludes."""
 
 
 def has_user(pod: JsonObject) -> bool:
@@ -65,6 +66,7 @@ def failure(pod: JsonObject | None) -> str:
 def delay(pod: JsonObject, events: Iterable[JsonObject]) -> str:
     """Return what the pod waits for. Dragoman's events say more than the kubelet's, and those more than the status."""
     pod_events = events_of(pod, events)
+    # The most useful event goes last. Kubernetes' own reasons begin with "Failed".
     pod_events.sort(
         key=lambda event: (not event.get("reason", "").startswith("Failed"), event.get("lastTimestamp") or "")
     )

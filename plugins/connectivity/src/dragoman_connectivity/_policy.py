@@ -40,14 +40,15 @@ class _Row(msgspec.Struct):
 class PolicyCheck:
     """A function that returns the policies which deny a protocol on a path.
 
-    ``words`` are the arguments of ``dragoman`` up to the flow. The probes expire at ``deadline``.
+    ``words`` are the arguments of ``dragoman`` that come before the two pods and the port. ``deadline`` is the time, by
+    ``time.monotonic``, at which the probe pods are deleted.
     """
 
     def __init__(self, words: Sequence[str], nodes: Mapping[str, Node], deadline: float) -> None:
         self._words = words
         self._nodes = nodes
         self._deadline = deadline
-        # One answer has the rows of both IP families, and takes seconds.
+        # Cached, because one run takes seconds and answers for both IP families.
         self._rows = functools.cache(self._ask)
 
     def __call__(self, path: Path, protocol: str) -> list[str]:

@@ -57,7 +57,11 @@ class AgentReport:
         return cls(holders, msgspec.json.decode(annotations.get(CILIUM, "{}"), type=dict[str, int]))
 
     def add_to(self, node: Node) -> Node:
-        """Return the node with these facts. Cilium matters only with a VLAN, which a bridge has without a VLAN link."""
+        """Return the node with this report's facts.
+
+        Cilium drops only tagged traffic, so a link counts only if it has a VLAN on it or the network has one. The
+        second case is a bridge, which tags packets without a VLAN link.
+        """
         tagged = tuple(link for link, vlan in self.cilium_links.items() if vlan or node.vlan)
         return replace(node, holders=self.holders, cilium_links=tagged)
 
@@ -117,6 +121,7 @@ class Probes:
                         say(line)
                 show(f"{len(self.pods) - len(waiting)} of {len(nodes)} probes run")
 
+                # Allow the scheduler a tenth of a second more for each node.
                 is_late = time.monotonic() > began + _UNSCHEDULABLE_SECONDS + len(nodes) / 10
                 only_unschedulable = all(is_late and _pod_status.is_unschedulable(self.pods[node]) for node in waiting)
                 if time.monotonic() > deadline or only_unschedulable:
@@ -141,7 +146,8 @@ class Probes:
                         errors[node] = f": {reply}"
                     elif reply.round == self._round:
                         replies[node] = reply
-                # After the replies, so that a probe that ended meanwhile does not look like a fault of the network.
+                # Read the pods after the replies. A probe that ended meanwhile is then dropped, and its silence is not
+                # taken for a fault of the network.
                 self._refresh()
                 waiting = [node for node in waiting if node in self.pods and node not in replies]
                 show(f"round {self._round}: {len(replies)} of {len(orders)} probes have reported")
@@ -250,4 +256,5 @@ class Probes:
         return results
 
     def _pause(self) -> None:
+        """Wait before the next poll, and longer with many probes, because each poll reads every probe's log or pod."""
         time.sleep(0.5 + len(self.pods) / 100)

@@ -33,7 +33,7 @@ def kind_named(word: str) -> Kind | None:
 
 
 def parse(text: str) -> Reference:
-    """Read ``[KIND/][NAMESPACE/]NAME``."""
+    """Read ``[KIND/][NAMESPACE/]NAME``. A namespace without a kind implies a definition, since classes have none."""
     first, _, rest = text.partition("/")
     kind = kind_named(first) if rest else None
     namespace, _, name = (rest if kind else text).rpartition("/")

@@ -1,6 +1,7 @@
 """Has the probes of ``dragoman connectivity`` measure paths in rounds, and keeps the results.
 
-The first round measures a sample. Each follow-up repeats the paths that failed, and adds those that locate a fault.
+A *probe* is the test pod on a node, and a *path* is one direction from a probe to another probe or to a gateway. The
+first round measures a sample. Each follow-up repeats the paths that failed, and adds those that locate a fault.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ Ask = Callable[[Mapping[str, Sequence[Target]]], Mapping[str, Reply]]
 FOLLOW_UPS: Final = 3
 """The most rounds after the first."""
 _LONG_PAUSE: Final = 3
-"""Seconds of pause in one round from which a probe's silence proves nothing."""
+"""If a probe's process is paused for more seconds than this in a round, its missing UDP answers prove nothing."""
 
 
 class Rounds:
@@ -45,7 +46,8 @@ class Rounds:
     def follow_up(self) -> list[Path]:
         """Return the paths to measure in the next round.
 
-        Each failure must happen twice: a switch port or a policy's list of peers may only have been late.
+        A path that fails is measured a second time, because a switch port or a network policy may only have been slow
+        to learn of the new pod.
         """
         doubtful = [path for path in self.paths if not path.works or path.lacks_count or path.lacks_size]
         again = [path for path in doubtful if self._times_measured[path.key] < 2]
@@ -60,7 +62,8 @@ class Rounds:
         for name, reply in replies.items():
             results += zip(by_source.get(name, ()), reply.results, strict=True)
 
-        # Only UDP needs the peer's process, which may have paused after its own reply.
+        # The peer's kernel answers ICMP and TCP, but its process answers UDP. That process may have paused after it
+        # sent its reply, so ask all probes once more how long they were paused.
         if any(UDP in result.failed for _, result in results):
             self._ask_all({})
         paused = {name for name in self.nodes if self._paused[name] - paused_before[name] > _LONG_PAUSE}

@@ -89,6 +89,7 @@ def _probe(cluster: Cluster, network: Network, offers: Mapping[str, Offer], opti
         run=f"connectivity-{secrets.token_hex(3)}",
         network=network,
         image=find_image(cluster, options.driver, options.image),
+        # By default four minutes, plus half a second per node and the time of the scan.
         seconds=options.timeout or 240 + len(ready) // 2 + (scan.seconds if scan else 0),
     )
 

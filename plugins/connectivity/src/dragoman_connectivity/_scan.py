@@ -1,6 +1,7 @@
 """The option ``--scan`` of ``dragoman connectivity``: looks for outside hosts on the free addresses of a pool.
 
-A probe has its kernel ask for each address by ARP or neighbour discovery, and reports the MACs that answer.
+A *probe*, the test pod on a node, has its kernel ask for each address by ARP or neighbour discovery, and reports the
+MACs that answer.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from dragoman_hookspecs import Cluster, DragomanError
 from dragoman_kit.commands.kinds import RESOURCE_CLAIMS
 
 _LOOKUP_SECONDS: Final = 4
-"""The kernel gives up on a neighbour after 3 s."""
+"""How long to wait for answers. The kernel gives up on a neighbour after 3 s."""
 
 
 class Scan:
@@ -44,11 +45,12 @@ class Scan:
         working = {path.source for path in report.paths if path.works}
         nodes = sorted(report.nodes, key=lambda node: node.name not in working)
         macs: dict[str, tuple[str, ...]] = {}
-        # One probe at a time, which keeps to the rate.
+        # Ask one probe at a time, so that all together stay within ``LOOKUPS_PER_SECOND``.
         for name, share in _shares(nodes, addresses):
             for reply in probes.ask({name: Order(look_up=share, linger=_LOOKUP_SECONDS)}, deadline).values():
                 macs |= reply.macs
 
+        # A pod may have got one of the addresses during the scan.
         held = self._held()
         outside = {address: answers for address, answers in macs.items() if answers and address not in held}
         gaps = list(report.gaps)
@@ -91,7 +93,7 @@ def _addresses(span: Range) -> Iterator[str]:
 
 
 def _without(numbers: range, exclusions: Iterable[str]) -> Iterator[int]:
-    """Yield the numbers between the exclusions, which can be too large to walk through."""
+    """Yield the numbers that are not excluded. An exclusion can be huge, so it is skipped in one step."""
     start = numbers.start
     for low, high in sorted(map(_bounds, exclusions)):
         yield from range(start, min(low, numbers.stop))

@@ -55,6 +55,7 @@ class PoolController:
     @hookimpl
     def run_controller(self, request: RunController) -> None:
         """Answer until stopped."""
+        # The import is slow, so the readiness check is registered first, and finds the controller here once it exists.
         started: list[PoolStatusController] = []
         request.ready(lambda: started[0].unready() if started else "it is being loaded")
         from dragoman_pool_status.controller import PoolStatusController  # noqa: PLC0415 - only where a controller runs

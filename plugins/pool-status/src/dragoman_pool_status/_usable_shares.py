@@ -20,7 +20,10 @@ from dragoman_pool_status.objects import Objects
 
 
 def usable_shares(objects: Objects, statuses: Sequence[PoolStatus]) -> dict[PoolKey, ShareableSummary | None]:
-    """Return the summary of each pool that has shared and tainted devices, or None if no shared one is left."""
+    """Return the summary of the untainted shared devices, for each pool that has both shared and tainted devices.
+
+    A pool's summary is None if all its shared devices are tainted.
+    """
     shared = [(status.driver, status.pool_name) for status in statuses if status.shareable_summary]
     if not shared:
         return {}

@@ -2,7 +2,10 @@
 
 A user creates such a request to learn how many devices are free in a driver's pools. The controller computes the answer
 from its caches of slices, claims and taint rules, and writes it into the request's status once. A request about an
-incomplete pool waits until that driver's slices change.
+*incomplete* pool, one that lacks some of its slices, waits until that driver's slices change.
+
+There are two kinds of request: Kubernetes' *built-in* kind, and Dragoman's *own* CRD for clusters without it. Slices
+and claims are cached as *lean* structs, which have only the fields that counting needs.
 """
 
 from __future__ import annotations
@@ -55,7 +58,7 @@ class _Key:
 class PoolStatusController:
     """One run of the controller. ``clock`` returns seconds since the epoch.
 
-    ``grace``: seconds that the cluster's own controller has to answer a request of the built-in kind.
+    ``grace`` is the seconds for which a request of the built-in kind is left to the cluster's own controller.
     """
 
     def __init__(
@@ -186,7 +189,8 @@ class PoolStatusController:
             self._answer(key, body, now)
 
     def _answer(self, key: _Key, body: JsonObject, now: float) -> None:
-        # Noted before the snapshot is taken, or the slice that completes the pool could arrive unnoticed.
+        # Mark the request as waiting before the snapshot is taken. Otherwise the slice that completes the pool could
+        # arrive in between, and would not queue the request again.
         driver = self._waiting[key] = str((body.get("spec") or {}).get("driver", ""))
         try:
             status = self._snapshot().answer(body, now)
@@ -211,11 +215,15 @@ class PoolStatusController:
 
 
 Controlling = PoolStatusController
-"""The released name."""
+"""The class's old name, kept because it was released."""
 
 
 def _compact(device: LeanDevice) -> LeanDevice:
-    """Keep only the attributes of partitions. Copy the undecoded parts, which would keep the slice's whole text."""
+    """Return a device that takes less memory in the cache.
+
+    Its attributes are dropped unless it consumes counters, because only the partition summary reads them. The undecoded
+    parts are copied, because they are views that would keep the whole slice's text in memory.
+    """
     attributes = device.attributes_json.copy() if device.consumes_counters else LeanDevice().attributes_json
     capacity = _shared(bytes(device.capacity_json))
     return msgspec.structs.replace(

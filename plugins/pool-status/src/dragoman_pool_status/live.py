@@ -50,7 +50,7 @@ def read(cluster: Cluster, *, holders: bool) -> Objects:
 def features(cluster: Cluster) -> Features:
     """Return the rules of the cluster's release. Raises ``DragomanError``.
 
-    Older clusters get those of 1.37, because their own count neither taints nor shares.
+    A cluster older than 1.37 gets the rules of 1.37, because earlier rules count neither taints nor shares.
     """
     try:
         return Features.of_release(newest_release([server_version(cluster.get("/version"))]))

@@ -1,8 +1,10 @@
 """Computes the answer to a ResourcePoolStatusRequest, and the time at which to delete the request.
 
 The rules are those of Kubernetes' resourcepoolstatusrequest-controller (KEP-5677, as of 1.37). A request is answered
-once. Answered requests are deleted after an hour, pending ones after a day. For the built-in kind, the cluster's own
-controller gets its turn first.
+once. Answered requests are deleted after an hour, pending ones after a day.
+
+The *built-in* kind of request is Kubernetes' own, and the cluster's controller gets the first turn to delete those. The
+*own* kind is Dragoman's CRD. A pool is *incomplete* while some of its slices are missing.
 """
 
 from __future__ import annotations
@@ -58,7 +60,8 @@ class Snapshot:
         except (InvalidInput, msgspec.ValidationError) as error:
             status = failed(f"Failed to calculate the status: {error}", format_time(now))
         if waiting_since(status) is not None:
-            # 1.38 writes this condition first and replaces it later, but the status of our own kind is immutable.
+            # For an incomplete pool, 1.38 writes the condition WaitingForPools and replaces it later. The status of
+            # Dragoman's own kind cannot be replaced, so write nothing yet.
             raise PoolIncomplete("a pool is incomplete", status)
         encoded: JsonObject = msgspec.to_builtins(status)
         return encoded

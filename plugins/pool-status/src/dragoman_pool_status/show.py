@@ -64,9 +64,9 @@ class Report:
     note: str = ""
     """Explains an empty result."""
     stale: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
-    """The states of each claim's inactive pods."""
+    """By claim, the state of each pod that it is reserved for but that is no longer active, such as ``finished``."""
     usable: Mapping[PoolKey, ShareableSummary | None] = field(default_factory=dict)
-    """The table's shares for the pools with tainted devices."""
+    """For each pool with tainted devices, the summary of its shared devices without those. Only the table uses it."""
 
     def json(self) -> str:
         """Return the pools in the form of a request's ``status.pools``, with ``holders`` if requested."""
@@ -155,6 +155,7 @@ def _evictions(objects: Objects) -> Evictions:
         for cause in causes(claim, taints):
             key = (f"{claim.metadata.namespace}/{cause.claim}", cause.driver, cause.pool, cause.device)
             known = first.get(key)
+            # A time of None means at once, which is the earliest.
             if known is None or (known.at is not None and (cause.at is None or cause.at < known.at)):
                 first[key] = cause
     return first
@@ -206,7 +207,7 @@ def _partitions(pool: PoolStatus) -> str:
 
 
 def _has_shared_room(shared: ShareableSummary | None) -> bool:
-    """Return whether a shared device counts as allocated, although no capacity of the pool has run out."""
+    """Return whether some shared device is in use, and so counts as allocated, while every capacity has some left."""
     if shared is None or not shared.partially_available_devices:
         return False
     return all(capacity.available != "0" for capacity in shared.capacity or ())

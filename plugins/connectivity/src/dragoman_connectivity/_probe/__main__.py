@@ -20,7 +20,10 @@ from dragoman_kit.netlink import Netlink
 
 
 class _PauseMeter:
-    """Adds up the times for which the process did not run for over a second."""
+    """Adds up the times for which the process did not run for over a second.
+
+    A paused probe answers no UDP, and the command must not take that for a fault of the network.
+    """
 
     def __init__(self) -> None:
         self.seconds = 0.0

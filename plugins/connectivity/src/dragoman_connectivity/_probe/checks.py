@@ -1,7 +1,8 @@
 """A probe's measurements of one target, which is another probe or a gateway.
 
-It checks the neighbour entry and each protocol, and then the round-trip time, the largest packet and the loss.
-Failures are counted in tries and not in seconds, so a pause of this process causes none.
+A *probe* is the test pod on a node. It checks the neighbour entry and each protocol, and then the round-trip time, the
+largest packet and the loss. A check gives up after a number of tries and not after a time, so a pause of this process
+does not make it fail. Only probes answer UDP, so a target without that protocol is a gateway.
 """
 
 from __future__ import annotations
@@ -23,10 +24,16 @@ from dragoman_kit.netlink import Netlink
 _TRIES: Final = 120
 """How often a protocol is tried within an order's time."""
 _CONTROLS: Final = 24
-"""A size does not pass once this many small packets have overtaken it. Random loss does that once in 2**24 times."""
+"""A size counts as blocked once this many small packets, each sent right after one of that size, were answered alone.
+
+Random loss does that at most once in 2**24 times.
+"""
 _PEER_INTERVAL, _GATEWAY_INTERVAL = 0.01, 0.1
+"""The seconds between tries."""
 _BATCH, _BATCH_SECONDS = 25, 0.02
+"""Loss is counted in batches of this many UDP packets, with this pause after each."""
 _SLOW_PINGS, _SLOW_SECONDS = 40, 8
+"""If a gateway loses pings, this many are sent again over this time, to tell loss from a rate limit."""
 _TIMED_PACKETS: Final = 5
 
 
@@ -44,7 +51,7 @@ async def check(netlink: Netlink, link: Link, target: Target, seconds: float) ->
         if not answering:
             return result
 
-        # The peer's kernel answers ICMP, so that time does not depend on its probe.
+        # Prefer UDP, but time ICMP if it passes: the peer's kernel answers that, so the peer's probe adds no delay.
         client, timed = answering[0], answering[-1]
         interval = _PEER_INTERVAL if UDP in target.protocols else _GATEWAY_INTERVAL
         result = replace(result, round_trip_ms=await _round_trip_ms(timed, interval))
@@ -100,7 +107,8 @@ async def _resolves_later(netlink: Netlink, link: Link, target: Target, interval
 
 async def _connects(link: Link, target: Target, interval: float) -> bool:
     """Return whether TCP connects. Each try connects anew: the kernel repeats a SYN too rarely for a lossy path."""
-    # A connection confirms a neighbour, unless the other protocols have already made the kernel ask for it.
+    # Let the other protocols go first, so that the kernel asks for the neighbour. Otherwise a connection could mark the
+    # neighbour as confirmed although it has answered no request.
     await asyncio.sleep(interval)
 
     with contextlib.ExitStack() as stack:
@@ -112,6 +120,7 @@ async def _connects(link: Link, target: Target, interval: float) -> bool:
             for client in pending:
                 with contextlib.suppress(OSError):
                     return bool(client.getpeername())
+            # Keep only the latest attempts open.
             if len(pending) > 10:
                 pending.pop(0).close()
     return False
@@ -148,7 +157,7 @@ async def _count_echoes(client: Client, packets: int, seconds: float) -> Count:
             pass
         return client.latest.received, (client.latest.overflows, overflows(client.socket))
 
-    # A bad cable loses large frames first.
+    # Each batch has two packets of the largest size, because a bad cable loses large frames first.
     sizes = [client.largest] * 2 + [SMALL] * (_BATCH - 2)
     sent: list[int] = []
     received = 0
@@ -174,5 +183,6 @@ async def _count_pings(client: Client, packets: int, seconds: float) -> Count:
     for _ in range(packets):
         sent.append(client.send(is_counted=True))
         await asyncio.sleep(seconds / packets)
+    # Answers come in order, so the answer to one more ping shows that the earlier ones have had their time.
     await client.exchange(_GATEWAY_INTERVAL, tries=10)
     return Count(sent=packets, answered=len(client.round_trips.keys() & sent))

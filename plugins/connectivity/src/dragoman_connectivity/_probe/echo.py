@@ -16,10 +16,13 @@ from dragoman_connectivity._probe.sockets import MAX_PACKET, open_socket, overfl
 SMALL: Final = 68
 """The smallest MTU of IPv4."""
 _HEADER: Final = struct.Struct("!B6x?IHH")
+"""The layout of ``Packet``. The padding covers ICMP's code, checksum and identifier, which the kernel deals with."""
 _ECHO_REQUEST: Final = {socket.AF_INET: 8, socket.AF_INET6: 128}
+"""The ICMP type of an echo request."""
 _IP_HEADER: Final = {socket.AF_INET: 20, socket.AF_INET6: 40}
 _UDP_HEADER: Final = 8
 _SO_TIMESTAMPNS, _MSG_CONFIRM = 35, 0x800
+"""Constants of Linux: a socket option for the kernel's time of arrival, and a flag that confirms the neighbour."""
 _TIMESPEC: Final = struct.Struct("@ll")
 WRAP: Final = 1 << 16
 """The server's counters wrap around at this value."""
@@ -74,9 +77,10 @@ class Client:
         return packet.number
 
     async def exchange(self, interval: float, tries: int, *, behind: int = 0) -> bool:
-        """Repeat a small packet until one is answered, each ``behind`` a packet of that size.
+        """Send a small packet up to ``tries`` times, ``interval`` seconds apart. Return whether an answer came.
 
-        Packets are answered in order, so an earlier one that has no answer by then is lost, however slow the peer is.
+        With ``behind``, a packet of that size is sent just before each small one. Packets are answered in order, so if
+        only the small one is answered, the large one was lost, however slow the peer is.
         """
         first = len(self._sent_at)
         for _ in range(tries):
@@ -121,7 +125,7 @@ def _answer(server: socket.socket, received: collections.Counter[object]) -> Non
         while True:
             data, sender = server.recvfrom(MAX_PACKET)
             packet = _parse(data)
-            # Otherwise one forged packet would bounce between two probes.
+            # Ignore packets from another server's port, or one forged packet would bounce between two probes forever.
             if packet is None or sender[1] == PORT:
                 continue
             if packet.is_counted:
@@ -136,8 +140,9 @@ def _parse(data: bytes) -> Packet | None:
 
 
 def _flags(packet: Packet) -> int:
-    """Return the flags for sending a packet. A counted one confirms the neighbour.
+    """Return the flags for sending a packet. A packet that measures loss tells the kernel that the neighbour is alive.
 
-    Counting starts after an answer. If the kernel then doubted the neighbour, lost ARP would add to the loss.
+    That is true, because counting starts only after an answer. Without the flag the kernel would repeat ARP during the
+    count, and a lost ARP packet would add to the measured loss.
     """
     return _MSG_CONFIRM if packet.is_counted else 0

@@ -13,7 +13,9 @@ from dragoman_connectivity._probe import neighbours
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, gateway_of
 
 _DAD_FAILED, _TENTATIVE = 0x08, 0x40
+"""Flags of an IPv6 address whose duplicate address detection (DAD) has failed, or is still running."""
 _UNICAST: Final = 1
+"""The type of an ordinary route (``RTN_UNICAST``)."""
 _LINK_LOCAL: Final = ipaddress.ip_network("fe80::/10")
 _DAD_POLLS: Final = 50
 

@@ -1,4 +1,6 @@
-"""Reads from the kernel's neighbour table who answers ARP and neighbour discovery, which a probe may not send itself.
+"""Reads from the kernel's neighbour table who answers ARP and neighbour discovery.
+
+A *probe*, the test pod on a node, has no capability to send such requests itself, so it watches those of its kernel.
 
 A request teaches its receiver the sender's MAC, and the receiver normally confirms that by unicast. So two probes
 would reach each other even if broadcasts passed in only one direction. The agent therefore has a probe's kernel confirm
@@ -21,9 +23,11 @@ from dragoman_connectivity._probe.sockets import open_socket
 from dragoman_kit.netlink import Netlink, nlattr
 
 _INCOMPLETE, _REACHABLE, _DELAY, _PROBE, _FAILED = 0x01, 0x02, 0x08, 0x10, 0x20
+"""States of a neighbour entry (``NUD_*``)."""
 _RTMGRP_NEIGH: Final = 4
 _NDA_DST, _NDA_LLADDR = 1, 2
 _EVENT = struct.Struct("=20xi4x")
+"""The headers of a neighbour event (``nlmsghdr`` and ``ndmsg``), of which only the link's index is read."""
 
 
 class MacHistory:

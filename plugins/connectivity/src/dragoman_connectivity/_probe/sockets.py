@@ -11,6 +11,7 @@ from dragoman_connectivity._messages import ICMP, TCP, Link
 MAX_PACKET: Final = 65535
 _IP_MTU_DISCOVER, _IPV6_MTU_DISCOVER = 10, 23
 _SO_MEMINFO, _MEMINFO_DROPS = 55, struct.Struct("=32xI")
+"""The socket option for memory statistics, and the position in them of the count of dropped packets."""
 _BUFFER_BYTES: Final = 1 << 20
 _PMTUDISC_PROBE: Final = 3
 """Never fragment, and ignore what the kernel has learnt about the path."""
