@@ -32,7 +32,8 @@ from dragoman.reporting.blocked import ineffective_blocks
 from dragoman_hookspecs import DragomanError
 
 NRI_SYNC_TIMEOUT = 5.0
-"""Seconds that start-up waits for the runtime to list its sandboxes. The CDI guards protect pods even without it."""
+"""Seconds that start-up waits for the runtime to list its sandboxes. Going on without the list is safe, because CDI
+specs keep containers from starting without their devices."""
 
 
 class Agent:
@@ -103,7 +104,8 @@ class Agent:
         self._builtins.notify(builtin_hooks.serving)
 
         gc.collect()
-        gc.freeze()  # what start-up allocated lives as long as the process; collecting it costs 100 ms each time
+        # What start-up has allocated lives as long as the process. Scanning it would cost each collection 100 ms.
+        gc.freeze()
         logger.info("node {} is served as driver {}", parts.live.now.node, parts.live.now.driver_name)
 
     async def _connect_runtime(self) -> None:
@@ -121,7 +123,7 @@ class Agent:
             await self._parts.sandboxes.resynchronize()
 
     async def _publish(self, engine: Engine) -> None:
-        """Publish once the ledger is complete, or devices that are in pods would be withdrawn."""
+        """Publish once the ledger is complete. Publishing earlier would withdraw the devices that are in pods."""
         await engine.rebuild.done()
         await self._parts.devices.publish(self._parts.kubelet.wait_registered)
 
@@ -147,7 +149,7 @@ class Agent:
             if parts.current.engine.rebuild.reason:  # rows are still missing
                 managers = {plugin.status.type for plugin in parts.plugins}
 
-            # Any prepared claim may need a plugin that is not a manager.
+            # Any prepared claim may need a plugin that is not a manager. Such plugins have the type "".
             in_use = [plugin for plugin in parts.plugins if managers and plugin.status.type in {"", *managers}]
             parts.live.save_as_good([section_path(plugin.descriptor) for plugin in in_use])
 

@@ -132,7 +132,7 @@ class Components:
             asker=self.takeover or control_handover.LockRequest(socket, version("dragoman")),
             clock=self.clock,
             unfinished=self.hooks.unfinished,
-            # An agent with other folders would not keep this one from taking its lock.
+            # An agent with other folders holds other lock files, so it can only be noticed by its sockets.
             other_agent=lambda: (
                 is_listening(socket) or has_live_agent(settings.paths.kubelet_root, settings.driver_name)
             ),

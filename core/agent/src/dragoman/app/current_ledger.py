@@ -1,7 +1,8 @@
 """Opens and closes the ledger, and gives access to it for components that also exist while it is closed.
 
 Only the active agent has the ledger open. Opening it checks that it belongs to this driver name, and that it is not
-older than the CDI specs on the node.
+older than the CDI specs on the node. One of a device's specs, its *guard*, is *open* (written) only once the device
+is attached to its pod.
 """
 
 from __future__ import annotations

@@ -3,6 +3,8 @@
 Settings come from files, the environment and the node's NodeConfig. If the newest are refused at start, the agent falls
 back to an earlier NodeConfig or to the *last good* settings, a copy that the previous run saved. Later changes are
 applied by ``dragoman.app.reload``.
+
+An *extension* adds entries to the settings before the plugins get them, as ConfigFragments do.
 """
 
 from __future__ import annotations

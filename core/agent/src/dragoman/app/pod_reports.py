@@ -85,7 +85,8 @@ class PodReports:
         if pod is None:
             return ()
 
-        # Guards outlive the agent, so after a restart they show that the pod has been reported.
+        # A device's guard is a CDI spec that is written only after the report. It outlives the agent, so after a
+        # restart it shows that the pod has been reported.
         guarded = [row.key for row, _ in pod.devices if row.target]
         if guarded and all(map(self._cdi.is_guard_open, guarded)):
             return ()

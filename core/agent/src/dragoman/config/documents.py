@@ -57,7 +57,10 @@ def is_cluster_object(document: Any) -> bool:
 
 
 def check_document(document: Any, installed: Installed, on: tuple[Source, Files] | None = None) -> Report:
-    """Check bare settings, or a NodeConfig or ClusterConfig ``on`` top of a node's files, if those are known."""
+    """Check bare settings, a NodeConfig or a ClusterConfig.
+
+    ``on`` are the source and the files of a node, if known. An object's settings are checked on top of those.
+    """
     if not is_cluster_object(document):
         is_whole = isinstance(document, Mapping) and "kind" in document
         spec = (document.get("spec") or {}) if is_whole else document

@@ -2,8 +2,10 @@
 
 ``__`` separates levels. Names are matched to keys without regard to case and underscores, and values are read as the
 key's type requires: text stays as it is, numbers and booleans as JSON, lists and objects as JSON. An empty variable
-sets nothing. Below ``deviceManagerConfigs`` and ``pluginConfigs`` the plugin's schema decides where it is known; where
-it is not, a value is JSON if it can be read as such and text otherwise, and a name in capitals becomes camelCase.
+sets nothing.
+
+Below ``deviceManagerConfigs`` and ``pluginConfigs``, the keys and types are those of the plugin's schema. If the plugin
+is not installed, a value is JSON if it parses as JSON and text otherwise, and a name in capitals becomes camelCase.
 """
 
 from __future__ import annotations
@@ -44,7 +46,11 @@ _SERVICE_LINK = re.compile(
       | _PORT_[0-9]+_(?:TCP|UDP|SCTP) (?: _PROTO = (?:tcp|udp|sctp) | _PORT = [0-9]+ | _ADDR = {_ADDRESS} ) )""",
     re.VERBOSE,
 )
-"""What Kubernetes sets for a Service named ``dragoman…``. By its value, ``DRAGOMAN_HEALTH_PORT=80`` is a typo."""
+"""Matches ``NAME=VALUE`` for the variables that Kubernetes sets in a pod for a Service named ``dragoman…``, such as
+``DRAGOMAN_SERVICE_HOST=10.96.0.5`` or ``DRAGOMAN_PORT_443_TCP=tcp://10.96.0.5:443``.
+
+The value has to match too. Otherwise a user's mistake such as ``DRAGOMAN_HEALTH_PORT=80`` would pass for one of them.
+"""
 
 
 class Environment:

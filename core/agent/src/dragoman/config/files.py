@@ -135,7 +135,11 @@ def candidates(main: Path) -> Sequence[Path]:
 
 
 def find_paths(main: Path, key: str) -> list[str]:
-    """Search the text of the files, which need not be valid, for the values of a key of ``paths``, last first."""
+    """Return the values of a key of ``paths``, such as ``stateDir``, with that of the highest layer first.
+
+    This searches the text of the files, so it works even if they cannot be parsed.
+    """
+    # Outside a comment: the key, perhaps quoted, then ":" or "=", then an absolute path, which is captured.
     pattern = re.compile(rf"""^[^#\n]*?{key}["']?\s*[:=]\s*["']?(/[^\n"',}}#\0]*)""", re.MULTILINE)
     values: list[str] = []
     for path in candidates(main):

@@ -1,6 +1,7 @@
 """Merges layers of settings: later wins key by key, lists are replaced, null resets a key to its default.
 
-A file's list with the item ``dynaconf_merge`` extends the list below it instead.
+If a list in a file contains the *marker* ``dynaconf_merge`` as an item, it extends the list of the earlier layers
+instead of replacing it.
 
 A ``Dynaconf`` object holds the values and their history. Each path is one flat key there, because dynaconf's nested
 keys ignore case and split at dots, and their history does not name the layer that set them. A list is stored
@@ -243,5 +244,9 @@ def walk(data: Mapping[str, Any], base: Path = ()) -> Iterator[tuple[Path, Any]]
 
 
 def _flat_key(path: Path) -> str:
-    """Return ``/DRIVER%78;AME`` for ``driverName``: dynaconf's keys are in upper case, so capitals are escaped too."""
+    """Return a path as one key for dynaconf, such as ``/DRIVER%78;AME`` for ``driverName``.
+
+    dynaconf turns keys into upper case. So that no two paths get the same key, every character other than a lower-case
+    letter or a digit is written as ``%CODE;``.
+    """
     return "".join("/" + re.sub("[^a-z0-9]", lambda match: f"%{ord(match[0])};", key) for key in path).upper()

@@ -131,7 +131,8 @@ class Source:
         environment = self._environment(stack.values())
         if environment.faults:
             raise SettingsError(environment.faults)
-        warnings = [*found.warnings, *stack.warnings, *environment.warnings]  # a variable's null is no accident
+        # Collected before the environment is added, because a null in a variable is deliberate and needs no warning.
+        warnings = [*found.warnings, *stack.warnings, *environment.warnings]
         for layer in environment.layers:
             stack.add(layer)
         stack.warnings = warnings
@@ -173,7 +174,8 @@ def check(stack: Stack) -> Loaded:
     set_paths = {dotted(path) for path, _ in walk(raw)}
     origins_of_set = {path: layer for path, layer in origins.items() if re.sub(r"\[\d+\]$", "", path) in set_paths}
 
-    # If a layer drops a pool or a value of its filter, that is the cause, and is reported already.
+    # Devices can be left without a pool because a layer has dropped a pool, or a value of its filter. That loss is
+    # reported already, so its consequence is not reported as a second one.
     pool_losses = [loss for loss in stack.losses if loss.path[0] == "pools"]
     dropping_pools = {loss.layer for loss in pool_losses if not isinstance(loss, IgnoredMerge) or loss.dropped}
     unpooled = unpooled_entries(stack.pool_changes, raw, settings.pools)

@@ -1,6 +1,9 @@
 """The ways in which a layer of settings takes away devices that an earlier layer offers.
 
-Each is valid and may be intended, so it is a warning of ``config check`` and a note in ``status``.
+Each such *loss* is valid and may be intended, so it is a warning of ``config check`` and a note in ``status``.
+
+A layer is one source of settings, such as a file. A later layer's list replaces the earlier one, unless it contains the
+*marker* ``dynaconf_merge``. An *entry* is an item of a manager's settings that selects or creates devices.
 """
 
 from __future__ import annotations

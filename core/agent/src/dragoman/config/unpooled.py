@@ -104,7 +104,7 @@ def unpooled_entries(
 
 
 def _entries(settings: JsonObject) -> Iterator[tuple[_Entry, list[str]]]:
-    """Yield the entries of the enabled managers, each with its path and those around it."""
+    """Yield each entry of the enabled managers, with its own path and the paths of its list and its section."""
     for key, section in object_at(settings, MANAGER_PART).items():
         if not isinstance(section, Mapping) or is_disabled(section):
             continue

@@ -1,6 +1,9 @@
 """Checks a node's merged settings in full: the agent's own keys, the plugins' sections, and misspelt names.
 
 The agent, ``dragoman config check`` and the controller all call ``evaluate``, so they apply the same rules.
+
+The files, the NodeConfig and the environment are *layers*, of which a later one wins. A *section* holds one plugin's
+settings, and stands in one of two *parts*: ``deviceManagerConfigs`` or ``pluginConfigs``.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Notices changes of the settings files.
 
-It compares ``stat`` results instead of using inotify: that follows every symlink (a ConfigMap swaps ``..data``), sees
-folders that appear later, and still works on a node that has run out of inotify instances.
+It polls ``stat`` instead of using inotify. Polling follows every symlink (a mounted ConfigMap is updated by swapping
+its symlink ``..data``), sees folders that appear later, and works on a node that has run out of inotify instances.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ class FileWatcher:
 
     def _fingerprint(self) -> dict[Path, tuple[int, ...]]:
         """Return the inode, size and change time of each file, or an empty tuple for a missing file."""
-        # The local files are only watched for their warning.
+        # Files such as settings.local.yaml are never read. They are watched only to update the warning about them.
         stats: dict[Path, tuple[int, ...]] = dict.fromkeys([*candidates(self._main), *local_files(self._main)], ())
         for path in stats:
             with contextlib.suppress(OSError):

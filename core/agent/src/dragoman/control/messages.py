@@ -1,9 +1,11 @@
 """Encodes and decodes the control socket's messages: one JSON object a line, one answer for each request, in order.
 
 Request: ``{"version": 1, "method": "devices", "params": {}}``. Answer: ``{"version": 1, "result": …}`` or
-``{"version": 1, "error": {"kind": "UnknownMethod", "message": "…"}}``. ``kind`` is the class name of the error where a
-handler raised one for people (``DragomanError``). The number changes with this envelope only; methods and
-parameters grow by addition, as two agents of different releases meet here during an update.
+``{"version": 1, "error": {"kind": "UnknownMethod", "message": "…"}}``. If a handler raised a ``DragomanError``,
+``kind`` is the name of its class.
+
+``version`` changes only with this outer format, the *envelope*. Methods and parameters are only ever added, because
+agents of different releases talk to each other here during an update.
 """
 
 from __future__ import annotations

@@ -137,6 +137,7 @@ async def _line(reader: asyncio.StreamReader) -> bytes | None:
 def _pid(writer: asyncio.StreamWriter) -> int:
     """Return the peer's process id, or 0 if it is in another PID namespace."""
     peer: socket.socket = writer.get_extra_info("socket")
+    # The kernel's struct ucred is three integers: process id, user id and group id.
     credentials = peer.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, struct.calcsize("3i"))
     pid: int = struct.unpack("3i", credentials)[0]
     return pid

@@ -106,8 +106,9 @@ class LeaderElection:
         denied = isinstance(error, ApiError) and error.status == HTTPStatus.FORBIDDEN
         self._denied_since = (self._denied_since or started) if denied else None
 
-        # An account set up for a single replica has no access to leases, and must keep working. But a starting API
-        # server denies everything too. So wait until a leader that is denied as well has stopped.
+        # A service account that was set up for a single replica has no access to leases, and must keep working without
+        # an election. But an API server that is starting denies everything too. So go on only after being denied for a
+        # whole lease duration, by when a leader that is denied as well has stopped.
         denied_for = started - (self._denied_since or started)
         if denied_for >= self._lease.duration and self._seen is None and not self._held:
             if not self._forbidden:

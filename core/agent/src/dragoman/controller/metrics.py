@@ -52,7 +52,7 @@ class Readiness:
 def _plugin_text(plugin: str, render: Callable[[], str]) -> str:
     try:
         text = render()
-        text.encode()
+        text.encode()  # raises here, for this plugin alone, if the result is not valid text
         return f"{text}\n" if text and not text.endswith("\n") else text
     except Exception as error:  # noqa: BLE001 - a plugin may raise or return anything
         logger.bind(plugin=plugin).warning("the metrics of {} cannot be read: {!r}", plugin, error)

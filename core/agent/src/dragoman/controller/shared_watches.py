@@ -35,7 +35,9 @@ from dragoman_hookspecs import JsonObject
 _READ_COMPLETELY: Final = re.compile(
     r"/apis/(dragoman\.dev/\w+/\w+|resource\.k8s\.io/\w+/(resourceslices|resourceclaims|deviceclasses))"
 )
+"""The collections that some controller reads whole: Dragoman's own kinds, and slices, claims and classes."""
 _EQUALITY: Final = re.compile(r"([\w./-]+)==?([\w.-]+)")
+"""A selector's term of the form ``key=value`` or ``key==value``."""
 
 
 class _Packed(NamedTuple):

@@ -2,6 +2,9 @@
 
 In a rolling update the new agent asks for the lock. The old one drains, closes the ledger, releases the lock and turns
 passive. If their connection closes, the old agent takes the lock back. Only the lock's owner opens the ledger.
+
+The *gate* admits the operations that use the ledger or change a device. To *drain* is to close it and wait for the
+running ones. A *passive* agent keeps its sockets open, and forwards the calls that it gets to the active agent.
 """
 
 from __future__ import annotations
@@ -80,7 +83,8 @@ class LockRequester(Protocol):
 class Handover:
     """Both sides of a handover: ``take`` at start, ``hand_over`` when a new agent asks.
 
-    ``unfinished`` returns abandoned hook calls. They may still change a device, so the lock is kept until they return.
+    ``unfinished`` returns the hook calls that have timed out but still run. They may change a device, so the lock is
+    kept until they return.
     ``other_agent`` returns whether another agent runs, which then has to be asked even if the lock is free.
     """
 
@@ -202,7 +206,8 @@ class Handover:
         self._gate.open()
         await self._node.serve_control_socket()
         if old_agent is not None:
-            # Do this first: while the runtime waits for the old agent, it accepts no new plugin.
+            # Notify the old agent before connecting to the runtime. The runtime may be waiting for an answer from
+            # the old agent, and accepts no new NRI plugin meanwhile.
             self._notifying = asyncio.create_task(self._notify(old_agent))
         await self._node.become_active()
 
@@ -210,7 +215,7 @@ class Handover:
         try:
             await old_agent.serving()
         except DragomanError as error:
-            # Harmless: it cannot take the lock back while this agent holds it.
+            # Harmless: the old agent cannot take the lock back while this agent holds it.
             logger.warning("cannot notify the old agent that this one is serving: {}", error)
 
     async def _release(self) -> None:
@@ -304,7 +309,10 @@ class Handover:
             self._gate.forward()
 
     def end_standby(self) -> None:
-        """Make the old agent unready, whichever of the two this is. It would still take a free lock back."""
+        """Make the old agent report that it is not ready. This works in either agent.
+
+        The old agent still takes the lock back if it becomes free.
+        """
         self._new_agent = None
         if self._old_agent is not None:
             self._old_agent.close()

@@ -101,7 +101,7 @@ class Gate:
 
     @asynccontextmanager
     async def exclusive(self, name: str) -> AsyncIterator[None]:
-        """Run the block and its operations whatever the mode is: recovery, before the gate is opened."""
+        """Run the block as an operation whatever the mode is. Recovery uses this before the gate is opened."""
         ticket = _Ticket(self, name)
         self._running.add(ticket)
         token = _TICKET.set(ticket)
@@ -113,7 +113,7 @@ class Gate:
             self._ended.notify()
 
     def _is_within(self) -> bool:
-        # A task outlives the operation that started it; the ticket that it inherited is then no longer valid.
+        # A task may outlive the operation that started it. The ticket that it inherited is then no longer valid.
         return _TICKET.get() in self._running
 
     async def drain(self, clock: Clock, seconds: float) -> None:

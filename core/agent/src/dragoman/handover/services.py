@@ -2,6 +2,8 @@
 
 ``GatedClaims`` and ``GatedSandboxes`` take the calls that arrive at this agent. The ``Gate`` decides whether they run
 here, wait, or are forwarded. ``LocalServices`` takes the calls that the other agent has forwarded.
+
+An event's ``budget`` is the seconds within which the container runtime needs the answer.
 """
 
 from __future__ import annotations

@@ -56,7 +56,7 @@ class AddressHooks:
         self._released: set[str] = set()
         """Leases released during a rebuild of the ledger. Their rows may still exist when the rebuild ends."""
         self._recovered: dict[str, object] = {}
-        """Provider type to the plugin object (by its hook relay) that has seen the leases."""
+        """By provider type: the ``relay`` of the plugin that has seen the leases. A recreated plugin has a new one."""
         self._recovering: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def recover(self, records: Sequence[Record], *, complete: bool) -> None:
@@ -67,7 +67,7 @@ class AddressHooks:
         if complete:
             self.forget_releases()
 
-        # An assignment in progress has its answer here before it is in the ledger.
+        # An assignment in progress stores its result here before the ledger has it, so keep that result.
         self._leases = {lease.id: lease if lease.assigned else self._leases.get(lease.id, lease) for lease in leases}
         self.complete = complete
 
@@ -113,7 +113,8 @@ class AddressHooks:
         if not record.allocation.parameters.address_from:
             return
         lease = _lease(record)
-        # Before the call, or a recovery that starts meanwhile would give the lease back to the provider.
+        # Forget the lease before the call. Otherwise a recovery that starts meanwhile would give it back to the
+        # provider.
         self._leases.pop(lease.id, None)
         if not self.complete:
             self._released.add(lease.id)

@@ -2,6 +2,8 @@
 
 Every hook call but the long-lived watches goes through ``PluginCalls.call``. It turns whatever a plugin does wrong
 into a ``DragomanError`` that names the plugin, the hook and the device.
+
+A call that times out cannot be stopped. It is *abandoned*: it keeps running, and nobody waits for its result.
 """
 
 from __future__ import annotations
@@ -35,7 +37,7 @@ _HARMLESS = frozenset(
         "describe_claim",
     }
 )
-"""Hooks that change no device or file, however late they return."""
+"""Hooks that change no device or file. An abandoned call of one of these can do no harm."""
 
 
 class PluginError(DragomanError):

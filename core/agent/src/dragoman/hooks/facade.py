@@ -85,8 +85,9 @@ class ManagerInfo:
 class Hooks:
     """Calls hooks. Raises the hook's ``DragomanError``, ``PluginError``, ``PluginTimeout`` or ``PluginMissing``.
 
-    A call that times out or is cancelled is abandoned. Until it returns, calls for the same device raise
-    ``PluginTimeout`` at once, except ``detach_device``, ``free_device`` and ``remove_metadata``, which wait for it.
+    A call that times out or is cancelled is *abandoned*: it keeps running, and its result is dropped. Until it returns,
+    calls for the same device raise ``PluginTimeout`` at once. Only ``detach_device``, ``free_device`` and
+    ``remove_metadata`` wait for it instead.
 
     ``inline`` runs hooks without threads and timeouts, for tests in virtual time; watch hooks must then return.
     Controllers run only if ``controllers`` is given.

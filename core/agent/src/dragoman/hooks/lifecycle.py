@@ -165,9 +165,9 @@ class Lifecycle:
 
     async def _start_or_retry(self, calls: PluginCalls) -> None:
         if self._loop is None:
-            return  # a passive agent: all plugins are started when it becomes the active one
+            return  # another agent is the node's active one; this one starts all plugins when it takes over
         if isinstance(calls.plugin.descriptor, NodeService) and not calls.plugin.enabled:
-            return  # unlike other plugins, it has no prepared claims to serve
+            return  # other plugins run while disabled, to serve their prepared claims, but a node service has none
         if not await self._start_one(calls):
             self._retries[calls] = asyncio.create_task(self._retry(calls))
 
@@ -213,7 +213,10 @@ class Lifecycle:
         calls.down = ""
 
     async def _apply(self, calls: PluginCalls, sections: Sections) -> str:
-        """Apply one section: "", "changed" or "recreated". Raises ``DragomanError``; the old settings hold then."""
+        """Apply a plugin's section of the settings, and return "changed", "recreated", or "" if it is unchanged.
+
+        Raises ``DragomanError``. The plugin then keeps its old settings.
+        """
         old = calls.plugin
         enabled, settings = sections.open(old.descriptor)
         if settings == old.settings and enabled == old.enabled:

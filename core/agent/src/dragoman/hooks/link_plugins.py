@@ -51,7 +51,8 @@ class LinkHooks:
         self._sweeping = SharedLocks()
         """Steps share their plugin's lock, so a sweep never removes what one of them has just created."""
         self._swept: dict[str, object] = {}
-        """Plugin type to the plugin object (by its hook relay) that has swept since ``request_sweeps``."""
+        """By plugin type: the ``relay`` of the plugin that has swept since ``request_sweeps``. A plugin that is
+        recreated for new settings has a new relay, and so sweeps again."""
 
     def installed(self) -> list[LinkPlugin]:
         """Return the descriptors, also of plugins that could not be created."""
@@ -67,7 +68,7 @@ class LinkHooks:
         return [plugin for plugin in enabled if plugin.all_links or plugin.type in named]
 
     def required(self, named: Collection[str]) -> list[LinkPlugin]:
-        """Like ``wanted``, but raise ``PluginMissing`` if the link would have to do without one."""
+        """Like ``wanted``, but raise ``PluginMissing`` if a plugin that should act on the link is unavailable."""
         wanted = self.wanted(named)
         missing = set(named) - {plugin.type for plugin in wanted}
 
@@ -178,7 +179,10 @@ class LinkHooks:
         self._swept.clear()
 
     async def sweep(self, plugin: LinkPlugin, links: Callable[[], Sequence[Attachment]]) -> None:
-        """Sweep if that is due, which it is for each new plugin object. ``links`` is read once no step runs."""
+        """Let a plugin sweep, unless it has done so since ``request_sweeps`` and since it was created.
+
+        ``links`` is called only when none of the plugin's steps is running.
+        """
         calls = self._calls(plugin)
         if not calls.plugin.has("sweep_links") or self._swept.get(plugin.type) is calls.plugin.relay:
             return

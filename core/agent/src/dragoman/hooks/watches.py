@@ -101,7 +101,7 @@ class Watch:
                 return
 
             duration = self._clock.monotonic() - began
-            if duration > backoff.maximum:
+            if duration > backoff.maximum:  # it ran long enough to count as working, so a new series of failures begins
                 self._failures = _Failures(count=1)
             else:
                 self._failures = _Failures(self._failures.count + 1, reason, duration)

@@ -53,6 +53,7 @@ class Advertised:
         """
         inventory = self._inventory.lookup(name)
         rules, pinned = self._rules(), pins(row for row in self._rows() if row.key.device == name)
+        # The second attempt pins the device to "no pool", which finds it even if no pool's filter matches it.
         for pools in (pinned, {name: frozenset({None})}):
             # A copy, because a publication evicts all other devices from its cache.
             cache = {name: self._decisions[name]} if name in self._decisions else None

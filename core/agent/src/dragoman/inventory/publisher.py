@@ -22,7 +22,8 @@ from dragoman.model.slices.slice import PoolSpec
 
 _DEBOUNCE_SECONDS, _MAX_DEBOUNCE_SECONDS = 0.1, 1.0
 _CPU_SHARE = 0.03
-"""Every claim requests a publication, whose cost grows with the inventory. In a burst it gets about this share."""
+"""The share of the time that computing publications may take during a burst. Every claim requests a publication, whose
+cost grows with the inventory, so the pause between two of them grows with that cost."""
 
 
 class SliceSink(Protocol):
@@ -55,8 +56,8 @@ class PublishState:
 class Publisher:
     """Publishes the latest pool, never a queue of them, and only what differs from the last one.
 
-    ``first`` is awaited before anything is published (``NodeInventory.wait_first``): half an inventory would withdraw
-    devices. Nothing is withdrawn when it stops: slices survive the agent.
+    ``first`` is awaited before anything is published, because publishing half an inventory would withdraw the other
+    devices (see ``NodeInventory.wait_first``). The slices stay when the publisher stops.
     """
 
     def __init__(

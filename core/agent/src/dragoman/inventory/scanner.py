@@ -157,7 +157,7 @@ class NodeInventory:
         self._reconfigured.set()
 
     async def host_changed(self) -> None:
-        """Apply the host-link rule again now, because what the host depends on has changed, and rescan."""
+        """Decide again now which devices would take a link that the node needs, because that has changed. Rescan."""
         before = self.merged()
         self._topology = await self._fresh_topology.read() or self._topology
         if self.merged() != before:
@@ -230,14 +230,14 @@ class NodeInventory:
         returned = dict(manager.returned)
         result = await self._discover(manager.type)
 
-        unused = (
+        is_manager_unused = (
             isinstance(result, Inventory)
             and not result.devices
             and all(row.manager != manager.type for row in self._rows())
         )
         if isinstance(result, Inventory):
             manager.takes_links |= any(map(taken, result.devices))
-        topology = None if unused else await self._fresh_topology.read()
+        topology = None if is_manager_unused else await self._fresh_topology.read()
 
         before = (self.merged(), manager.degraded, self.warnings())
         self._topology = topology or self._topology
@@ -259,7 +259,7 @@ class NodeInventory:
             if reason := listing_error(listing):
                 raise PluginError(f"device manager {type_} returned an unusable list: {reason}")
             previous = self._managers[type_].listing
-            # Copied, or a manager that changes its list in place would never seem to have changed it.
+            # Keep a copy. Otherwise a manager that changes its list in place would never seem to have changed it.
             return previous if previous and previous == listing else deepcopy(listing)
         except DragomanError as error:
             return str(error)

@@ -23,7 +23,8 @@ from dragoman_hookspecs import DragomanError, JsonObject
 _SERVICE_CIDRS: Final = "/apis/networking.k8s.io/v1/servicecidrs"
 _NODES: Final = "/api/v1/nodes"
 _SAMPLED_NODES: Final = 100
-"""Nodes get consecutive parts of the pod range, so some of them, widened, cover those of the others."""
+"""Nodes that are read to estimate the cluster's pod range. Nodes get consecutive parts of that range. So the parts of a
+sample, widened to a shorter prefix, also cover those of the other nodes."""
 _WIDENED: Final = {4: 16, 6: 48}
 """The prefix length to which a node's pod range is widened, by IP version."""
 _CACHE_SECONDS: Final = 60.0

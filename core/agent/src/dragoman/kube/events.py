@@ -133,7 +133,8 @@ class EventWriter:
 
     async def _create(self, event: Event, waiting: _Waiting) -> None:
         self._names += 1
-        # The name of the Go recorder: object, dot, nanoseconds in hexadecimal.
+        # Named as client-go's event recorder does: the object, a dot, and nanoseconds in hexadecimal. The counter
+        # keeps names unique if the clock has not advanced.
         name = f"{event.subject.name[:200]}.{int(self._clock.now() * 1_000_000_000):x}{self._names:x}"
         raw = await self._client.request("POST", _collection(event), body=self._body(event, waiting, name))
         stored = decode("event", raw, dict[str, Any])

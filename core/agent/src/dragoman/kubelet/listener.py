@@ -94,7 +94,7 @@ class Listener:
     def _bind(self, server: grpc.aio.Server) -> Path:
         """Bind the server to a hidden name, and return it. The first call removes those that a crash left behind."""
         if not self._binds:
-            for number in range(10):
+            for number in range(10):  # the hidden names end in one digit
                 temporary_socket(self.path, number).unlink(missing_ok=True)
 
         self._binds += 1

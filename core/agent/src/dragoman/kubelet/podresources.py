@@ -96,7 +96,8 @@ class PodResourcesClient:
 
 
 def _has_no_answer(error: grpc.aio.AioRpcError) -> bool:
-    # The pod is unknown, or Get is off (the default before 1.34). The kubelet has no status code for either.
+    # The pod is unknown, or the method Get is turned off (the default before Kubernetes 1.34). The kubelet has no
+    # status code for either, so only its text tells.
     return error.code() is grpc.StatusCode.UNKNOWN and any(
         text in (error.details() or "") for text in ("not found", "Get method disabled")
     )

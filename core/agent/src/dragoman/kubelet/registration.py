@@ -25,7 +25,8 @@ PLUGIN_TYPE: Final = "DRAPlugin"
 CLOSE_SECONDS: Final = 1.0
 """Grace period for a response in flight when the socket is removed."""
 HOLD_SECONDS: Final = 2.5
-"""How long a registration must last if the kubelet may drop it. Dropping and repeating it take up to a second each."""
+"""Seconds for which a registration must last to count as final (see ``Registrar.wait_registered``). The kubelet takes
+up to a second to drop a driver, and another to register it again."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

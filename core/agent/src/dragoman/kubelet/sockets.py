@@ -1,8 +1,9 @@
 """Names and folders of the agent's sockets, as the kubelet finds them.
 
-A name must leave the whole path below 108 bytes, the size of ``sun_path`` with its final NUL. The kubelet's own helper
-names the registration socket by the first of three candidates that fits; other programs of the node look for these
-names, so they are the same here. The base name of the DRA socket is arbitrary: GetInfo reports it.
+A socket's whole path must stay below 108 bytes, the size of ``sun_path`` with its final NUL. So each socket has several
+candidate names, and gets the first that fits. Those of the registration socket are the same as in Kubernetes' library
+for DRA drivers, because other programs on the node look for them. The DRA socket may have any name, because the agent
+tells it to the kubelet at registration.
 """
 
 from __future__ import annotations
@@ -78,6 +79,7 @@ def create_folder(folder: Path, *, own: bool) -> None:
 def remove_dead_sockets(root: Path, driver: str, keep: Sequence[Path] = ()) -> None:
     """Remove the sockets that killed agents of this driver left under the kubelet's root. Never raises."""
     registry = root / "plugins_registry"
+    # DRIVER-reg.sock, or with a pod's UID, DRIVER-UID-reg.sock.
     own_name = re.compile(re.escape(driver) + r"(-[0-9a-f-]{36})?-reg\.sock")
     with suppress(OSError, SocketPathTooLong):
         endpoints = list((root / "plugins" / driver).glob("*"))

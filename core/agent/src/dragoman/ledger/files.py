@@ -46,8 +46,8 @@ def remove(path: Path) -> None:
 def set_aside(path: Path) -> Path:
     """Rename a database with its companions to ``<name>.corrupt-<n>`` and return the new name of the main file.
 
-    The main file goes first: a main file without its log would read as an older state. A log that is left without its
-    main file by a death in between is set aside under the next number, so that no new file ever comes upon it.
+    The main file is renamed first, because a main file without its WAL would read as an older state. If the process
+    dies in between, the WAL stays behind. It is later set aside under the next number, so no new database applies it.
     """
     numbered = (path.with_name(f"{path.name}.corrupt-{n}") for n in itertools.count(1))
     target = next(name for name in numbered if not any(part.exists() for part in _all_of(name)))

@@ -38,15 +38,16 @@ _FILE = "ledger.db"
 _BOOT_ID, _BOOT_ID_COPY = "ledger.boot-id", "ledger.boot-id.again"
 """Stored twice, because one damaged copy would drop the attachments of all running pods."""
 _REBUILDING = "ledger.rebuilding"
-"""Set while rows may be missing: with the UIDs of the claims that lost some, or any text where a file was lost."""
+"""Key that is set while rows may be missing. Its value has the UIDs of the claims that lost rows. Any other text means
+that the whole file was lost."""
 
 
 class Ledger:
     """An open ledger. Get one from ``Ledger.open``, and use it from one thread.
 
-    Reads come from memory, and a write has been made when it returns. A row is kept as it will be read back from its
-    document, so JSON values of a plugin (a tuple, say) are the same before and after a restart. Every method raises
-    ``LedgerError`` once the ledger is closed: an empty answer would be wrong.
+    Reads come from memory, and a write is committed when its method returns. A row is kept in memory as it will be
+    decoded from the database, so a plugin's JSON values (a tuple becomes a list) are the same before and after a
+    restart. Once the ledger is closed, every method raises ``LedgerError``, because an empty answer would be wrong.
     """
 
     @classmethod
@@ -87,7 +88,7 @@ class Ledger:
             raise LedgerError(f"ledger in {folder} cannot be opened: {error}") from error
 
     rebuilt: bool
-    """Rows may be missing, and must be restored from the API server."""
+    """True while a rebuild is needed: rows may be missing, and must be restored from the API server."""
 
     def __init__(self, path: Path, boot_id: str, on_commit: CommitHook, threads: DaemonThreads | None = None) -> None:
         self._path = path
@@ -317,7 +318,7 @@ class Ledger:
         return self._attachments.rows()
 
     def attachments_of(self, key: AllocationKey) -> Sequence[AttachmentRow]:
-        """List the attachments of an allocation (at most one by rule; more only while one is on its way back)."""
+        """List the attachments of an allocation. There is at most one, unless an earlier one is being detached."""
         self._check_open()
         return self._attachments.group("allocation", key)
 
@@ -371,7 +372,10 @@ class Ledger:
 
 
 def _create(path: Path, on_commit: CommitHook, *, lost: bool) -> None:
-    """Create an empty ledger beside its place and rename it, so that a file of that name is always a whole ledger."""
+    """Create an empty ledger under a temporary name and rename it, so that ``path`` is never a half-written ledger.
+
+    ``lost`` marks the new ledger as needing a rebuild.
+    """
     if files.has_stray_log(path):
         files.set_aside(path)
 

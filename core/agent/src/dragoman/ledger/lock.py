@@ -3,9 +3,9 @@
 It is a ``flock`` on a file that is never removed. The kernel releases it when the process exits, so it cannot go stale.
 The file's content is only informational.
 
-The first file, in the state folder, protects the ledger, and is the only one that earlier releases know. The second is
-named after the driver and lies beside the control socket, so that an agent with a wiped or different state folder still
-has to ask the active agent.
+There are two lock files. The first, in the state folder, protects the ledger, and is the only one that earlier releases
+know. The second is named after the driver and lies beside the control socket. Because of it, an agent with a wiped or
+different state folder still has to ask the active agent.
 """
 
 from __future__ import annotations
@@ -37,7 +37,10 @@ class Holder(msgspec.Struct, frozen=True):
 
 
 class NodeLock:
-    """The lock in the file ``lock`` of the state folder, and in ``also``. A forked child would keep it held."""
+    """The lock on the file ``lock`` of the state folder, and on the second file ``also``.
+
+    A forked child process would keep the lock held.
+    """
 
     def __init__(self, folder: Path, clock: Clock, *, also: Path | None = None) -> None:
         self._folder = folder

@@ -112,7 +112,7 @@ class Layout(Generic[K, R]):
 
 
 def drop(database: Database, allocation: Sequence[bytes]) -> None:
-    """Delete an allocation with its attachments, by the bytes of its key whatever they are."""
+    """Delete an allocation with its attachments. The key is given as bytes, because a damaged one may not be text."""
     condition = " AND ".join(f"CAST({name} AS BLOB)=?" for name in ALLOCATION_KEY)
     for table in (ATTACHMENTS.table, ALLOCATIONS.table):
         database.execute(f"DELETE FROM {table} WHERE {condition}", allocation)  # noqa: S608 - constants

@@ -1,8 +1,9 @@
 """Checks at start that the ledger is not out of date, so that no address of a running pod is assigned again.
 
-The check waits for the runtime's sandboxes, reads the claims of the node's pods, and replaces the rows that they
-contradict. It then reads the addresses in the pods, and recovers the address providers. Prepare calls that depend on
-the result wait for it.
+The ledger can be older than the node's pods, for example if the state folder was restored from a backup. The check
+waits for the runtime's sandboxes, reads the claims of the node's pods, and replaces the ledger's rows that they
+contradict. It then reads the addresses in the pods, and *recovers* the address providers: it shows them every address
+in use. Prepare calls that depend on the result wait for it.
 """
 
 from __future__ import annotations
@@ -38,7 +39,7 @@ ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]
 """Reads the claims of the node's pods, except those with the given namespaces and names."""
 
 _FIRST_RETRY, _LAST_RETRY = 0.5, 4.0
-"""Short, because a pod whose prepare times out waits a minute for the kubelet's next attempt."""
+"""Seconds between attempts. They are short, because a pod whose prepare times out waits a minute for the next one."""
 _LAST_CLASS_RETRY = 30.0
 _SWEEP_TIMEOUT = 5.0
 _REASON, _ADVICE = "DeviceNotRecorded", "recreate the pod; until then its addresses stay reserved"
@@ -144,7 +145,10 @@ class LedgerCheck:
             self._report_unrecorded(claim)
 
     async def _unconfirmed_claims(self) -> Sequence[Claim]:
-        """Read the claims, except those that the ledger had, with their class, in a sandbox which still runs."""
+        """Read the claims of the node's pods that need a comparison.
+
+        A claim needs none if the ledger already had it attached to a sandbox that still runs, and knows its class.
+        """
         ledger, running = self._context.ledger, self._context.sandboxes.running
         rows = (
             ledger.allocation(attachment.key.allocation)

@@ -22,7 +22,9 @@ from dragoman_kit.netlink import Netlink, step
 ReadAddresses = Callable[[Netns], Awaitable[Collection[str]]]
 
 _ALL_LINKS, _LOOPBACK = 0, 1
+"""Interface indices: 0 asks for the addresses of all links, and 1 is always ``lo``."""
 _SCOPE_LINK = 253
+"""RT_SCOPE_LINK. An address with a lower scope is valid beyond its link."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,8 @@
 """Finds the ledger rows that the node's claims and pods contradict, and has them rebuilt from the claims' status.
 
-The ledger is normally newer than a claim's status, and a status outlives its claim's rows. So a status alone proves
-nothing: it takes a running pod, or a reservation for other pods than the rows know.
+The ledger is normally newer than a claim's status, and a status outlives its claim's rows. So a status that differs
+does not prove the ledger wrong. That also takes a running pod of the claim, or the claim being reserved for other pods
+than those in its rows.
 """
 
 from __future__ import annotations
@@ -130,7 +131,10 @@ class RowCorrector:
         await engine.rebuild.run()
 
     def _take_addresses_from_pods(self, rows: Iterable[AllocationRow]) -> None:
-        """Correct rows that were restored from a status which this agent had already written from the old rows."""
+        """Replace the assigned addresses in restored rows with those that their links have in the pods.
+
+        The status from which a row was restored can be wrong too, if this agent has written it from the outdated row.
+        """
         for row in rows:
             attachment = self._ledger.attached(row.key)
             if row.addresses is None or attachment is None or attachment.attached is None:

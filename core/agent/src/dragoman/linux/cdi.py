@@ -7,19 +7,21 @@ pod's network namespace, so a stale spec from a dead sandbox blocks the containe
 
 In a pod with a user namespace, CDI 1.1.1 maps the IDs of every bind mount. The kernel cannot do that for a namespace,
 nor for tmpfs before 6.3. Such a pod gets a *mappable* guard, which mounts an empty file in the state folder by the
-path ``/proc/<the sandbox's process>/../../<file>``. The kernel walks every component, so the path dies with the
-sandbox, unless the PID is reused. A sandbox without a process gets the plain path, which blocks nothing when stale.
+path ``/proc/<the sandbox's process>/../../<file>``. The kernel looks up every component of a path, so this one stops
+working when the sandbox ends, unless the PID is reused. A sandbox without a process gets the file's plain path, so its
+stale guard does not block containers.
 
 A device with nothing to attach is guarded by its own spec, which is removed while the device is lost. That needs no
 further id in the response, so it also holds for claims that an agent without this rule has prepared.
 
-By default (``singleCdiSpec``), a plain link has only its guard, whose spec then has all edits. The guard's id stays,
-because every release opens, closes and removes that spec at the right time. The choice is stored in the claim's rows
-and status, so its ids never change. A writer that ignores ``accepts_edits`` keeps its own spec and ids. Separate specs
-cannot share a file, because a file has one CDI kind, and the kind is part of the ids that the kubelet has stored.
+By default (``singleCdiSpec``), a plain link has only its guard, whose spec then has all container edits. The guard is
+the spec to keep, because every release writes and removes it at the right time, also after a rollback. The choice is
+stored in the claim's rows and status, so the claim's ids never change. A writer that ignores ``accepts_edits`` keeps
+its own spec and ids. Separate specs cannot share a file, because a file has one CDI kind, and the kind is part of the
+ids that the kubelet has stored.
 
-Renaming specs in from another folder, which containerd does not notice, is no safe way to save it work. A repair may
-write only one spec, and the pod would then wait for a spec that the runtime has never read.
+containerd does not notice a spec that is renamed into its folder from another one. That would save it work, but is not
+safe: a repair may write only one spec, and the pod would then wait for a spec that the runtime has never read.
 
 Specs need no fsync: a reboot may empty the folder anyway, and recovery rewrites them before a container needs one.
 """
@@ -79,7 +81,10 @@ class CdiFolder:
         self._write("device", key, _with_variable(key, edits))
 
     async def mark_prepared(self, key: AllocationKey) -> None:
-        """Create an empty file in place of the device's spec. Runtimes ignore it, but it exposes an outdated ledger."""
+        """Create an empty file in place of the device's spec.
+
+        Runtimes ignore the file. If the agent finds one that has no row, it knows that its ledger is out of date.
+        """
         path = self._mark(key)
         with _as_cdi_error(path, "written"):
             self._folder.mkdir(parents=True, exist_ok=True)
@@ -114,7 +119,7 @@ class CdiFolder:
         elif (previous := self._guard_source(key)).endswith(str(file)):
             source = previous
         elif pid is None:
-            source = netns.path  # it may block too much, but never too little
+            source = netns.path  # the ordinary guard, which may block this pod for now, but never starts it too early
         else:
             source = str(file)
         self._write_guard(key, source, edits)

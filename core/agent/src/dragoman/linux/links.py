@@ -31,6 +31,7 @@ T = TypeVar("T")
 
 _THREADS = 4
 _NS_GET_USERNS = 0xB701
+"""The ioctl that returns a descriptor of the user namespace which owns a namespace (ioctl_ns(2))."""
 
 
 class HostLinks:

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterable
 
 _LONG_NAME = 9
-"""Letters from which a name may have two typing errors. In a shorter one, two make another word: macvlan, macvtap."""
+"""A name of at least this many letters may have two typing errors. In a shorter name, two changes can make another real
+name, as with macvlan and macvtap."""
 
 
 def near_miss(name: str, known: Iterable[str]) -> str | None:
@@ -16,7 +17,8 @@ def near_miss(name: str, known: Iterable[str]) -> str | None:
     in a long name). A DNS name is also misspelt if it lacks its first or last label, or has another last label.
     """
     candidates = sorted(known)
-    if name in candidates or name == "bridged":  # a word in its own right, and older than the manager bridge
+    # "bridged" is one letter from the manager "bridge", but is a name that was valid before that manager existed.
+    if name in candidates or name == "bridged":
         return None
 
     errors = {candidate: _typing_errors(letters(name), letters(candidate)) for candidate in candidates}
@@ -55,6 +57,6 @@ def _typing_errors(left: str, right: str, limit: int = 3) -> int:
         return min(len(left) + len(right), limit)
 
     rests = [(left[1:], right), (left, right[1:]), (left[1:], right[1:])]
-    if left[:2] == right[1::-1]:
+    if left[:2] == right[1::-1]:  # the first two letters are swapped
         rests.append((left[2:], right[2:]))
     return 1 + min(_typing_errors(*rest, limit - 1) for rest in rests)

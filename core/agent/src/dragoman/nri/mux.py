@@ -24,9 +24,10 @@ MAX_PAYLOAD = (4 << 20) + 10
 SAFE_PAYLOAD = 4096
 """Largest payload to send. Runtimes read each frame into a buffer of this size, and disconnect on overflow."""
 MAX_BURST = 255
-"""Frames of one message: runtimes queue 256 per connection, and drop the plugin that sends more before they are read.
+"""The most frames to send for one message. Runtimes queue 256 frames per connection, and drop a plugin that sends more.
 
-The last frame then takes the rest. That is legal because the reader has given the whole message's buffer by then.
+The last frame carries the rest of a longer message, and so may exceed ``SAFE_PAYLOAD``. That is safe, because by then
+the runtime reads into a buffer for the whole message.
 """
 
 _HEADER = struct.Struct(">II")

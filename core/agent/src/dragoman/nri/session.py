@@ -30,8 +30,11 @@ if TYPE_CHECKING:
 
 PLUGIN_SERVICE = "nri.pkg.api.v1alpha1.Plugin"
 EVENTS = 0x000F
-"""Run, stop and remove sandboxes, create containers: bit (number - 1). Bits that a runtime does not know make it refuse
-the plugin, and none at all means all, which makes the plugin a validator of every container."""
+"""The events to subscribe to: run, stop and remove a sandbox, and create a container. Event number N is bit N - 1.
+
+A runtime refuses a plugin that sets a bit which it does not know. A mask of 0 would mean all events, which would make
+the plugin a validator of every container.
+"""
 FAILURE_POLICY = pb.FailurePolicy(fail_request=False, keep_connected=True)
 """Never fail a sandbox, which containerd would leak, and stay connected after a late response."""
 
@@ -44,7 +47,7 @@ ANSWER_SHARE = 0.9
 _NUMBERS = itertools.count(1)
 """Request ids for the log, unique across connections."""
 _SYNCHRONIZE = ""
-"""Queue of synchronizing; no sandbox has this id."""
+"""The key of the queue in which the runtime's lists are applied. The other queues have a sandbox's id as their key."""
 
 _LIFECYCLE: Mapping[str, tuple[int, Callable[[bytes], pb.PodSandbox]]] = {
     "RunPodSandbox": (pb.RUN_POD_SANDBOX, lambda payload: pb.RunPodSandboxRequest.FromString(payload).pod),
@@ -232,8 +235,8 @@ class Session:
 def _has_ended(pod: pb.PodSandbox) -> bool:
     """Return whether a listed sandbox has ended: runtimes list those as well, until they are removed.
 
-    Its process is gone with its namespace, whose path may still be listed. One that never had a namespace is of the
-    host's network, and one that runs without a process of its own has a namespace.
+    A sandbox that has a process (``pid``) is running. One without a process and without a namespace path has ended.
+    But some runtimes run a sandbox without a process, so if it has a path, it has ended only if that path is gone.
     """
     path = sandbox_of(pod).netns_path
     if pod.pid or path is None:

@@ -243,7 +243,7 @@ class Client(_Endpoint):
         data = Request(service=service, method=method, payload=payload, timeout_nano=nanoseconds).SerializeToString()
         if len(data) > MAX_DATA:
             raise CallError(Code.RESOURCE_EXHAUSTED, f"the request of {method} has more than {MAX_DATA} bytes")
-        stream = self._streams.last + 2 if self._streams.last else 1
+        stream = self._streams.last + 2 if self._streams.last else 1  # a client's stream ids are odd
         self._streams.step(stream, Step.CALL)
         self._send(stream, REQUEST, data)
         return stream

@@ -129,7 +129,7 @@ class Catalog:
         """Reserve all of these names for one plugin. Raises ``Rejected`` if another plugin has one."""
         for name in names:
             holder, holder_status = self._owners.get(name, (owner, status))
-            # Entry points compare by their text, even across distributions.
+            # Compare by identity, because entry points with the same text are equal even across distributions.
             if holder is not owner:
                 reason = (
                     f"{name} belongs to {holder_status} already: {status} is left out, uninstall or block one of them"
@@ -146,5 +146,5 @@ def is_named(status: PluginStatus, names: Iterable[str]) -> bool:
 def _names(status: PluginStatus) -> set[str]:
     names = [status.name, status.distribution]
     if status.distribution and not canonicalize_name(status.distribution).startswith("dragoman-"):
-        names.append(f"dragoman-{status.distribution}")  # as the chart blocks it
+        names.append(f"dragoman-{status.distribution}")  # the name under which the Helm chart blocks a plugin
     return {canonicalize_name(name) for name in names if name}

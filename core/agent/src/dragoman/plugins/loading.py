@@ -115,7 +115,7 @@ class PluginSet:
         return self.installed.descriptors
 
     def add(self, entries: Iterable[Entry]) -> None:
-        """List plugins, to be created by ``retry_rejected``."""
+        """Record newly found plugins. Usable ones wait in ``refused`` until ``retry_rejected`` creates them."""
         for entry in entries:
             self.statuses += (entry.status,)
             if isinstance(entry.result, Rejected):
@@ -151,7 +151,7 @@ class PluginSet:
     def retry_rejected(self, sections: Sections) -> list[LoadedPlugin]:
         """Try to create the plugins that are not loaded, and return those that now are."""
         revived: list[LoadedPlugin] = []
-        # Other threads must find each plugin in one of the two lists at all times.
+        # Other threads must find each plugin in ``loaded`` or ``refused`` at all times, so both change only at the end.
         waiting, refused = self.refused, []
         for status, descriptor in waiting:
             try:

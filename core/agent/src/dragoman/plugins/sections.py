@@ -23,7 +23,8 @@ class Sections:
     others: Mapping[str, Any] = field(default_factory=dict)
     """The sections of all other plugins, by settings key."""
     kept: Mapping[str, Any] = field(default_factory=dict)
-    """By path, the removed sections of plugins that cannot do without. They run with these, disabled."""
+    """By path, sections that were removed from the settings although their plugin cannot run without them. Such a
+    plugin keeps its old section, and is disabled."""
 
     def configured(self, path: str) -> Any:
         """Return the section that the settings have at this path, or None."""

@@ -33,7 +33,7 @@ async def prepare(context: EngineContext, claim: Claim) -> describe.Files:
 
     managers = {entry.known.kind.type for entry in planned}
     async with context.managers.shared(managers):
-        # Before the lock, so that the claims of pods that start together share one reading.
+        # Read before taking the planning lock, so that claims whose pods start together share one reading of the links.
         devices = [entry.allocation.device for entry in planned if not entry.allocation.admin_access]
         topology = await context.topology_for(devices)
 
@@ -111,7 +111,8 @@ async def _assign_addresses(context: EngineContext, row: AllocationRow) -> Alloc
 
     if assigned and not (own_mac and own_mac(allocation)):
         assigned = replace(assigned, mac=None)
-    elif assigned and assigned.mac:  # free_device must know it after a crash, or a VF could keep it
+    elif assigned and assigned.mac:
+        # Store the MAC before it is set. After a crash, free_device needs to know it, or a VF could keep that MAC.
         context.ledger.put_allocations([replace(row, addresses=assigned)])
         await context.ledger.flush()
     return replace(row, addresses=assigned)
@@ -136,7 +137,11 @@ async def restore(context: EngineContext, row: AllocationRow) -> None:
 
 
 async def recovered(context: EngineContext, row: AllocationRow, answer: Recovered) -> AllocationRow:
-    """Return the row after a recovery. A held device is published from its row, so changed attributes follow."""
+    """Return the row with the manager's answer to ``recover_devices`` applied.
+
+    A device that a claim holds is published from its row. So where the recovery has changed the device's metadata,
+    the row's attributes are changed to match.
+    """
     after = row.recovered(answer)
     if after.prepared == row.prepared:
         return after
@@ -149,7 +154,8 @@ async def recovered(context: EngineContext, row: AllocationRow, answer: Recovere
     except DragomanError:
         return after  # the new state must be stored regardless; writing the files reports this error
 
-    # An attribute that metadata has always overridden, such as a VF's driver, describes the device without the claim.
+    # An attribute follows the new metadata only if it agreed with the old. One that differed before, such as a VF's
+    # driver, describes the device as it is without the claim, and keeps its value.
     attributes = {
         name: new_metadata.get(name, value) if old_metadata.get(name, value) == value else value
         for name, value in row.device.attributes.items()

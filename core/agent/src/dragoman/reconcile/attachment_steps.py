@@ -2,6 +2,10 @@
 
 A claim's worker runs them. The device's manager does the moving, and the link plugins run before and after it. The
 attachment's row in the ledger records how far the step has come.
+
+A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
+The *snapshot* is a link's configuration on the host before the move, which a detach restores. A network namespace is
+*hidden* if the agent cannot open it although nothing shows that it has ended.
 """
 
 from __future__ import annotations
@@ -52,7 +56,8 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     if check_names:
         reads.append(_check_names(context, row.claim.uid, sandbox, netns))
     if isinstance(row.target, Link) and not row.created_in_pod:
-        # Entering every pod's namespace is too slow here, and a move does not harm the upper links there.
+        # Entering every pod's namespace would be too slow here. It is not needed either: links in other namespaces
+        # that are built on this one, such as macvlans, are not harmed when it moves.
         check = context.check_host_links([as_prepared(row.device, row.target)], other_namespaces=False)
         reads += [check, context.links.snapshot(row.target)]
     # Concurrent, because each may wait for the kernel's lock, and the runtime starts no other pod meanwhile.
@@ -117,7 +122,8 @@ async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox,
 async def presence(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> Presence:
     """Return whether an attached link is still in its pod. Raises ``DeviceError`` if the namespace is hidden."""
     _netns(context, attachment.sandbox)  # raises if the namespace is hidden
-    context.links.held_namespaces.hold(row.key, attachment.netns)  # the previous run's hold ended with it
+    # Hold the namespace again, because a restart of the agent has released it.
+    context.links.held_namespaces.hold(row.key, attachment.netns)
     if not isinstance(row.target, Link):
         return Presence.PRESENT  # only its manager can tell
 
@@ -131,7 +137,9 @@ async def detach(context: EngineContext, row: AllocationRow, attachment: Attachm
     """Return a device to the host. After a failure the row keeps its snapshot, however late the link comes back."""
     ledger = context.ledger
     if context.redundant_link(row):
-        await context.cdi.write_device(row.key, ContainerEdits())  # its device nodes may become another device's
+        # The pod's link works without this port, so containers may still start. They must no longer get the port's
+        # device nodes, which may become another device's.
+        await context.cdi.write_device(row.key, ContainerEdits())
     else:
         await context.cdi.close_guard(row.key)
     attachment = replace(attachment, state=AttachmentState.DETACHING)

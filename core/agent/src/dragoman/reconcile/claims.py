@@ -1,6 +1,7 @@
 """Serves the kubelet's prepare and unprepare calls, and the command ``dragoman allocations release``.
 
-Each call requests a pass from the claim's worker, waits for it, and turns its outcome into the caller's answer.
+Each claim has a *worker*, which brings its devices to the desired state in reconcile *passes* (see ``worker``). Each
+call here requests a pass, waits for it, and turns its outcome into the caller's answer.
 """
 
 from __future__ import annotations
@@ -67,7 +68,7 @@ class ClaimService:
         self._preparing: dict[object, str] = {}
         """The claim UID of each running prepare that no unprepare has overtaken."""
         self.before_new_claim: Callable[[], Awaitable[None]] | None = None
-        """Awaited before a claim that is not prepared yet."""
+        """Awaited before preparing a claim that is not prepared yet."""
         self.before_prepare: Callable[[Claim], Awaitable[None]] | None = None
         """Awaited with each claim that was read from the API server. An error fails the prepare."""
         self.on_prepared: Callable[[ClaimRef, Claim | None, Failure | None], None] = lambda *_: None
@@ -119,7 +120,8 @@ class ClaimService:
             outcome = await self._until_prepared(ref, claim)
             devices = describe.answer(self._context, outcome.rows, outcome.files or describe.Files())
         except Exception as error:  # noqa: BLE001 - one claim must not fail the batch
-            if call in self._preparing:  # otherwise nothing would ever clear the failure
+            # If an unprepare has overtaken this call, no later call would clear a reported failure.
+            if call in self._preparing:
                 self.on_prepared(ref, claim, Failure(error))
             return PrepareAnswer(error=_log_failure(ref, "prepared", error))
         finally:
@@ -143,6 +145,7 @@ class ClaimService:
         allocated_keys(claim, self._context.driver)  # refuses a claim that is not allocated
         if self.before_new_claim and not are_prepared(self._context.ledger.of_claim(ref.uid)):
             await self.before_new_claim()
+        # Status entries of this driver show that the claim was prepared before, so a lost ledger may have had its rows.
         if own_entries(claim, self._context.driver):
             await self._rebuild.wait_for(ref)
         if self.before_prepare:
@@ -150,7 +153,10 @@ class ClaimService:
         return claim
 
     def _may_have_lost_addresses(self, row: AllocationRow) -> bool:
-        """While the node was off, the claim's pod may have been replaced, and its addresses given to another node."""
+        """Return whether the row's addresses may no longer be its own, so that the ledger alone cannot answer.
+
+        While the node was off, the claim's pod may have been replaced, and its addresses given to another node.
+        """
         return row.addresses is not None and row.expects_more_pods and self._context.ledger.attached(row.key) is None
 
     async def _until_prepared(self, ref: ClaimRef, claim: Claim | None) -> Outcome:
@@ -171,7 +177,8 @@ class ClaimService:
                     raise failure.error
                 await context.freed.wait(clock, deadline - clock.monotonic())
 
-        # A device that cannot be attached does not fail the prepare: its guard holds the containers back.
+        # A device that cannot be attached does not fail the prepare, because its guard (a CDI spec that is written
+        # only after the attach) holds the containers back.
         if any(step.device is None or not are_prepared(outcome.rows) for step in outcome.failed):
             raise DeviceError(summarize(outcome.failed.values()))
         if claim is None and not outcome.rows:

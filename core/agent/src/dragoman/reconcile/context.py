@@ -1,4 +1,9 @@
-"""The dependencies that all parts of the reconcile loop share, and their common queries of the ledger."""
+"""The dependencies that all parts of the reconcile loop share, and their common queries of the ledger.
+
+A *row* is the ledger's entry for one device of a claim, and a *record* is a row in the form that plugins get.
+The *host-link rule* refuses a device whose host link is needed for something else (see ``model.devices.host_links``).
+A device's *guard* is the CDI spec without which its containers cannot start.
+"""
 
 from __future__ import annotations
 
@@ -54,6 +59,7 @@ class EngineContext:
     on_reconciled: Callable[[str], None] = lambda _: None
     """Gets a claim's UID at the end of each pass."""
     container_blockers: ContainerBlockers = lambda *_: asyncio.sleep(0, ())
+    """Waits up to the given seconds, and returns what besides its devices a sandbox's containers still wait for."""
     resync_runtime: Callable[[], None] = lambda: None
     """Has the runtime list its sandboxes again."""
     wants_single_spec: Callable[[], bool] = lambda: False
@@ -66,9 +72,10 @@ class EngineContext:
     freed: Changes = field(default_factory=Changes)
     """Notified whenever devices were freed."""
     planning: KeyedLocks = field(default_factory=KeyedLocks)
-    """Held by manager from ``plan_device`` until the rows are visible, so that each plan sees all earlier ones."""
+    """One lock per manager, held from ``plan_device`` until the rows are stored. So each plan sees all earlier ones."""
     managers: SharedLocks = field(default_factory=SharedLocks)
-    """Steps share their managers' locks. Recovering a whole manager, which prunes unknown devices, is exclusive."""
+    """One lock per manager. Steps share it. Recovering all of a manager's devices takes it exclusively, because that
+    removes the devices that have no row."""
 
     def kind(self, manager: str) -> Kind | None:
         """Return the parameters that a manager takes, or None if it is not loaded."""
@@ -92,7 +99,10 @@ class EngineContext:
         return replace(record, siblings=LazyRecords(others, lambda other: self.record(other, attached[other.key])))
 
     def redundant_link(self, row: AllocationRow) -> AttachmentRow | None:
-        """Return the attachment of a link that works without this device, because another of its ports is there."""
+        """Return the attachment of the link, such as a bond, that has this device as a port and works without it.
+
+        That takes the link and another of its redundant ports to be attached. Otherwise return None.
+        """
         rows = self.ledger.of_claim(row.claim.uid)
         for link in rows:
             if not (link.serves_pods and link.has_redundant_port(row)):

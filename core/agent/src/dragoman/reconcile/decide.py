@@ -6,6 +6,8 @@ no side effects: the claim's worker runs the step and asks again.
 docs/development/states.md is generated from ``RULES``.
 
 A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
+An *attachment* is the ledger's row for a device in a pod sandbox. A device has *drifted* if its settings differ from
+its parameters. A *redundant port* is a device of which a link in the pod, such as a bond, has several and needs one.
 """
 
 from __future__ import annotations
@@ -96,9 +98,9 @@ class DeviceState:
     drifted: bool = False
     """Its manager or a link plugin has something to repair."""
     unprotected: bool = False
-    """A protective link plugin has work to repair."""
+    """A link plugin that protects the pod, as by filtering its traffic, has work to repair. Containers must wait."""
     opened: bool = False
-    """It has nothing to attach, and a running pod may have its device nodes open."""
+    """The device has nothing to attach, and a running pod may have its device nodes open."""
     attachment: AttachmentState | None = None
     pending: bool = False
     """Its attach has asked to be called again."""
@@ -106,7 +108,7 @@ class DeviceState:
     misplaced: bool = False
     """It is attached to another sandbox than the one that should have the claim."""
     redundant: bool = False
-    """It is a redundant port that is not in the pod, of a link that works there without it."""
+    """The device is a redundant port and is not in the pod, where its link works without it."""
     guard_open: bool | None = False
     """Whether containers can start with it, or None if that is unknown."""
 

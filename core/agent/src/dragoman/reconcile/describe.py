@@ -1,4 +1,9 @@
-"""Describes prepared devices to others: CDI specs, metadata, the kubelet's answer and claim status."""
+"""Describes prepared devices to others: CDI specs, metadata, the kubelet's answer and claim status.
+
+A device has up to two CDI specs. Its own spec has its *edits*: the environment variables, device nodes and mounts that
+a container gets. Its *guard* is written only once the device is in the pod, which makes containers wait until then.
+With a *single spec*, the guard carries the edits too, and the device has no spec of its own.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +37,7 @@ class Content:
     devices: Sequence[MetadataDevice]
     """The metadata of each device."""
     edits: Mapping[AllocationKey, ContainerEdits]
-    """Each device's changes to a container. A lost device has none: its nodes may be another device's by now."""
+    """Each device's changes to a container. Lost devices are left out: their device nodes may be another's by now."""
 
 
 @dataclass(frozen=True, slots=True)

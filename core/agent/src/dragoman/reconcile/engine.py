@@ -2,6 +2,8 @@
 
 An ``Engine`` belongs to one open ledger, so it exists only while this agent is the node's active one. During an
 upgrade two agents run side by side, and the old one hands over to the new one.
+
+Each claim has a *worker*, which brings the claim's devices to the desired state in reconcile *passes*.
 """
 
 from __future__ import annotations

@@ -2,6 +2,9 @@
 
 The plugins run in order for an attach and in reverse for a detach. An attachment's row in the ledger lists them before
 the first one runs, so that a detach knows whose work to undo.
+
+An *attachment* is a device's stay in one pod sandbox. A *difference* is a plugin's text about what it has to repair on
+a link, and a link's *drift* is its differences by plugin.
 """
 
 from __future__ import annotations
@@ -45,7 +48,8 @@ async def check_config(context: EngineContext, planned: PlannedDevice) -> None:
     if allocation.admin_access or (allocation.device.effective_link_source is LinkSource.NONE and not named):
         return
 
-    # Whether the device has a link is not known yet, so a broken plugin for all links is left to the attach.
+    # Whether the device has a link is not known yet. So if the claim names no plugin, one that acts on all links and
+    # has failed to load is no error here. The attach reports it.
     for plugin in hooks.required(named) if named else hooks.wanted(named):
         parameters = decode_own(named[plugin.type], plugin.parameters) if plugin.type in named else None
         request = CheckLink(allocation=allocation, manager=planned.known.kind.type, parameters=parameters)
@@ -173,11 +177,12 @@ async def differences(context: EngineContext, plugin: LinkPlugin, links: Sequenc
     hooks, link_differences = context.hooks.link_plugins, []
     results = iter(await hooks.verify(plugin, [link.view for link in links if link.view]))
     is_enabled = plugin in hooks.wanted([plugin.type])
-    for _, attachment, applied in links:
-        if applied:
+    for _, attachment, applied_view in links:
+        if applied_view:
             link_differences.append(next(results))
         else:
-            # Only the runtime knows the pod's labels, and after a restart its list may still be on the way.
+            # Running a plugin for the first time needs the pod's labels. Only the runtime knows them, and after a
+            # restart of the agent it may not have listed its sandboxes yet.
             has_labels = attachment.link_plan(plugin.type) or attachment.key.sandbox_id in context.sandboxes.running
             link_differences.append(NOT_APPLIED if is_enabled and has_labels else "")
     return link_differences
@@ -194,7 +199,10 @@ async def verify(context: EngineContext, row: AllocationRow) -> dict[str, str]:
 
 
 def is_unprotected(context: EngineContext, drift: Mapping[str, str]) -> bool:
-    """Return whether a protective plugin's work is broken. One that is installed later holds back no running pod."""
+    """Return whether the work of a plugin that protects the pod is broken, so that containers must not start.
+
+    A plugin that was installed after the attach, and has not run for this link yet, does not count.
+    """
     loaded = context.hooks.link_plugins.loaded() if drift else {}
     return any(plugin.protective and drift.get(type_, NOT_APPLIED) != NOT_APPLIED for type_, plugin in loaded.items())
 

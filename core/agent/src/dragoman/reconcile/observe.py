@@ -2,6 +2,9 @@
 
 Each claim's worker has an ``Observer`` and asks it before every step. The observer also chooses the pod sandbox that
 should have the claim's devices.
+
+A device's *guard* is the CDI spec without which its containers cannot start; it is *open* while it is written. A
+network namespace is *hidden* if the agent cannot open it although nothing shows that it has ended.
 """
 
 from __future__ import annotations
@@ -28,6 +31,7 @@ class _DeviceCache:
     """What earlier steps found out about one device. None means unknown."""
 
     link: Presence | None = None
+    """Whether the link was found in its pod."""
     guard_open: bool | None = None
     guard_edits: ContainerEdits | None = None
     """What the guard has to carry, or None if the device has a CDI spec of its own."""
@@ -54,8 +58,10 @@ class Observer:
         self._context = context
         self._uid = uid
         self._namespaces: dict[str, Netns] = {}
+        """The network namespace that each sandbox was first seen with, by sandbox id."""
         self._sandbox: Sandbox | None = None
         self._stopped: set[str] = set()
+        """The ids of the sandboxes that the runtime has stopped and that still have devices of the claim."""
         self._devices: defaultdict[AllocationKey, _DeviceCache] = defaultdict(_DeviceCache)
         self._files: Files | None = None
 
@@ -191,7 +197,8 @@ class Observer:
         try:
             netns = self._context.links.find_netns(path) if path else None
             if netns is not None and self._context.links.is_host(netns):
-                # As for a sandbox without a path. What a release has attached there is taken back first.
+                # A pod with hostNetwork counts as one without a namespace. If an earlier version of Dragoman has
+                # attached devices to it, "gone" has them detached first.
                 return Presence.NAMESPACE_GONE if inside else Presence.NAMESPACE_HIDDEN
         except DeviceError:
             return Presence.NAMESPACE_HIDDEN

@@ -49,14 +49,17 @@ class PodLookup:
         return any(row.expects_more_pods for row in self.candidates(sandbox))
 
     def add_referenced(self, running: RunningSandbox, container: Container) -> None:
-        """Add the claims whose guards the runtime has put into a container. That needs no request."""
+        """Add the claims that a container's mounts reveal, which needs no request to the API server.
+
+        Each attached device has a CDI spec, its guard, that mounts a known path into the containers that use it.
+        """
         rows, cdi = self.candidates(running.sandbox), self._context.cdi
         self._add(running, {row.claim.name for row in rows if cdi.guard_mount(row.key) in container.mounts})
 
     def candidates(self, sandbox: Sandbox) -> Iterator[AllocationRow]:
         """Return the rows that the pod could be using without the ledger knowing."""
         ledger = self._context.ledger
-        # By name, which also leaves out a leftover claim that one of the pod's own has replaced.
+        # Compare names, not UIDs. That also leaves out an old claim that the pod's own claim of that name has replaced.
         own_claims = {row.claim.name for row in ledger.of_pod(sandbox.pod_uid)}
         rows = (row for row in ledger.allocations() if row.claim.namespace == sandbox.pod_namespace)
         return (row for row in rows if row.claim.name not in own_claims and row.serves_pods)

@@ -121,7 +121,10 @@ class Links(Protocol):
         """Read the host's links and what uses them; ``other_namespaces`` includes upper links there."""
 
     async def watch(self, removed: Callable[[Callable[[str], bool]], None]) -> None:
-        """Call ``removed`` with a test for identities whenever a link may have left a pod, until cancelled."""
+        """Call ``removed`` whenever a link may have left a pod, until cancelled.
+
+        Its argument is a function that takes a ``Link.identity`` and returns whether that link may be the one.
+        """
 
 
 class CdiFiles(Protocol):

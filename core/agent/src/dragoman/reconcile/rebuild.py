@@ -2,6 +2,8 @@
 
 This only restores rows; the loop then verifies them like any others. Until it has finished, new claims are served,
 calls for earlier claims wait, and nothing that looks unclaimed is removed.
+
+``ledger.rebuilt`` is True while the rebuild is still needed, not once it is done.
 """
 
 from __future__ import annotations
@@ -112,7 +114,8 @@ class LedgerRebuild:
 
         devices = [device for claim in rebuilt for device in claim.devices if ledger.allocation(device.row.key) is None]
         attachments = [attachment for device in devices if (attachment := await self._locate(device))]
-        # Only an attachment's status names its boot, so stored device nodes may be those of an earlier one.
+        # Device nodes can change with a reboot, and claim status records the boot only for attached devices. So a
+        # device that has only device nodes counts as lost until its manager has recovered it.
         rows = [
             replace(device.row, failure=NOT_RECOVERED) if device.row.device_nodes_only else device.row
             for device in devices
@@ -126,11 +129,11 @@ class LedgerRebuild:
 
     async def _locate(self, device: RebuiltDevice) -> AttachmentRow | None:
         """Return the attachment that the device is in, or has to be returned from."""
-        row, last = device.row, device.attachment
+        row, reported = device.row, device.attachment  # the attachment according to the claim's status
         if row.prepared is None or not isinstance(row.target, Link):
-            return last if row.target else None
+            return reported if row.target else None
 
-        for candidate in filter(None, (last, *self._candidates(row))):
+        for candidate in filter(None, (reported, *self._candidates(row))):
             try:
                 inside = await self._context.links.find_inside(row.target, candidate.netns)
             except ForeignLink as error:
@@ -142,15 +145,21 @@ class LedgerRebuild:
                 return replace(
                     candidate,
                     state=AttachmentState.ATTACHED,
-                    snapshot=None if row.created_in_pod else (last and last.snapshot) or snapshot,
+                    snapshot=None if row.created_in_pod else (reported and reported.snapshot) or snapshot,
                     pod_labels=running.sandbox.labels if running and candidate.link_plans else {},
-                    attached=replace(attached, state=(last.attached if last and last.attached else row.prepared).state),
+                    attached=replace(
+                        attached, state=(reported.attached if reported and reported.attached else row.prepared).state
+                    ),
                 )
 
-        return last if last and (last.snapshot or last.link_plans or row.created_in_pod) else None
+        # The link is in none of the pods. Keep the reported attachment only if a detach has something to undo.
+        return reported if reported and (reported.snapshot or reported.link_plans or row.created_in_pod) else None
 
     def _candidates(self, row: AllocationRow) -> Iterator[AttachmentRow]:
-        """Yield attachments to the pods that the claim is reserved for. Any other pod could forge the link's tag."""
+        """Yield a possible attachment for each running pod that the claim is reserved for.
+
+        Other pods are not searched, because a pod could give a link of its own the identity of this one.
+        """
         pod_uids = {consumer.uid for consumer in row.reserved_for}
         is_for_group = any(consumer.resource != "pods" for consumer in row.reserved_for)
         for sandbox in self._sandboxes.running():

@@ -2,6 +2,8 @@
 
 First the address providers and the managers get all their records from the ledger, so that they can find or recreate
 their devices. Then every claim is reconciled, and leftover files are removed. A manager that fails is retried.
+
+While ``ledger.rebuilt`` is True, rows may be missing because the ledger was lost. No leftovers are removed then.
 """
 
 from __future__ import annotations
@@ -96,7 +98,10 @@ class NodeRecovery:
         return type_ not in self._failed
 
     def _distrust_earlier_boot(self) -> None:
-        """Count devices as lost until their manager has recovered them: their names and numbers may be others' now."""
+        """After a reboot, mark the devices as lost until their manager has recovered them.
+
+        The names and device numbers in their rows may belong to other devices now.
+        """
         ledger = self._context.ledger
         if ledger.meta(BOOT_KEY) == ledger.boot_id:
             return

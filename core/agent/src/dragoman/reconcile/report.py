@@ -28,7 +28,10 @@ def _with_advice(problem: Problem) -> str:
 
 
 def _title(row: AllocationRow) -> str:
-    """Return the device's name for messages. A Multus network's device has a generated one that its user never saw."""
+    """Return the device's name for messages.
+
+    For a Multus network that is the interface and the network, because the user never saw the generated device name.
+    """
     match row.parameters:
         case {"reportAs": {"name": str(network)}} if row.interface:
             return f"{row.interface} of network {network}"
@@ -177,10 +180,13 @@ class Reporter:
 
     def _publish(self, rows: Sequence[AllocationRow]) -> None:
         """Pass on the devices' health and queue a write of the claim's status, each only if it has changed."""
-        # What one pod does to its share must not taint the device for all others, unless the manager confirms it.
+        # A pod can break its own share of a shared device. That must not make the device unhealthy for all other
+        # pods, so a share counts only if the manager has confirmed the loss (``row.failure``).
         faulty = {*self._lost, *self._drifted}
-        lost = [row for row in rows if row.failure or (row.key in faulty and not row.key.share_id)]
-        unhealthy = {row.key.device: self.problems.get(row.key, row.failure) for row in lost if are_prepared(rows)}
+        unhealthy_rows = [row for row in rows if row.failure or (row.key in faulty and not row.key.share_id)]
+        unhealthy = {
+            row.key.device: self.problems.get(row.key, row.failure) for row in unhealthy_rows if are_prepared(rows)
+        }
         if unhealthy != self.unhealthy:
             self.unhealthy = unhealthy
             self._health_changed()

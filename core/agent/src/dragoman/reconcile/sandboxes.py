@@ -2,6 +2,9 @@
 
 Each event updates the table of running sandboxes, requests reconcile passes for the pod's claims, and waits for them.
 The runtime does not wait long, so an event has a *budget* of seconds after which it is answered regardless.
+
+A device's *guard* is a CDI spec that is written only once the device is in the pod. Until then the guard is *closed*,
+and the runtime cannot create the containers that use the device.
 """
 
 from __future__ import annotations
@@ -137,7 +140,9 @@ class SandboxService:
         return {id_: "; ".join(sandbox_reasons) for id_, sandbox_reasons in reasons.items()}
 
     async def resync_missed(self) -> None:
-        """Ask for a new list while a claim that was prepared before the last one has no sandbox; until cancelled.
+        """Have the runtime list its sandboxes again if its last list may have missed one. Runs until cancelled.
+
+        The sign is a claim that was already prepared when the list came, and still has no sandbox a while later.
 
         CRI-O can start a sandbox between making its list and registering the plugin. No later event reveals it,
         because the closed guard fails its containers before NRI is called.
@@ -151,9 +156,10 @@ class SandboxService:
                 self._context.resync_runtime()
 
     async def _stale_nodes(self, sandbox: Sandbox, deadline: float) -> str:
-        """Check the devices with nothing to attach, whose specs the runtime has read already. Return why one is wrong.
+        """Verify the pod's devices that consist only of device nodes. Return why one is out of date, or "".
 
-        A driver reload gives their nodes to other devices, possibly before the periodic verification notices.
+        Reloading a kernel driver can give those nodes to other devices before the periodic verification notices.
+        The runtime has read the CDI specs already, so the container is refused even if the device was just restored.
         """
         rows = [row for row in self.rows(sandbox) if row.device_nodes_only]
         if not self._workers.draining:
@@ -258,7 +264,7 @@ class SandboxService:
     async def _wait(
         self, work: Collection[asyncio.Future[Any]], deadline: float, unless: asyncio.Event | None = None
     ) -> bool:
-        """Return whether the work finishes before the deadline and the event. It keeps running either way."""
+        """Return whether the work finishes before the deadline and before ``unless`` is set. It is never cancelled."""
         if all(task.done() for task in work):
             return True
 

@@ -1,6 +1,7 @@
 """Mutes a link while another link serves its addresses, as in the target pod of a virtual machine's migration.
 
-Such a link may have the guest's MAC. A single frame from it would turn the switches away from the guest.
+Such a *standby* link may have the guest's MAC. After a single frame from it, the switches would send the guest's
+traffic to the wrong node. A *muted* link is one on which the pod's kernel cannot send.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ async def mute(context: EngineContext, row: AllocationRow, attachment: Attachmen
 class StandbyLinks:
     """Unmutes standby links once they have taken over their addresses.
 
-    Nothing is stored, so each agent does that once for each link.
+    Which links are muted is not stored. So after a restart, the agent unmutes every active link once more.
     """
 
     def __init__(self, context: EngineContext) -> None:

@@ -59,6 +59,8 @@ class StatusCheck:
             if claim.resource_version != str(write.revision):
                 self._status.repeat(claim.uid)
                 self.on_changed(claim.uid)
-            elif write.time < since:  # A later write may have followed the restore, and then proves nothing.
+            elif write.time < since:
+                # This write is older than any restore and has survived, so all earlier ones have too. A newer write
+                # may have been made after the restore, and proves nothing.
                 break
         return is_complete

@@ -41,7 +41,7 @@ class Write(NamedTuple):
 class StatusQueue:
     """The status writes that are due, at most one for each claim.
 
-    A status that the API server drops is kept for a later server version.
+    An API server without the feature drops device status. Such a status is kept, and written again after an upgrade.
     """
 
     def __init__(self, sink: ClaimStatusSink, clock: Clock) -> None:
@@ -51,7 +51,8 @@ class StatusQueue:
         self._clock = clock
         self._queue = WorkQueue(self._write, clock, workers=WORKERS)
         self._pending: dict[str, tuple[Build]] = {}
-        """Each in a tuple, whose identity shows whether the claim was reported again during a write."""
+        """The writes that are due, by claim UID. Each report wraps its function in a new tuple, so the tuple's
+        identity shows whether the claim was reported again during a write."""
         self._dropped: dict[str, Build] = {}
         """The statuses that the API server did not keep."""
         self._errors: dict[str, str] = {}
@@ -69,7 +70,7 @@ class StatusQueue:
         return self._errors
 
     def report(self, claim_uid: str, build: Build, *, after: float = WRITE_DELAY) -> None:
-        """Write what ``build`` returns in ``after`` seconds, unless that is None."""
+        """Call ``build`` in ``after`` seconds, and write the status if it returns one."""
         self._dropped.pop(claim_uid, None)
         self._pending[claim_uid] = (build,)
         self._queue.add(claim_uid, after)

@@ -15,7 +15,7 @@ from dragoman.reconcile.decide import Goal
 from dragoman.reconcile.worker import Request, Workers
 
 MIN_INTERVAL, MAX_INTERVAL = 1.0, 300.0
-"""Limits of the seconds between sweeps; between them the interval is the grace time."""
+"""The seconds between two sweeps are the orphans' grace time, but within these limits."""
 
 
 class Sweeper:

@@ -22,7 +22,8 @@ from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DeviceError, DragomanError, LinkPlugin, Record
 
 INTERVAL = 3.0
-"""Seconds between verifications. The kernel announces no change of a VF's settings or a queue's lease."""
+"""Seconds between verifications. Polling is needed because no kernel event reports a change of a VF's settings, or of
+the lease of a NIC's queue to a pod."""
 AFTER_FAILURE = 9.0
 """Seconds for which a plugin is left out after its hook failed, which is logged each time."""
 
@@ -73,7 +74,10 @@ class Verifier:
                     standby_round = group.create_task(self._standby.update())
 
     def _without_namespace(self) -> Iterator[str]:
-        """Yield the claims whose namespace only the agent keeps alive, because the runtime's event was lost."""
+        """Yield the claims whose pod has ended without an event from the runtime.
+
+        The path of such a pod's network namespace is gone, and only the agent's hold keeps the namespace alive.
+        """
         links = self._context.links
         for attachment in self._context.ledger.attachments():
             key = attachment.key.allocation
@@ -147,7 +151,8 @@ class Verifier:
             worker = self._workers[row.claim.uid]
             observer = worker.observer
             has_news = result.problems != worker.reporter.warnings.get(row.key, ())
-            if has_news and context.ledger.attachment(row.key) == attachment:  # or the next round has newer ones
+            # If the device has moved during the call, the result is out of date, and the next round reports instead.
+            if has_news and context.ledger.attachment(row.key) == attachment:
                 worker.reporter.verified(row, result.problems)
             readdressed = attachment is not None and result.attached not in (None, attachment.attached)
             if result.lost or readdressed or result.drift != observer.drift.get(row.key, ()):

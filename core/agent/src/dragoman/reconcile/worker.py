@@ -3,6 +3,9 @@
 In one *pass*, the worker observes the claim, has ``decide`` choose a step, and runs that step, until none is left.
 Then it reports the result. A pass with failed steps is repeated with backoff. The passes of one claim run one at a
 time, and those of different claims run concurrently.
+
+A device's *guard* is a CDI spec that its containers need. They can start only while it is open, which means written.
+*Drift* is a difference between a device's actual settings and its parameters.
 """
 
 from __future__ import annotations
@@ -29,7 +32,7 @@ FIRST_RETRY, LAST_RETRY = 0.5, 10.0
 PENDING_RETRY = 1.0
 """Seconds until an attach that waits for the network is continued."""
 REPORT_TIMEOUT = 2.0
-"""Seconds that a pass waits for its pod's report before it leaves the guard to a retry."""
+"""Seconds that a pass waits for the plugins' ``report_pod`` hooks. After that, a later pass opens the guard."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +88,8 @@ class Worker:
         return self._joinable[1]
 
     async def _run(self, request: Request) -> Outcome:
-        # Joining a running pass loses no event: its last observation and its end have no await between them.
+        # A request that joins this pass while it runs is not missed: there is no await between the pass's last
+        # observation and its end, so the pass either sees the request's cause or is no longer joinable.
         outcome, task = Outcome(), asyncio.current_task()
         assert task is not None
         try:
@@ -203,7 +207,7 @@ class Worker:
         """Attach a device, or continue its ``pending`` attachment."""
         observer = self.observer
         assert observer.sandbox is not None
-        # Set first, so that a link event during the step invalidates it.
+        # Record this before the step, so that a link event during the step can still invalidate the record.
         observer.record_link(row.key, Presence.PRESENT)
         observer.record_pending(row.key, pending=False)
         names_checked = any(step.action is Action.ATTACH for step in outcome.done)
@@ -217,6 +221,7 @@ class Worker:
             observer.record_pending(row.key, pending=True)
             raise
         except LinkMissing:
+            # The next step restores the device, and the attach is repeated. It fails only if that has not helped.
             observer.record_missing(row.key, missing=True)
             if Step(Action.RESTORE, row.key) in outcome.done:
                 raise
@@ -258,7 +263,8 @@ class Worker:
         try:
             result = await allocation_steps.verify(self._context, row)
         except DragomanError:
-            await self._check_link(row)  # what a link plugin guards must not depend on the manager
+            # Still verify the link plugins' work: a pod's protection must not depend on a working manager.
+            await self._check_link(row)
             raise
 
         known_drift = observer.drift.get(key, ())
@@ -288,7 +294,8 @@ class Worker:
         self.observer.record_missing(row.key, missing=False)
         self.observer.invalidate_files()
         if row.device_nodes_only:
-            self.observer.invalidate_guards(row.key)  # writing the files opens it
+            # For such a device, writing the files lets containers start again, so the cached state no longer holds.
+            self.observer.invalidate_guards(row.key)
 
     async def _repair(self, row: AllocationRow) -> None:
         """Have the manager and the link plugins undo a device's drift. Raises ``DeviceError`` if some remains."""
@@ -315,7 +322,8 @@ class Worker:
                 step.device for step, failure in outcome.failed.items() if isinstance(failure.error, AttachPending)
             }
             if not all(isinstance(failure.error, AttachPending) for failure in outcome.failed.values()):
-                # A link that waits for a broken sibling must not cancel its backoff: each attempt resets the hardware.
+                # A link that is created in the pod may be waiting for another device of the claim, which has failed.
+                # Keep the backoff then instead of retrying quickly, because each attempt resets that hardware.
                 pending -= {row.key for row in outcome.rows if row.created_in_pod}
             self.retry = asyncio.create_task(self._retry_later(pending=bool(pending)))
         else:

@@ -101,7 +101,10 @@ class ReportStatus(AgentReport, frozen=True, kw_only=True):
 
     @property
     def current_notes(self) -> tuple[str, ...]:
-        """The notes, unless an agent of an earlier release has renewed the report since, which leaves them in it."""
+        """The notes, or none if they may be out of date.
+
+        An agent of an earlier release does not know the notes, and leaves old ones in place when it renews the report.
+        """
         return self.notes if self.notes_time == self.renew_time else ()
 
 

@@ -34,7 +34,7 @@ _STEPS_OF_ALL: Final = {
     "PublishFailed": (Step.PUBLISHED, ""),
     "NotRegistered": (Step.PUBLISHED, "devices are not published, because the agent is "),
 }
-"""The agent's own problems that stop every manager, with the words that make a message stand alone."""
+"""By reason, the agent's own problems that stop every manager: the step, and the words to put before the message."""
 _OF_A_FRAGMENT: Final = Stop(
     Step.IN_POOL,
     "comes from a ConfigFragment, whose devices are in that fragment's pools only",
@@ -75,7 +75,11 @@ class Diagnosis:
 
 
 def diagnose(facts: ManagerFacts, own: Pools, of_fragments: Pools, of_agent: Iterable[Problem] = ()) -> Diagnosis:
-    """Return the chain of a node. ``of_agent`` are the problems with its settings as a whole and with publishing."""
+    """Return the chain of a node.
+
+    ``own`` are the pools and devices from the node's settings, and ``of_fragments`` those from ConfigFragments.
+    ``of_agent`` are the problems with the settings as a whole and with publishing.
+    """
     leaving = manager_progress.leaving(facts)
     facts = replace(facts, decisions=_without(leaving, facts.decisions))
     own = Pools(own.configs, _without(leaving, own.devices))
@@ -148,7 +152,7 @@ def _types(pool: PoolConfig, chain: NodeChain) -> Sequence[str]:
 def _empty_pool(pool: PoolConfig, candidates: _Candidates, chain: NodeChain) -> Problem:
     stop = _why_empty(pool, candidates, chain)
     types = _types(pool, chain)
-    # An explain of 0.1.3 finds the problem by these.
+    # ``dragoman explain`` of release 0.1.3 recognises this problem by the managers that are configured but missing.
     missing = [
         manager.type
         for manager in chain.managers

@@ -29,7 +29,10 @@ from dragoman_kit.schema import dotted
 from dragoman_kit.wording import some
 
 _MAX_STOPS, _MAX_VALUES, _MAX_TEXT = 3, 16, 512
-"""Stops of one manager at one step, and the values and characters of each."""
+"""Limits: the stops of one manager at one step, the values of a stop, and the characters of each text.
+
+A stop's *values* are what it concerns, such as the names of links. They let a reader match it to a pool or a class.
+"""
 _NOT_LOADED: Final = (PluginState.BLOCKED, PluginState.FAILED, PluginState.INCOMPATIBLE)
 
 
@@ -89,7 +92,8 @@ def managers(facts: ManagerFacts) -> tuple[Manager, ...]:
 def _not_imported(facts: ManagerFacts, imported: Sequence[Manager]) -> Iterator[Manager]:
     """Yield the managers whose code was not imported: standard ones, broken plugins, and sections without a reader.
 
-    Only a standard plugin's type and settings key are known without its code. Most other plugins are named like theirs.
+    Without its code, the type and settings key are known only for a standard plugin. For any other plugin, they are
+    assumed to equal its name.
     """
     broken = [plugin for plugin in facts.plugins if not plugin.kind and plugin.state in _NOT_LOADED]
     read = {manager.settings_key for manager in imported}
@@ -182,7 +186,10 @@ def _strings(value: object) -> Iterator[str]:
 
 
 def leaving(facts: ManagerFacts) -> set[str]:
-    """Return the devices that are published only for their holders, and so must not hide why no pod gets them."""
+    """Return the names of the devices that are still published only because claims hold them.
+
+    The diagnosis leaves them out, because they would hide why no new pod gets such a device.
+    """
     names = set()
     for plugin in facts.plugins:
         stops = [*_replaced(plugin, facts), *_not_found(plugin, facts)] if plugin.type else []
@@ -193,7 +200,8 @@ def leaving(facts: ManagerFacts) -> set[str]:
         for decision in facts.decisions:
             if decision.manager != plugin.type or decision.device.name not in facts.unlisted:
                 continue
-            # A manager cannot see hardware that is in a pod, so that counts only if a stop names it.
+            # Hardware in a pod is unlisted anyway, because its manager cannot see it. So it counts as leaving only
+            # if a stop names it.
             if decision.device.effective_link_source is LinkSource.CREATED or not lost.isdisjoint(_values([decision])):
                 names.add(decision.device.name)
     return names

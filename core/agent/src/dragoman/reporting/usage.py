@@ -32,7 +32,8 @@ def fraction_used(device: DeviceView) -> float:
 def link_counts(device: DeviceView) -> tuple[int, int]:
     """Return how many more pods a published device can serve, and how many in all.
 
-    Each pod takes one of a shared device's smallest capacity, which is its links or VFs and not its bandwidth.
+    For a shared device, this counts the capacity with the smallest total. That is its number of links or VFs, of which
+    each pod takes one, and not its bandwidth.
     """
     free, total = int(not device.holders), 1
     if device.shareable and device.capacity:

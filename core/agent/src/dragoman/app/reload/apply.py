@@ -69,7 +69,10 @@ async def apply_sections(
 
 
 def _never_checked(plugins: PluginSet, live: LiveSettings) -> list[str]:
-    """Return the sections in force with host-only values: their plugins were installed after they were accepted."""
+    """Return the paths of the sections in which the NodeConfig in force has values that only a node's files may set.
+
+    Such a section was accepted unchecked, because its plugin was installed later.
+    """
     spec = live.node_config["spec"] if live.node_config else {}
     return [section_path(plugin) for plugin in plugins.descriptors if host_only_errors(spec, Installed([plugin]))]
 

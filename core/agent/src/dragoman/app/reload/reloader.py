@@ -81,7 +81,8 @@ class Reloader:
             file_error = unreadable
 
         error = await attempt(files, wanted)
-        # If nothing has changed, a plugin that was installed since then refuses the NodeConfig.
+        # Decide which of the two is to blame. With an unchanged NodeConfig it is the files, if they have changed or
+        # there is no NodeConfig. If nothing has changed, a plugin that was installed meanwhile refuses the NodeConfig.
         if error and wanted == live.node_config and (files != local.files or not wanted):
             file_error, error = file_error or error, None
         elif error and files != local.files:

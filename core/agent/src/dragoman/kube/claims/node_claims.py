@@ -110,7 +110,8 @@ class NodeClaimReader:
         self._node = node
         self._size = page
         self._watched: ChainMap[str, set[str]] = ChainMap({}, {})
-        """Claim names by pod UID, from the present watch and the one before, which covers the time between them."""
+        """Claim names by pod UID. The first map is from the present watch. The second is from the watch before, and
+        answers until the present one has delivered its pods."""
 
     async def watch_pods(self) -> None:
         """Follow the node's pods until cancelled. A watch that is open keeps working while requests are slow."""
@@ -132,14 +133,15 @@ class NodeClaimReader:
         while True:
             try:
                 await reflector.run()
-            except ApiError as error:  # older RBAC rules allow only list
+            except ApiError as error:  # a 403: the RBAC rules of older releases allow listing pods, but not watching
                 logger.debug("each pod is looked up with a request: {}", error)
                 await self._clock.sleep(_FORBIDDEN_RETRY)
 
     async def of_node(self, skip: Container[Name] = ()) -> NodeClaimsRead:
         """Read the claims of all pods on the node, including finished pods, whose devices may not be freed yet.
 
-        Deleted claims are skipped too. Raises ``Unavailable``, or ``Refused`` if listing pods is forbidden.
+        Claims in ``skip`` and deleted claims are left out. Raises ``Unavailable``, or ``Refused`` if listing pods is
+        forbidden.
         """
         outcomes = await asyncio.gather(*(self._read(name) for name in await self._names() if name not in skip))
         return NodeClaimsRead(

@@ -29,9 +29,9 @@ class ClaimReader:
     async def read(self, ref: ClaimRef) -> Claim:
         """Read the claim and check its UID.
 
-        Transient errors are retried for about two seconds, because the kubelet retries only after a minute. So is a
-        403: the node authorizer sees new pods with a delay. Raises ``ClaimNotFound``, ``ClaimReplaced`` or
-        ``Unavailable``.
+        Transient errors are retried for about two seconds, because the kubelet retries only after a minute. A 403 is
+        retried too, because the API server's node authorizer learns of new pods with a delay.
+        Raises ``ClaimNotFound``, ``ClaimReplaced`` or ``Unavailable``.
         """
         claim = await self.find(ref.namespace, ref.name)
         if claim.uid != ref.uid:

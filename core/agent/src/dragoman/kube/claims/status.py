@@ -2,6 +2,9 @@
 
 It uses server-side apply, which leaves the entries of other drivers alone. Where the API server fails to apply them,
 it falls back to replacing the whole status (``status_protobuf``).
+
+An *epoch* (``Api.epoch``) lasts until the API server's next outage or upgrade. What was learnt about the server, such
+as that it drops device status, holds for one epoch.
 """
 
 from __future__ import annotations
@@ -29,7 +32,8 @@ from dragoman_kit.timestamps import format_time
 
 GATE = "DRAResourceClaimDeviceStatus"
 _ENTRY = re.compile(r"status\.devices\[\d+\]")
-"""The field of the cause for an entry whose device is not allocated; other errors name a part of the entry."""
+"""The field path that the server names when it rejects an entry because its device is not allocated. For other errors,
+the path goes on to a part of the entry."""
 
 _NODES_OWN = "associated-node:patch and associated-node:update"
 _BOUND = "and a token that is bound to the node (arbitrary-node:… without one, or where the device is not local)"

@@ -63,6 +63,7 @@ def bounded_data(data: JsonObject) -> JsonObject:
 def encoded_size(value: Any) -> int:
     """Return the size of a value as the server counts it: compact JSON in which Go escapes ``<``, ``>`` and ``&``."""
     encoded = msgspec.json.encode(value)
+    # Each of these becomes an escape such as \u003c, which is five bytes longer.
     return len(encoded) + 5 * sum(encoded.count(character) for character in (b"<", b">", b"&"))
 
 

@@ -22,7 +22,8 @@ from dragoman_hookspecs import JsonObject
 
 SYNCED: Final = "SYNCED"
 _BATCH: Final = 25
-"""Objects of a page that are decoded at once. Decoded, they take five times the memory."""
+"""Objects of a list that are emitted before waiting for the caller to process them. Decoded objects take five times the
+memory of their JSON, so they must not pile up."""
 
 _FINAL: Final = frozenset({401, 403, 404, 405})
 """Statuses that end a watch: access is denied or the kind is not served."""
@@ -43,7 +44,7 @@ async def follow(
     await Reflector(
         client,
         clock,
-        split_query(path)[0],  # A selector can be too long for the log.
+        split_query(path)[0],  # The collection's name in the log, without the selectors, which can be very long.
         position=changes.position,
         on_event=changes.on_event,
         can_resume=changes.known.can_resume,
@@ -53,7 +54,11 @@ async def follow(
 
 
 class _Changes:
-    """Remembers what was emitted, to turn a new list into events."""
+    """Remembers what was emitted, to turn a new list into events.
+
+    ``known`` has the emitted versions. It also gets every list and event (``check_listed``, ``note_*``), from which it
+    notices a restore of etcd.
+    """
 
     def __init__(
         self, client: KubeClient, path: str, emit: Emit, drain: Callable[[], Awaitable[object]] | None
@@ -69,7 +74,7 @@ class _Changes:
         """List the collection, emit what differs from the known versions, and return where the watch begins."""
         gone: set[Key] = set()
         async for is_first, page in read_pages(self._client, self._path, Page[msgspec.Raw]):
-            if is_first:
+            if is_first:  # There is another first page if the list expires and starts over.
                 gone = set(self.known.versions)
             for count, raw in enumerate(page.items or (), start=1):
                 item = read(raw, dict[str, Any])

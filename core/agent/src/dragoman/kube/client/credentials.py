@@ -28,6 +28,7 @@ RELOAD_SECONDS = 60.0
 """How long a file's content is used. The kubelet replaces a token at least two minutes before it expires."""
 
 _STATIC = {"token", "tokenFile", "username", "client-certificate", "client-certificate-data", "auth-provider"}
+"""Keys of a kubeconfig user that supply credentials. If one is set, the user's exec plugin is not run."""
 _TOKEN_SOURCES = {"tokenFile": "the token file", "token": "the token", "auth-provider": "the auth-provider's token"}
 _LOG_IN = "log in again or use an exec plugin"
 
@@ -61,7 +62,8 @@ def load(context: Context) -> Credentials:
     convert(context.user, _User, "the user")
     cluster, user, expires = dict(context.cluster), dict(context.user), time.time() + RELOAD_SECONDS
 
-    if "token" in user and "tokenFile" in user:  # The official client would prefer the one that is never rotated.
+    # Of these two, the official client would prefer ``token``, which is never rotated. Prefer the file if it exists.
+    if "token" in user and "tokenFile" in user:
         del user["token" if Path(user["tokenFile"]).is_file() else "tokenFile"]
     for entry in (cluster, user):
         for key in PATH_KEYS:
@@ -147,6 +149,6 @@ def _check_readable(what: str, path: str) -> None:
     try:
         Path(path).read_text(encoding="utf-8")
     except (OSError, ValueError) as error:
-        # A key or token pasted where its path belongs must not be printed.
+        # A key or token pasted where its path belongs must not be printed. A long run of base64 is taken for one.
         shown = "" if re.search(r"[\w+=-]{64}", path) else f" {path}"
         raise AccessError(f"{what}{shown} cannot be read: {getattr(error, 'strerror', 'it is not text')}") from None

@@ -23,8 +23,10 @@ TOO_DEEP: Final = "(nested too deeply to be read)"
 
 _TOO_DEEP_JSON: Final = f'"{TOO_DEEP}"'.encode()
 _TOKEN: Final = re.compile(rb'"[^"\\]*(?:\\.[^"\\]*)*"|[\[\]{}]', re.DOTALL)
+"""A JSON string with its escapes, or one bracket or brace. Matching strings skips the brackets inside them."""
 _AS_ARRAYS: Final = bytes.maketrans(b"{}", b"[]")
 _NEITHER: Final = bytes(set(range(256)) - set(b'[]{}"'))
+"""All bytes that are neither a bracket, a brace nor a quote."""
 _TEXT: Final = re.compile(rb'"[^"]*"')
 
 T = TypeVar("T")
@@ -62,9 +64,15 @@ def read(json: bytes | msgspec.Raw, kind: type[T]) -> T:
 
 
 def _is_deep(text: bytes) -> bool:
-    """Check the nesting more cheaply than decoding would: each statement is one pass in C."""
+    """Return whether the JSON is nested more than ``LEVELS`` deep, more cheaply than decoding it would.
+
+    The text is reduced to its brackets outside strings. Each round of the loop then removes the innermost pairs. Every
+    statement is one pass in C.
+    """
+    # Remove escaped backslashes and quotes, turn braces into brackets, and keep only brackets and quotes.
     marks = text.replace(rb"\\", b"").replace(rb"\"", b"").translate(_AS_ARRAYS, _NEITHER)
-    # Dropping "" is safe even if it joins two strings: no bracket lies between them.
+    # Remove the strings. Most are now "", which is dropped first because that is quicker. It is safe even if the two
+    # quotes belong to different strings, because no bracket lies between them.
     marks = _TEXT.sub(b"", marks.replace(b'""', b""))
     for _ in range(LEVELS):
         if not marks:

@@ -23,6 +23,7 @@ from dragoman.kube.client.kubeconfig import convert
 from dragoman_hookspecs import JsonObject
 
 _TOKEN_LIKE = re.compile(r"[\w+=.-]{32,}|[A-Za-z0-9+/=]{40,}")
+"""Text that may be a token or a key: a long run of the characters of a JWT, or of base64."""
 _STDERR_CHARACTERS = 1000
 
 

@@ -3,9 +3,11 @@
 This is how a restore of etcd is noticed (see ``continuity``).
 
 A restore undoes the newest changes first. So the check reads the object that was changed last, and those that were
-deleted after it. It uses lists by name, which need no right that the watch lacks. They name no version, and so come
-from etcd's present state even on an API server whose cache lags. Only an object that has changed meanwhile is read a
-second time, as of the version at which the watch stopped.
+deleted after it. It reads an object as a list with a selector for its name, because that needs no permission beyond
+those of the watch. Such a list asks for no resourceVersion, and so shows etcd's present state even if the API server's
+cache lags. If the object has changed meanwhile, it is read a second time, as of the version at which the watch stopped.
+
+A *revision* is a resourceVersion as a number.
 
 Versions are compared within one kind only, because kinds can be stored in different etcd clusters.
 """
@@ -72,7 +74,7 @@ class KnownObjects:
         self._client = client
         self._path, self._selectors = split_query(path)
         self._revision = 0
-        """``versions`` has every change up to this one."""
+        """The revision up to which ``versions`` includes every change."""
         self._restores = client.continuity.restores
         self._deletions: deque[tuple[Key, int]] = deque(maxlen=_CHECKED_DELETIONS)
 
@@ -93,7 +95,7 @@ class KnownObjects:
         if not 0 < listed.revision <= self._revision:
             return
         known = self.versions.get(key)
-        # Not the digest, which also changes when an upgraded server adds defaults.
+        # The digests are not compared, because a digest also changes when an upgraded server adds defaults.
         if known is None or (known.uid, known.revision) != (listed.uid, listed.revision):
             self._report(f"{key.name} is back at version {listed.revision}")
 

@@ -37,12 +37,11 @@ class Context:
 
 
 class _Cluster(msgspec.Struct, rename="kebab"):
-    """The official client checks no types: ``insecure-skip-tls-verify: "false"`` would turn verification off."""
-
     """The keys of a cluster whose types are checked here.
 
     The official client checks none: ``insecure-skip-tls-verify: "false"`` would turn verification off.
     """
+
     server: str
     proxy_url: str = ""
     insecure_skip_tls_verify: bool = False

@@ -62,7 +62,7 @@ async def read_pages(client: KubeClient, path: str, kind: type[Page[T]]) -> Asyn
 
         if not (token := page.metadata.get("continue")):
             return
-        page.items = None  # Or two pages would be in memory.
+        page.items = None  # Frees this page before the next one is read.
         query = {"limit": str(PAGE), "continue": str(token)}
 
 

@@ -1,12 +1,13 @@
 """The list-and-watch loop, like client-go's reflector.
 
-A watch resumes from its last event or bookmark, and waits for ``Retry-After``. Bookmarks are not required. It lists
-again after a 410, another server error, or a watch that ends at once. ``continuity`` explains what an interrupted watch
-checks first.
+A watch resumes from its last event or bookmark, and waits for ``Retry-After``. Bookmarks are not required. The loop
+lists again after a 410, another server error, or a watch that ends at once. An interrupted watch may hide a restore of
+etcd, so it resumes only after a *spot check* of a few objects (see ``continuity``).
 
-A proxy answers TCP keepalives itself, and so does the kernel of a server that hangs. So a silent watch ends after
-``IDLE_TIMEOUT``. A sound server is silent too while its cache of a kind stays at the version where the watch began.
-Such a watch goes on as a series of short requests, and so do all watches behind a ``balancer`` with an idle timeout.
+TCP keepalives do not reveal a server that hangs, because its kernel or a proxy answers them. So a watch that gets no
+data for ``IDLE_TIMEOUT`` is ended. But a healthy server can be silent too, while its cache of a kind stays at the
+version where the watch began. Such a watch goes on as a series of short requests, each of which the server ends in
+time. So do all watches behind a load balancer that *cuts* idle connections (see ``balancer``).
 """
 
 from __future__ import annotations
@@ -60,8 +61,9 @@ class Reflector:
     It calls ``position``, which lists the collection, then watches from there, and repeats when the watch ends.
 
     With ``can_resume``, the next watch continues from the last event or bookmark, and ``position`` is called only if
-    that is impossible. It is asked with that version after an interruption. Leave it out if the end of a watch is the
-    occasion to read something else again. ``size`` returns how many objects a list would read.
+    that is impossible. After an interruption, ``can_resume(version)`` is the spot check. Without ``can_resume``,
+    ``position`` is called after every watch, which suits a caller that has something else to read again each time.
+    ``size`` returns how many objects a list would read.
 
     ``on_event`` gets every event except bookmarks. ``on_end`` is called after each watch or failure. ``what`` names
     the collection in the log. ``idle_timeout`` is in seconds. A status in ``final`` ends the loop.
@@ -105,7 +107,7 @@ class Reflector:
         """The monotonic time at which a watch that resumed after an interruption lists anyway."""
         self._unreachable_at = -math.inf
         self._interruptions: set[float] = set()
-        """The ``silence_before_cut`` of each one since the last list."""
+        """For each interruption since the last list, the seconds of silence before it (``silence_before_cut``)."""
         self._previous_silence = 0.0
         """The ``silence_before_cut`` of the previous request."""
         self._longest_request = math.inf
@@ -209,7 +211,9 @@ class Reflector:
 
         def on_open() -> None:
             timing.note_open()
-            if self._silent_requests <= 1:  # After more, a proxy may be passing on nothing but the headers.
+            # Accepted headers count as a working watch, but not after repeated silence: a proxy may be passing on
+            # nothing but the headers.
+            if self._silent_requests <= 1:
                 self._continuity.watch_failures.discard(self)
 
         assert self._next is not None

@@ -47,7 +47,8 @@ _REPEATS = 10
 _WATCHES = 32
 """Room in the connection pool for watches. Beyond it, urllib3 warns about each connection that it discards."""
 _DISCOVERY = re.compile(r"/(?:version/|api/(?:[^/.]+/)?|apis/(?:\w[^/]*/){0,2})?")
-"""Paths that may end in a slash. Any other has lost its name, and would address the whole collection."""
+"""The discovery paths, such as ``/version/`` and ``/apis/GROUP/VERSION/``, which may end in a slash. In any other path,
+a final slash means that an object's name is empty, and the request would address the whole collection."""
 
 T = TypeVar("T")
 
@@ -218,8 +219,8 @@ class KubeClient:
 def _encode(body: object) -> bytes:
     """Encode with sorted keys and without spaces, as the server does.
 
-    The server stores opaque parameters as they were sent. In another form, they make each apply of a claim's status
-    fail.
+    The server stores a claim's opaque parameters byte for byte as they were sent. If that differs from the server's own
+    encoding, each server-side apply of the claim's status fails.
     """
     return json.dumps(msgspec.to_builtins(body, enc_hook=dict), sort_keys=True, separators=(",", ":")).encode()
 

@@ -55,6 +55,7 @@ class Transport:
         self._socket = context.socket
         self._proxy, self._proxy_headers = _proxy(proxy_url) if proxy_url and not self._socket else ("", {})
         peer = urlsplit(self._proxy or self._server)
+        # 1080 is the default port of a SOCKS proxy.
         self.peer = peer.hostname or "", peer.port or {"https": 443, "http": 80}.get(peer.scheme, 1080)
 
         self.namespace = context.namespace

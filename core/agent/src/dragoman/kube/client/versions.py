@@ -1,4 +1,7 @@
-"""Discovers the server's release and its version of resource.k8s.io, and notices when the server changes."""
+"""Discovers the server's release and its version of resource.k8s.io, and notices when the server changes.
+
+Each outage or upgrade that discovery notices begins a new *epoch*, because the server's feature gates may have changed.
+"""
 
 from __future__ import annotations
 

@@ -104,7 +104,8 @@ class WatchStream:
         except (HTTPError, OSError) as error:
             end = ServerUnavailable(f"{self._what}: the stream broke: {error}")
         except msgspec.DecodeError as error:
-            # With a status, so that the watch is not resumed before the same event.
+            # An error without a status counts as a lost connection, and the watch would resume just before the same
+            # unreadable event. With a status, the reflector lists again.
             end = ServerUnavailable(f"{self._what}: the stream broke: {error}", status=HTTPStatus.OK)
         finally:
             self._deliver(end)

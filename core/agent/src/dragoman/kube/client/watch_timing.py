@@ -56,13 +56,17 @@ class WatchTiming:
     def is_on_time(self) -> bool:
         """Whether the request lasted as long as it asked for.
 
-        A server that shuts down ends its watches cleanly but early, and a process that was frozen sees that late.
+        An early end, even a clean one, can mean that the server has shut down. A late end can mean the same, if this
+        process was frozen meanwhile.
         """
         return self.seconds * _CLOCK_RATE <= self.duration <= self.seconds + END_TOLERANCE
 
     @property
     def silence_before_cut(self) -> float:
-        """The idle timeout that would explain the request's end, in seconds, or 0 if none would."""
+        """The seconds without data before the request's end, if an idle timeout of that length could have ended it.
+
+        Otherwise 0: the request has lasted its full time, or has survived a clearly longer silence.
+        """
         silence = self._silence
         has_survived_more = self._longest_silence > silence and not are_alike(self._longest_silence, silence)
         return 0.0 if has_survived_more or self.duration >= self.seconds else silence

@@ -104,7 +104,8 @@ class SliceCache:
 
 def _newer(received: StoredSlice, known: StoredSlice) -> bool:
     new_version, old_version = received.resource_version, known.resource_version
-    # Resource versions are comparable numbers (guaranteed since Kubernetes 1.35, true before); else every event counts.
+    # Resource versions are comparable numbers, which Kubernetes guarantees since 1.35. If they are not numbers, any
+    # other version counts as newer.
     if new_version.isdigit() and old_version.isdigit():
         return int(new_version) > int(old_version)
     return new_version != old_version

@@ -14,6 +14,7 @@ from dragoman_allocator.quantity import InvalidQuantity, parse
 from dragoman_hookspecs import JsonObject
 
 _HEAD = ("driver", "nodeName", "pool")
+"""The keys of a slice's spec that say whose it is. All others are its *content*."""
 
 
 def comparable(spec: Mapping[str, Any]) -> JsonObject:

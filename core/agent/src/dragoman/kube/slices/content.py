@@ -1,7 +1,7 @@
 """Holds the desired content of the node's ResourceSlices, and adjusts it to what the API server accepts.
 
 A server may be too old for the layout, drop fields whose feature gate is off, or reject a slice. Slices are identified
-by their index in the pool. A *form* is the comparable form of a slice (see ``compare``).
+by their index in the pool. A slice's *form* is its content, normalised for comparison (see ``compare``).
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from dragoman_hookspecs import JsonObject
 _LIST_GATE = "DRAListTypeAttributes"
 _DEVICE_PATH = re.compile(r"^spec\.devices\[(\d+)\]")
 _HEAD = ("driver", "nodeName", "pool")
+"""The keys of a slice's spec that say whose it is. All others are its content."""
 
 
 @dataclass(slots=True)

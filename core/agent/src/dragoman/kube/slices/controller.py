@@ -31,7 +31,7 @@ from dragoman.model.slices.slice import PoolSpec
 from dragoman_kit.controllers._repair_backoff import RepairBackoff
 
 _FOREIGN_CHANGE = 30.0
-"""Seconds before another client's change is reverted, as in the Go helper."""
+"""Seconds before another client's change is reverted, as in Kubernetes' library for DRA drivers in Go."""
 
 
 def _recreate_delay() -> float:

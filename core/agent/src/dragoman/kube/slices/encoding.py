@@ -46,8 +46,9 @@ def device_json(device: Device, version: str) -> JsonObject:
 def slice_name(driver: str, node: str, index: int, attempt: int = 0) -> str:
     """Return the object name of a slice.
 
-    It starts with the index, as in the Go helper, and is deterministic, so a create whose response was lost is
-    recognised. The hash separates ("a", "b-c") from ("a-b", "c"). ``attempt`` avoids a name that is taken.
+    The name starts with the index, as in Kubernetes' library for DRA drivers in Go. It is deterministic, so a create
+    whose response was lost is recognised. The hash tells driver "a" on node "b-c" from driver "a-b" on node "c".
+    Another ``attempt`` yields another name, for when the first is taken.
     """
     digest = hashlib.sha256(f"{driver}\0{node}\0{attempt}".encode()).hexdigest()[:8]
     readable = f"{index:05x}-{driver}-{node}".lower()[:200].rstrip("-.")
@@ -55,7 +56,7 @@ def slice_name(driver: str, node: str, index: int, attempt: int = 0) -> str:
 
 
 def index_of(name: str) -> int | None:
-    """Return the index of a slice name, ours or of the Go helper, or None."""
+    """Return the index at the start of a slice's name, which is five or more hexadecimal digits, or None."""
     prefix, dash, _ = name.partition("-")
     hexadecimal = len(prefix) >= 5 and all(character in "0123456789abcdef" for character in prefix)
     return int(prefix, 16) if dash and hexadecimal else None

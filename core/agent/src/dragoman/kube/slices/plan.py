@@ -1,7 +1,8 @@
 """Plans the deletes, updates and creates that bring a pool's slices to the desired state. No I/O.
 
-Consumers use a pool only if all slices of its highest generation exist. As in the Go helper's ResourceSlice controller,
-a single update keeps the generation and any larger change increments it.
+Consumers use a pool only if all slices of its highest generation exist. As in Kubernetes' library for DRA drivers in
+Go, a single update keeps the generation and any larger change increments it. A slice is identified by its *index*, the
+number at the start of its name.
 """
 
 from __future__ import annotations

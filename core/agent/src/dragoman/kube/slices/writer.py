@@ -39,7 +39,8 @@ class SliceWriter:
         """List the slices of this node and driver."""
         path = collection(api)
         listed = decode(path, await self._client.get(path, {"fieldSelector": self.selector}), SliceList)
-        # After a restart the slices exist already, so the Node is not read until they are deleted, perhaps with it.
+        # After a restart the slices exist already, so the Node is first read when they have been deleted, perhaps
+        # together with the Node. Remember now that they had an owner, so that they are not recreated without one.
         if any(item.stored().metadata.get("ownerReferences") for item in listed.items or ()):
             self._needs_owner = True
         return listed

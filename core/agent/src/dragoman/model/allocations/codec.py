@@ -1,11 +1,11 @@
 """Converts the ledger's rows to JSON documents and back, without loss. The ledger and claim status store these.
 
-Most of a row is what msgspec reads from its annotations. It cannot tell apart the members of a few unions once they
-are JSON; those fields have a form of their own here, looked up by their annotation, so that a field added to a row
-elsewhere is stored without a change in this module.
+msgspec converts most fields of a row from their type annotations. For a few union types, it cannot tell from the JSON
+which member a value was. Each of those has a *form* in ``_FORMS``: a pair of functions that encode and decode it. Forms
+are looked up by annotation, so a field that is added to a row is stored without a change in this module.
 
-A document leaves out what its columns hold. Keys that this program does not know are ignored and keys that are absent
-take their default: a document of another minor release can be read either way.
+A document leaves out the fields that the ledger keeps in SQL columns. Unknown keys are ignored, and absent keys take
+their default. So an older and a newer release can read each other's documents.
 """
 
 from __future__ import annotations

@@ -36,7 +36,7 @@ class Findings:
     problem: str = ""
     """Why the device is not where it should be."""
     lost: bool = False
-    """It was in its pod before."""
+    """The device was in its pod, and has disappeared."""
     drifted: bool = False
     """Its settings were changed, and the repair has failed."""
     link_plugins: tuple[str, ...] = ()
@@ -102,7 +102,7 @@ def device_status(
     conditions = [_ready(row, findings)]
     if not row.admin_access:
         conditions.append(_network_ready(row, attachment, findings))
-    # Also an empty list, because an agent of 0.1.2 reports drift without this key.
+    # With drift, the key is written even if its list is empty. A missing key means an agent of 0.1.2, which lacks it.
     unrepaired = {"unrepairedLinkPlugins": list(findings.link_plugins)} if findings.drifted else {}
     return DeviceStatus(
         driver=row.key.driver,
@@ -116,7 +116,10 @@ def device_status(
 
 
 def _warnings(findings: Findings) -> JsonObject:
-    """Return the warnings as data. As conditions, the commands of every release would take them for failures."""
+    """Return the warnings as a part of the entry's ``data``.
+
+    They are not written as conditions, because the commands of every release would take those for failures.
+    """
     listed = [
         {"reason": warning.reason, "message": warning.message[:_MAX_TEXT], "advice": warning.advice[:_MAX_TEXT]}
         for warning in findings.warnings[:_MAX_WARNINGS]

@@ -1,8 +1,10 @@
 """Stores a copy of each device's ledger rows in its claim's status, so that a lost ledger can be rebuilt.
 
-This copy, the *envelope*, is the value of ``status.devices[].data``. It is the JSON document from ``codec`` under its
-published key names, without what the claim itself says.
-Unknown keys are ignored; another ``apiVersion`` is refused. All other readers use the kit's ``StatusData``.
+This copy, the *envelope*, is the value of ``status.devices[].data``. It is the row's JSON document from ``codec``, with
+two changes: its fields are renamed to the keys that the status publishes, and what the claim itself says is left out.
+Decoding ignores unknown keys, and refuses another ``apiVersion``.
+
+Only the rebuild decodes the envelope here. Other code reads it with ``dragoman_kit.claims.StatusData``.
 """
 
 from __future__ import annotations
@@ -28,7 +30,7 @@ VERSION = StatusData.VERSION
 DISPENSABLE = ("config", "advertised", "snapshot")
 """Parts to drop, in this order, if the entry is too large.
 
-The claim, the inventory and the kernel can supply approximations.
+A rebuild can approximate them from the claim, the inventory and the kernel, respectively.
 """
 
 CUT = "truncated"
@@ -48,7 +50,7 @@ _UNPUBLISHED = {
     name: json_key(name)
     for name in ("link_source", "takes_over", "depends_on", "private", "selected_by_name", "pool_attributes")
 }
-"""Fields of the device that its hooks and the host-link rule need, so they are never cut."""
+"""Fields of the device that no ResourceSlice has. They are never cut, because hooks and ``host_links`` need them."""
 _ADVERTISED = {
     name: json_key(name)
     for name in (

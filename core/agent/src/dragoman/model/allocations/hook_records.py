@@ -114,7 +114,7 @@ def _decode(values: JsonObject, own: Schema | None) -> Parameters:
 
 
 def _defaults(own: Any) -> object:
-    instance = object.__new__(own)  # its validation has just failed
+    instance = object.__new__(own)  # skips __init__, because the class's validation has just failed
     for field in fields(own):
         value = field.default if field.default_factory is MISSING else field.default_factory()
         object.__setattr__(instance, field.name, None if value is MISSING else value)

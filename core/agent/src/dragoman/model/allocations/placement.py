@@ -73,10 +73,11 @@ class Candidate:
 
 
 def choose_sandbox(candidates: Sequence[Candidate]) -> Sandbox | None:
-    """Choose the pod that has the devices, or else the first that can take them; and of its sandboxes the newest.
+    """Choose the sandbox that should have the claim's devices: first a pod, then one of its sandboxes.
 
-    The order of sandboxes that were found running is unknown. Devices then stay where they are, and one that was on
-    its way out of a sandbox goes to the other.
+    The pod is the one that has the devices, or else the first that can take them. Of its sandboxes, the newest wins.
+    If they were already running when the agent started, it is unknown which is newer. Devices then stay where they
+    are, unless they were being detached from one sandbox, in which case they go to the other.
     """
     if not candidates:
         return None

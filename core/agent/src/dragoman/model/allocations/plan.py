@@ -197,7 +197,10 @@ def _named(error: InvalidConfig, claim: Claim, result: AllocationResult) -> Unus
 
 
 def with_numbered_names(rows: Sequence[AllocationRow], beside: Sequence[AllocationRow]) -> list[AllocationRow]:
-    """Return a claim's rows with the final ``podIfName``. ``beside`` are the rows of its pods' other claims."""
+    """Return a claim's rows with the final ``podIfName``, in which a placeholder for a number is filled in.
+
+    ``beside`` are the rows of its pods' other claims, whose names are taken.
+    """
     named = {row.key: (row.key.request, row.interface) for row in rows if _names_a_new_link(row)}
     names = dict(zip(named, link_names.resolve([*named.values()], [row.interface for row in beside]), strict=True))
     return [

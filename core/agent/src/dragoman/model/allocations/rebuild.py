@@ -92,12 +92,15 @@ def _rebuild_device(
     # Parts that were cut from a large entry are approximated from the claim and the inventory.
     if "config" in stored.cut:
         row = replace(row, parameters=_parameters(claim, result, node.kind(row.manager)))
-        if row.parameters.get("podIfName") and stored.attachment and stored.attachment.interface:  # it may be numbered
+        # The claim's podIfName may have a placeholder for a number. The attachment has the name that the link got.
+        if row.parameters.get("podIfName") and stored.attachment and stored.attachment.interface:
             row = replace(row, parameters=row.parameters | {"podIfName": stored.attachment.interface})
     if "advertised" in stored.cut:
         row = replace(row, device=_device(row.device, node.find(result.device)))
 
-    if result.admin_access:  # nothing is set up for it, and the entry may be that of a result that holds the device
+    # Nothing is set up for admin access. The entry may belong to another request of the claim, which holds the same
+    # device, so its state must not be copied.
+    if result.admin_access:
         return RebuiltDevice(row=replace(row, parameters={}, plan={}, prepared=Prepared(), addresses=None))
     return RebuiltDevice(row=row, attachment=_attachment(stored, node.boot_id))
 

@@ -1,6 +1,8 @@
 """The rows of the ledger: an ``AllocationRow`` for each prepared device, and an ``AttachmentRow`` while it is in a pod.
 
 The rows are self-sufficient: unprepare and recovery need nothing else, not even the API server.
+
+A device's *guard* is a CDI spec that its containers need. It is written only while they may start with the device.
 """
 
 from __future__ import annotations
@@ -81,14 +83,14 @@ class AllocationRow:
     """Why the device is lost or, in a FREEING row, why it is not free yet."""
     device_class: str = ""
     single_spec: bool = False
-    """The kubelet was given the guard's CDI id in place of the device's and the metadata's.
+    """Whether the guard is the device's only CDI spec, and also carries its container edits and metadata.
 
-    The kubelet stores the ids, so this is decided once, for all rows of a claim.
+    The kubelet stores the CDI ids that it gets at prepare, so this is decided once, for all rows of a claim.
     """
 
     @property
     def target(self) -> Target:
-        """What is attached to a sandbox."""
+        """What has to be attached to a sandbox, such as a link, or None if there is nothing."""
         return self.prepared.target if self.prepared and not self.admin_access else None
 
     @property
@@ -118,7 +120,7 @@ class AllocationRow:
 
     @property
     def expects_more_pods(self) -> bool:
-        """Whether the claim is a PodGroup's, or was not generated from a template."""
+        """Whether further pods may come to use the claim: it is a PodGroup's, or was not generated from a template."""
         return self.pod_claim_name is None or any(consumer.resource != "pods" for consumer in self.reserved_for)
 
     def has_redundant_port(self, other: AllocationRow) -> bool:

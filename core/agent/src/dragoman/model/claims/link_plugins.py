@@ -16,7 +16,10 @@ KEY = "linkPlugins"
 
 
 def named(parameters: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the parameters of each plugin that a device's parameters name. ``null`` takes a class's entry away."""
+    """Return the parameters of each plugin that a device's parameters name.
+
+    A plugin whose value is ``null`` is left out. That is how a claim removes a plugin that its class names.
+    """
     entries = parameters.get(KEY)
     return {name: values for name, values in entries.items() if values is not None} if isinstance(entries, dict) else {}
 

@@ -44,7 +44,11 @@ class Kind:
 
     @classmethod
     def of(cls, type_: str, applies: frozenset[str], own: Schema | None, *, in_place: bool) -> Kind:
-        """Return the kind of a manager's devices. Link plugins act on the links of every manager that has any."""
+        """Return the kind of a manager's devices.
+
+        They also take ``linkPlugins``, unless the manager puts no link into pods (``in_place``), or has a parameter
+        of its own with that name.
+        """
         shadowed = own is not None and link_plugins.KEY in schema.keys(own)
         return cls(type=type_, applies=applies if in_place or shadowed else applies | {link_plugins.KEY}, own=own)
 
@@ -68,14 +72,15 @@ def _select(configs: Sequence[OpaqueConfig], driver: str, request: str) -> tuple
 
 
 def covers(config: OpaqueConfig, request: str) -> bool:
-    """Return whether an entry is for a request (full reference)."""
+    """Return whether an entry is for a request, which is given as ``request`` or ``request/subrequest``."""
     return any(_select([config], config.driver, request))
 
 
 def merge(configs: Sequence[OpaqueConfig], driver: str, request: str, own: Collection[str] = ()) -> JsonObject:
     """Merge the entries that reach a request of this driver into one object.
 
-    ``own`` are keys of the manager, which may be older than a class's key of the same name.
+    ``own`` are the manager's own parameter names. Such a key is an ordinary parameter even if a later release of
+    Dragoman has given its name to a class's rule, such as ``locked``.
     Raises ``InvalidConfig`` if an entry is malformed or a claim uses a key that belongs to the class.
     """
     return _merge(*_select(configs, driver, request), own)
@@ -136,7 +141,8 @@ def effective(
 
     values = {key: value for key, value in merged.items() if key in kind.keys}
     try:
-        # A manager without the parameter dhcp may be older than it and assign addresses by itself.
+        # ``complete`` adds the checks that need all parameters, such as that a gateway has an address. They are
+        # skipped for a manager that does not take ``dhcp``: it may predate that parameter and assign addresses itself.
         parameters = decode(values, kind.own, complete=class_known and "dhcp" in kind.applies)
     except InvalidConfig as error:
         raise InvalidConfig([*faults, *error.faults]) from None
@@ -171,7 +177,7 @@ def decode(values: JsonObject, own: Schema | None, *, complete: bool = False) ->
     common, rest = _split(values, own)
     faults: list[Fault] = []
     parameters = _decode(Parameters, common, faults)
-    extra = _decode(own, rest, faults) if own else None
+    own_parameters = _decode(own, rest, faults) if own else None
     if own is None:
         faults += [Fault(key, "is not a parameter of this kind of device") for key in sorted(rest)]
 
@@ -185,7 +191,7 @@ def decode(values: JsonObject, own: Schema | None, *, complete: bool = False) ->
 
     if faults or parameters is None:
         raise InvalidConfig(faults)
-    return replace(parameters, own=extra)
+    return replace(parameters, own=own_parameters)
 
 
 def key_of(fault: Fault) -> str:

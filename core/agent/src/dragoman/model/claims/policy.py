@@ -1,8 +1,12 @@
 """Enforces what a DeviceClass lets a claim ask for: the class parameters ``locked``, ``allowed`` and ``namespaces``.
 
-Rules are checked on the merged parameters, against the class's own. So a claim cannot get around a rule with ``null``
-or by replacing the enclosing object. A rule names a parameter by a dotted path, which steps through lists.
-The rules and the parameters are compared in normal form, so the spelling of a value makes no difference.
+A claim cannot change a ``locked`` parameter. ``allowed`` limits the values that a claim can choose for a parameter.
+``namespaces`` lists the namespaces whose claims can use the class.
+
+The rules are checked by comparing the merged parameters of class and claim with those of the class alone. So a claim
+cannot get around a rule with ``null`` or by replacing the enclosing object. A rule names a parameter by a dotted path,
+such as ``routes.gateway``, which applies to every item of a list. Values are normalised before they are compared, so
+their spelling makes no difference.
 """
 
 from __future__ import annotations
@@ -31,7 +35,8 @@ CLASS_KEYS = KEYS | {"reportAs"}
 EVERYTHING = "*"
 """In ``locked``: every parameter that ``allowed`` does not name."""
 CLASS_ONLY = "class_only"
-"""Metadata of a parameter's field: the values that a claim gets only if the class sets or allows them; ``*`` is all."""
+"""Key in the metadata of a parameter's field. It lists the *reserved* values, which a claim gets only if the class sets
+or allows them. ``*`` reserves all values."""
 
 _ALTERNATIVES = (
     ("addresses", "addressFrom", "requestedAddresses", "dhcp"),
@@ -39,10 +44,11 @@ _ALTERNATIVES = (
     ("forwarding", "interfaceSysctlIPv6.forwarding", "interfaceSysctlIPv6.force_forwarding"),
     ("ethtool.features",),  # a feature has several names
 )
-"""Parameters with the same effect. A rule for one locks the other, unless that has a rule of its own."""
+"""Groups of parameters with the same effect. A rule for one member locks the others that have no rule of their own."""
 _MOVE_DEFAULT = ("removeDefaultRoute", "dhcpDefaultRoute")
 _DERIVE_ROUTES = ("sourceRouting", "keepClusterRoutes", "clusterNetworks", "confineRoutes", *_MOVE_DEFAULT)
-"""A rule for ``routes`` or ``rules`` locks these in the same way, but not the reverse."""
+"""Parameters that create or remove routes. A rule for ``routes`` or ``rules`` locks those that have no rule of their
+own. A rule for one of them does not lock ``routes`` or ``rules``."""
 _SYSCTLS = {"interfaceSysctlIPv4": "IPv4", "interfaceSysctlIPv6": "IPv6"}
 _LOCKED = "is locked by the device class and cannot be changed by the claim"
 
@@ -124,6 +130,7 @@ def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObj
     define parameters besides the common ones.
     """
     faults = _violations(policies, of_class, merged, own)
+    # A claim's route may differ from the class's in spelling alone. So after a refusal, compare again by meaning.
     return faults and _violations(policies, _by_meaning(of_class), _by_meaning(merged), own)
 
 
@@ -146,7 +153,8 @@ def _violations(
     locked = {name for policy in policies for name in policy.locked}
     allowed = {name for name, _ in limits}
     if _leaves_routes_open(limits, locked):
-        # Such a claim can divert all traffic anyway. A class that named these parameters would fail on older agents.
+        # A claim that may set any routes can divert all traffic anyway, so it may also move the default route. The
+        # class need not list these parameters, because older agents do not know them and would refuse the class.
         allowed.update(_MOVE_DEFAULT)
 
     changed = list(_changes(of_class, merged)) if policies else []
@@ -248,7 +256,10 @@ def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
 
 
 def _outside(name: str, limit: Limit, of_class: JsonObject, merged: JsonObject) -> Iterator[Fault]:
-    """Yield how a parameter's values break its limit. Values that the class itself sets are always allowed."""
+    """Yield how a parameter's values break its limit. Values that the class itself sets are always allowed.
+
+    ``of_class`` and ``merged`` hold only this parameter's values, by their full paths.
+    """
     if not merged and limit.required:
         yield Fault(name, "is required by the device class")
     elif not merged and of_class and not limit.admits(None):
@@ -290,7 +301,8 @@ def _changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
             yield name, path, repr(value)
 
     def settings(parameters: JsonObject) -> set[tuple[str, object, str]]:
-        # That the class names a link plugin is a setting of its own, whichever parameters the plugin has.
+        # Give each link plugin of ``before`` that is still named a leaf of its own. Then removing the plugin is a
+        # change whichever parameters it has, and adding a parameter to an empty entry changes only that parameter.
         kept = link_plugins.named(before).keys() & link_plugins.named(parameters)
         bare: list[JsonObject] = [{link_plugins.KEY: {name: {}}} for name in kept]
         return {leaf for values in (parameters, *bare) for leaf in leaves(values, "", ())}
@@ -329,6 +341,7 @@ def _resolve(name: str, schemas: Sequence[type]) -> list[Any] | str:
     hints: list[Any] = list(schemas)
     for key in name.split("."):
         children = [child for hint in hints for child in schema.types_at(hint, [key])]
+        # ``own`` is the field of ``Parameters`` that holds a manager's parameters, and not a parameter itself.
         if not children or key in {"", "own", EVERYTHING}:
             known = sorted({known_key for hint in hints for known_key in schema.keys(hint)} - {"own"})
             return f"{name!r} names no parameter: {key!r} {schema.unknown_key(key, known)}"
@@ -342,7 +355,7 @@ def _resolve(name: str, schemas: Sequence[type]) -> list[Any] | str:
 
 def _items(hint: Any) -> list[Any]:
     """Return the item types of a list type, and any other type as it is."""
-    is_mapping = bool(schema.types_at(hint, ["key"]))
+    is_mapping = bool(schema.types_at(hint, ["key"]))  # a mapping has a type for any key, so "key" is arbitrary
     return [hint] if is_mapping else schema.types_at(hint, [0]) or [hint]
 
 

@@ -39,7 +39,7 @@ class Topology:
     uplinks: frozenset[str] = frozenset()
     """The links that no device may take."""
     host_use: Mapping[str, str] = field(default_factory=dict)
-    """Why the host uses a link. One that is no uplink goes only to a device that was selected by name."""
+    """Why the host uses each link. Unless the link is an uplink, a device that was selected by name may take it."""
 
     def primary_name(self, name: str) -> str:
         """Resolve an alternative name."""
@@ -155,9 +155,10 @@ def _dead_ports(link: HostLink, topology: Topology) -> list[HostLink]:
 
 def as_prepared(device: Device, target: Target) -> Device:
     """Return the device with the host link that attach will really move, whatever its manager declared."""
+    # An identity that begins with "tag:" is that of a link that was created for the claim, not of a host link.
     if not isinstance(target, Link) or (device.link is None and target.identity.startswith("tag:")):
         return device
-    # A shareable device lists every link that a share may get, and this share has got its one.
+    # A shareable device lists in ``takes_over`` every link that a share may get. This share takes only its own.
     picked = device.allow_multiple_allocations and target.name in device.takes_over
     return replace(
         device,
@@ -205,4 +206,5 @@ def _name_was_reused(device: Device, topology: Topology) -> bool:
     link = topology.links.get(device.link or "")
     if link is None or link.identity == device.identity:
         return False
+    # An identity begins with its kind, before a colon. Only two of the same kind prove that the links differ.
     return link.identity.partition(":")[0] == device.identity.partition(":")[0]

@@ -1,7 +1,8 @@
 """Merges the managers' device lists with the devices in the ledger, and decides which must be withheld.
 
-The ledger is needed because a manager may not see a device while it is in a pod. A device is withheld if another
-manager has its name or its hardware, or if the rule in ``host_links`` forbids its use.
+A device is *held* while a prepared claim has it. The ledger is needed because a manager may not see a held device while
+it is in a pod. A device is withheld if another manager has its name or its hardware, or if it breaks the *host-link
+rule*: it would take a link that the node or another device needs (see ``host_links``).
 """
 
 from __future__ import annotations
@@ -122,7 +123,8 @@ def _resolve_owners(lists: Mapping[str, Inventory], held: Mapping[str, Allocatio
     for name, row in held.items():
         listed = by_name.pop(name, None)
         item = _as_held(listed, row, lists.get(row.manager))
-        # Once the link is in a pod, another link may get its name.
+        # Reserve the link's name only while the manager still lists the device. Once the link is in a pod, another
+        # link may get that name.
         owners |= dict.fromkeys(_hardware(row.device, moved_link(listed.device) if listed else None), item)
         yield item
 

@@ -99,7 +99,8 @@ def assign(
 ) -> Assignment:
     """Return a device's pool: the recorded one while it is allocated, else the first match by name.
 
-    The recorded pool outlives settings changes, so that a running pod's metadata stays true.
+    ``pinned`` are the pools that the ledger has recorded for the device (see ``pins``). A recorded pool outlives
+    changes of the settings, so that a running pod's metadata stays true.
     """
     matching = sorted(pool.name for pool in pools if matches(pool.filter, device, manager))
     if len(pinned) > 1:

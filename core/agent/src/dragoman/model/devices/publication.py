@@ -1,7 +1,7 @@
 """Decides which of the node's devices are published in ResourceSlices, and why the others are not.
 
-``publication`` takes the merged inventory. It assigns each device to its pool, adds the agent's and the pool's
-attributes, fits the device to the API's limits, and spreads the result over slices.
+``publication`` takes the devices of all managers and of the ledger. It assigns each to its pool, adds the agent's and
+the pool's attributes, fits the device to the API's limits, and spreads the result over slices.
 """
 
 from __future__ import annotations
@@ -23,7 +23,10 @@ from dragoman.model.slices.slice import Placed, PoolSpec, split
 from dragoman_hookspecs import CounterSet, Device, Taint
 
 DRAINING = "it is no longer offered; the shares in use keep working"
-"""Why a shared device with holders is withdrawn. A taint would keep it listed, but not every cluster has taints."""
+"""The reason for not publishing a shared device that claims still use, but that the settings no longer offer.
+
+A taint would stop new allocations and keep the device listed, but not every cluster supports device taints.
+"""
 
 
 class Intended(enum.StrEnum):
@@ -221,7 +224,10 @@ class _PublicationBuilder:
         )
 
     def place(self, decision: Decision) -> Placed:
-        """Find the slice's partition type attribute: the API wants it as a string of every device with counters."""
+        """Return the device with the partition type attribute that its slice is to name, if any.
+
+        The API requires every device with counters in such a slice to have that attribute, as a string.
+        """
         device = decision.device
         wanted = self._partition_types.get(decision.manager)
         if wanted is None or not device.counters:

@@ -21,8 +21,8 @@ def with_core_attributes(
 ) -> dict[str, AttributeValue]:
     """Add ``deviceManager`` and ``pool``, overriding a manager's own of these names.
 
-    Without a pool the value is "", which no pool can be named. A selector that reads a missing attribute fails, and
-    that stops the scheduler for all nodes.
+    A device without a pool gets the value "", which no pool can be named. The attribute is not left out, because a
+    selector that reads a missing attribute fails, and that stops the scheduler for all nodes.
     """
     result = without_core_attributes(attributes, driver=driver)
     for name in sorted(attributes.keys() - result.keys()):
@@ -49,8 +49,10 @@ def fit_attributes(
 ) -> dict[str, AttributeValue]:
     """Cut and drop until the API accepts the attributes; the result is in name order.
 
-    Where there are more than ``room``, or more values than the API accepts, those of ``first`` are kept before those of
-    the standard domain, and these before the rest, each in name order.
+    ``room`` is the number of attributes that the device may have. ``lists`` is whether the cluster accepts lists.
+
+    If there are too many attributes or values, they are kept in this order: the names in ``first``, the names in the
+    domain ``resource.kubernetes.io``, the rest. Within each group, the order is by name.
     """
     valid: dict[str, AttributeValue] = {}
     for name, value in attributes.items():

@@ -1,4 +1,8 @@
-"""Checks a device's capacities and their request policies as the API server would, and drops what it would refuse."""
+"""Checks a device's capacities and their request policies as the API server would, and drops what it would refuse.
+
+A capacity is an amount that a device has, such as bandwidth. Its *request policy* says how much of it one share may
+take: a default, and either a list of valid values or a range with an optional step.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +27,7 @@ def amount(text: object) -> Quantity:
     if not isinstance(text, str):
         raise InvalidQuantity(f"{text!r} is not a quantity: a quantity is a text such as '4' or '1.5Gi'")
     quantity = parse_text(text)
-    if quantity.decimal[1] > _MOST_ZEROS:
+    if quantity.decimal[1] > _MOST_ZEROS:  # the power of ten
         raise InvalidQuantity(f"{text!r} is not a quantity that a device can have")
     return quantity
 
@@ -40,9 +44,11 @@ def amount_error(text: object) -> str:
 def fit_capacity(capacity: Mapping[str, Capacity], *, shareable: bool, room: int, warn: Warn) -> dict[str, Capacity]:
     """Return the capacities that the API accepts, in name order.
 
-    A policy that it would refuse is dropped: a request then takes the whole capacity unless it says otherwise. A
-    capacity that it would refuse is dropped too, but not from a shareable device: that would be shared without limit.
-    Raises ``Unfit``.
+    ``room`` is the number of capacities that the device may have.
+
+    A policy that the API would refuse is dropped. A request then takes the whole capacity unless it says otherwise.
+    A capacity that the API would refuse is dropped too. For a shareable device that raises ``Unfit`` instead, because
+    without the capacity the device would be shared without limit.
     """
     kept: dict[str, Capacity] = {}
     for name, item in sorted(capacity.items()):
@@ -101,19 +107,20 @@ def _range_error(value: Quantity, default: Quantity, policy: RequestPolicy) -> s
     if policy.minimum is None:
         return "a range needs a minimum"
 
-    low = amount(policy.minimum)
-    tops = [] if policy.maximum is None else [amount(policy.maximum)]
-    steps = [] if policy.step is None else [amount(policy.step)]
-    ascending = [low, default, *tops, value]
+    minimum = amount(policy.minimum)
+    maximum_if_set = [] if policy.maximum is None else [amount(policy.maximum)]
+    step_if_set = [] if policy.step is None else [amount(policy.step)]
+    ascending = [minimum, default, *maximum_if_set, value]
     if sorted(ascending) != ascending:
         return "minimum, default, maximum and capacity do not ascend"
-    if _is_too_fine([low, default, *tops, *steps]):
+    if _is_too_fine([minimum, default, *maximum_if_set, *step_if_set]):
         return "beside a fraction, every number of a range is a whole number of thousandths below 2^63"
-    return _step_error(value, low, steps[0], [default, *tops]) if steps else ""
+    return _step_error(value, minimum, step_if_set[0], [default, *maximum_if_set]) if step_if_set else ""
 
 
 def _is_too_fine(numbers: Sequence[Quantity]) -> bool:
-    # With fractions switched on, the API calculates in thousandths where one of the numbers is a fraction.
+    # If the feature gate for fractional ranges is on and one of the numbers is a fraction, the API server calculates
+    # in thousandths. Every number must then be exact in thousandths.
     has_fraction = any(number.nanos % 10**9 for number in numbers)
     return has_fraction and any(Quantity.of_millis(number.millis) != number for number in numbers)
 
@@ -125,7 +132,8 @@ def _step_error(value: Quantity, low: Quantity, step: Quantity, stops: Sequence[
         return "with a step every number lies between 0 and 2^63-1"
     if low + step > value:
         return "the capacity is smaller than minimum and one step"
-    # Unless fractions are switched on, the API rounds each number up before it checks the steps: both must hold.
+    # With the feature gate for fractional ranges, the API server checks the exact numbers (``nanos``). Without it, the
+    # server rounds them up to whole numbers (``units``) first. The gate's state is unknown, so both checks must pass.
     if any((stop.nanos - low.nanos) % step.nanos or (stop.units - low.units) % step.units for stop in stops):
         return "default and maximum are not whole steps above the minimum"
     return ""

@@ -62,7 +62,7 @@ def split(
 
     The result depends neither on the order of the arguments nor on an earlier split, so a restarted agent finds what
     it wrote. Adding, changing or removing a device changes one slice, unless the number of slices doubles or halves.
-    Without ``interleaving``, each slice lists its devices by name.
+    ``interleaving`` chooses the order of the devices in a slice (see ``order``). Without it, they are listed by name.
     """
     ordered = sorted(devices, key=lambda placed: placed.device.name)
     sets = sorted(counter_sets, key=lambda item: item.name)
@@ -80,7 +80,7 @@ def _buckets(devices: Sequence[Device], interleaving: Interleaving | None) -> Se
     if len(devices) <= _MAX_DEVICES:
         return [devices]
 
-    # The hash 0 is in the first bucket for any number of buckets.
+    # Devices that have to go first get the hash 0, which is in the first bucket for any number of buckets.
     hashes = [0 if interleaving and interleaving.goes_first(device) else _hash(device.name) for device in devices]
     count = 2
     while len(devices) > count * _AVERAGE_DEVICES or max(Counter(h % count for h in hashes).values()) > _MAX_DEVICES:
