@@ -49,6 +49,7 @@ _ADDRESSES: Mapping[values.Format[Any], Check] = {
 }
 """The formats whose pattern alone does not decide."""
 _MAC = '@.findAll("[0-9a-fA-F]{2}").join(":")'
+"""A CEL expression for a MAC in any spelling as pairs of digits with colons."""
 _UNICAST = f'{_MAC}.matches("(?i)^[0-9a-f][02468ace](:[0-9a-f]{{2}}){{5}}$") && !{_MAC}.matches("^[0:]+$")'
 _NAME = (
     f'@.matches("^[!-~]{{1,{rules.INTERFACE_NAME_BYTES}}}$") && !@.matches("[/:%]|^(lo|all|default|[.][.]?)$")',
@@ -157,7 +158,10 @@ def _shape(annotation: Any, path: str, value: str) -> Check:
 
 
 def _spelling(format_: values.Format[Any], base: Any) -> Check:
-    """Return the check for the spellings of a format. It must not fail, because an error admits the object."""
+    """Return the check for the spellings of a format.
+
+    Its evaluation must never raise an error, because the policy then admits the object.
+    """
     if format_.choices:
         condition = f"{json.dumps(format_.choices)}.exists(c, c.lowerAscii() == @.lowerAscii())"
         return f"type(@) == string && {condition}", " or ".join(format_.choices)

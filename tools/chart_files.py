@@ -59,6 +59,7 @@ _RULES: Mapping[str, JsonObject] = {
     "health.interval": _between(1, 3600),
     "orphans.graceTime": _between(0, 604_800),
     "monitoring.listen": {
+        # "off", or an address with a port up to 65535.
         "pattern": "^(off|.*:([0-5]?[0-9]{1,4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))$"
     },
     "monitoring.heartbeat": _between(1, 3600),
@@ -88,7 +89,7 @@ _RULES: Mapping[str, JsonObject] = {
     "*.vlan.ifaces[]": {"required": ["vlans"]} | _name_or_selectors("parentIfName") | _NEEDS_SHARED,
     "*.vlan.ifaces[].vlans": {"minItems": 1},
     "*.vlans[]": _between(1, 4094) | {"pattern": f"^{VLANS.pattern}$"},
-    "*.ifaces[].*andwidth": _between(10**6, 10**13),
+    "*.ifaces[].*andwidth": _between(10**6, 10**13),  # bandwidth and defaultBandwidth
     "*.sriov.ifaces[].bandwidth": _between(2 * 10**6, 10**14),
     "*.sriov.*[].mtu": _between(68, 65535),
     "*.sriov.*[].vfCount": _between(0, 65535),
@@ -166,6 +167,7 @@ def _settings(schema: JsonObject, path: str, *, nullable: bool = False) -> JsonO
         result.setdefault("properties", {})[key] = below
 
     for pattern, keywords in _RULES.items():
+        # fnmatch would read "[]" as the start of a character class.
         if fnmatchcase(path, pattern.replace("[]", "[[]]")):
             result |= keywords
 

@@ -38,6 +38,7 @@ WORKSPACE = Path(__file__).resolve().parent.parent
 FOLDER = WORKSPACE / "docs"
 _PART = re.compile(r"(<!-- generated: (?P<name>[\w./-]+) -->\n)(?P<text>.*?)(<!-- end -->\n)", re.DOTALL)
 _QUESTIONS = ("When", "How often", "May already be true", "Never", "Raises")
+"""The labelled paragraphs of a hook's docstring, such as ``When: …``."""
 Transitions = Mapping[Any, frozenset[Any]]
 
 
@@ -89,7 +90,7 @@ def specs() -> list[Callable[..., Any]]:
 
 
 def chapter(hook: Callable[..., Any]) -> str:
-    """Describe one hook: signature, what it does, the five answers, its request."""
+    """Describe one hook: its signature, what it does, its answers to the ``_QUESTIONS``, and its request."""
     signature = inspect.signature(hook)
     result = str(signature.return_annotation).replace("req.", "")
     arguments = ", ".join(

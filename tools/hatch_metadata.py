@@ -41,6 +41,7 @@ def _pinned_url(root: Path) -> str | None:
     def git(*arguments: str) -> str:
         return subprocess.check_output(["git", *arguments], cwd=root, text=True).strip()  # noqa: S603, S607 - pip's git
 
+    # pip clones into a folder with one of these names. A clone of one commit is on no branch.
     temporary = root.name.startswith("pip-req-build-") or root.parent.name.startswith("pip-install-")
     if not temporary or not (root / ".git").exists() or git("branch", "--show-current"):
         return None

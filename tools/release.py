@@ -76,7 +76,7 @@ def require_emulator(architecture: str) -> None:
     if architecture == agent_image.NATIVE:
         return
     handler = Path(f"/proc/sys/fs/binfmt_misc/qemu-{agent_image.ARCHITECTURES[architecture]}")
-    # With the flag F, the kernel opens the emulator when it is registered.
+    # With the flag F, the kernel opens the emulator when it is registered, so the image need not contain it.
     if not handler.exists() or not re.search(r"\Aenabled$.*^flags: \w*F", handler.read_text("ascii"), re.M | re.S):
         raise Failed(
             f"--arch {architecture} needs {handler}, enabled and with the flag F; install qemu-user-static, "
@@ -143,7 +143,7 @@ def check_image(image: str, architecture: str) -> None:
     machine = run("uname", "--machine").strip()
     if machine != agent_image.ARCHITECTURES[architecture]:
         raise Failed(f"the image for {architecture} has programs for {machine}; --base must exist for {architecture}")
-    run("sh", "-c", "command -v nft")  # under QEMU it cannot start, for lack of its netlink family
+    run("sh", "-c", "command -v nft")  # Only looked for: nft cannot start under QEMU, which lacks its netlink family.
     run("python", "-c", _IMPORT_EVERYTHING, *(member.package for member in distributions.in_image()))
 
     plugins = json.loads(run("dragoman", "plugins", "--output=json"))

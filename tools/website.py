@@ -18,9 +18,11 @@ from pathlib import Path
 
 WORKSPACE = Path(__file__).resolve().parent.parent
 _LINK = re.compile(r"\]\((?!https?:)([^)#]+)(#[^)]*)?\)")
+"""A relative Markdown link. The groups are its path and its fragment."""
 _STATE_DIAGRAM = re.compile(r"```mermaid\nstateDiagram-v2\n(.*?)```\n", re.DOTALL)
 _LANGUAGES = {".py": "python", ".yaml": "yaml", ".json": "json", ".toml": "toml"}
 _API_SECTION = "Reference"
+"""The API reference joins the last group of the navigation whose caption begins with this."""
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -75,6 +77,7 @@ def sources(root: Path) -> dict[str, str]:
 
 def navigation(readme: Path, text: str) -> dict[str, dict[Path, str]]:
     """Return the pages of each group that the README lists, with their titles. Contributor pages come last."""
+    # Each "###" heading below "## Documentation", with the text up to the next heading.
     parts = re.findall(r"^### (.*)\n((?s:.*?))(?=^#|\Z)", text.partition("## Documentation")[2], re.MULTILINE)
     groups = [group for part in parts for group in _groups(*part)]
     # A link to a section is no entry of its own.

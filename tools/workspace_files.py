@@ -122,6 +122,7 @@ def _standard_plugins() -> str:
 
 
 def _packages() -> dict[str, str]:
+    """Return the package of each standard plugin, by every name under which settings or parameters can refer to it."""
     packages = {}
     for entry, owner in _entry_points():
         for descriptor in descriptors.installed([entry]):

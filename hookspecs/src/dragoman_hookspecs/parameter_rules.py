@@ -42,7 +42,8 @@ _ETHTOOL_NAME = re.compile(r"[ -~]{1,32}")
 def check_parameters(parameters: Parameters, *, complete: bool = False) -> list[Fault]:
     """Return every error with its path. Combinations are checked once each value is valid by itself.
 
-    ``complete``: no other config and no manager will add addresses, so a gateway without any is an error.
+    With ``complete``, these are all the parameters that the device will get: no other config and no manager adds any.
+    Then it is also an error if a parameter lacks another that it needs, or a gateway lacks an address in its subnet.
     """
     return check_values(parameters) or [
         *_faults(_combinations(parameters)),
@@ -267,7 +268,8 @@ def _route_conflicts(parameters: Parameters, *, complete: bool) -> Iterator[Faul
     on_link = subnets + [route.network for route in routes if route.gateway is None]
     # With addresses from elsewhere, only the node knows which gateways are reachable.
     subnets_known = (subnets or complete) and not (parameters.dhcp or parameters.inherit or parameters.address_from)
-    # The kernel adds a route for each subnet, which can collide too.
+    # The gateway of each route so far, by destination, table and metric. It starts with the routes that the kernel adds
+    # for the link's subnets, which can collide too. In IPv6 they have the metric 256.
     gateways: dict[object, str | None] = {
         (net, None, None if net.version == 4 else 256): None for net in subnets if net.num_addresses > 1
     }

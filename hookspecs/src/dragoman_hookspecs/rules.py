@@ -40,7 +40,8 @@ MTU_MIN_IPV6 = 1280
 MTU_MAX = 65536
 
 _RESERVED_INTERFACE_NAMES = frozenset({"lo", "all", "default"})
-# '/' and '..' would leave the sysctl folder, ':' marks an alias, and '%' is a pattern that the kernel fills in.
+# Visible ASCII. ``interface_name`` also refuses '/' and '..', which would leave the sysctl folder, ':', which marks an
+# alias, and '%', which is a pattern that the kernel fills in.
 _INTERFACE_NAME = re.compile(r"[!-~]+", re.ASCII)
 _SYSCTL_LEAF = re.compile(r"[a-z0-9_]+", re.ASCII)
 _DNS_LABEL_LENGTH = 63

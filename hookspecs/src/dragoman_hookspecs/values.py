@@ -19,6 +19,7 @@ from typing import Annotated, Any, Generic, TypeVar
 T = TypeVar("T")
 
 _SHOWN = 60
+"""The length up to which an error message quotes a refused value."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -158,7 +159,7 @@ BOOLEAN = Format(
 def _sysctl(text: str) -> str:
     if re.fullmatch(BOOLEAN.pattern, text.strip()):
         return str(int(BOOLEAN.convert(text.strip())))
-    # The kernel reads hexadecimal too. What is no number is left to the check of that sysctl.
+    # The kernel reads hexadecimal too. Text that is not a number is left to the check of that sysctl.
     is_number = re.fullmatch(f" *-?({_WHOLE}|0[xX][0-9a-fA-F]{{1,16}}) *", text)
     return str(int(text, 0)) if is_number else text
 
@@ -188,7 +189,10 @@ def _pci_address(text: str) -> str:
 
 
 def _pci_id_advice(value: object) -> str:
-    """Return how to quote a PCI ID. ``0x1017`` and ``4119`` are the same number to YAML, and two IDs to us."""
+    """Return how to quote a PCI ID that YAML has read as a number.
+
+    ``0x1017`` and ``4119`` are the same number to YAML, but two different IDs, so the advice may have to offer both.
+    """
     if type(value) is not int:
         return ""
     if 1000 <= value <= 9999:
@@ -221,7 +225,7 @@ _IP = "[0-9a-fA-F:.]+"
 def _network(text: str) -> str:
     network = ipaddress.ip_network(text)
     if "/" not in text and network.network_address.is_unspecified:
-        raise ValueError(text)  # meant as every address, but it would be one
+        raise ValueError(text)  # "0.0.0.0" or "::" is meant as every address, but would be a single one
     return str(network)
 
 
@@ -293,6 +297,7 @@ VLANS = Format(
 _MEGA = 10**6
 _AMOUNT = "[+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?"
 _DECIMAL_SUFFIXES = {suffix.strip(): Decimal(1000) ** power for power, suffix in enumerate("num kMGTPE", -3)}
+"""From ``n`` (nano) to ``E`` (exa). The space in the text stands for no suffix."""
 _BINARY_SUFFIXES = {f"{suffix}i": Decimal(1024) ** power for power, suffix in enumerate("KMGTPE", 1)}
 _SUFFIXES = _DECIMAL_SUFFIXES | _BINARY_SUFFIXES
 _QUANTITY = f"(?P<amount>{_AMOUNT})(?P<suffix>{'|'.join(_SUFFIXES)})"
@@ -309,7 +314,8 @@ def bits_per_second(quantity: str) -> int:
 def _bits(text: str) -> int:
     """Return a rate in bits per second."""
     quantity = re.sub(f" |{_BITS}$", "", text)
-    # Kubernetes reads m as milli. Before a unit, as in tc's 100mbit, it is mega.
+    # Kubernetes reads a final m as milli. Before a unit, as in tc's 100mbit, it is mega. A milli value that comes to
+    # less than 1M is refused, because it was probably meant as mega.
     if not text.endswith("m"):
         quantity = re.sub("K$", "k", re.sub("[kmgt]", lambda prefix: prefix[0].upper(), quantity))
     elif bits_per_second(quantity) < _MEGA:

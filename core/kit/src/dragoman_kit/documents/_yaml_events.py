@@ -23,11 +23,15 @@ MAX_DEPTH: Final = 256
 MAX_ALIASED_VALUES: Final = 5_000_000
 """Values that aliases may add to one input; a string counts once more for every 16 characters."""
 _ALIASED_PER_BYTE, _ALWAYS_ALIASED = 100, 100_000
-"""A small input has a lower limit, so that a few lines cannot keep a command busy for minutes."""
+"""A small input has a lower limit, so that a few lines cannot keep a command busy for minutes.
+
+That limit is the first number for each byte of the input, but at least the second.
+"""
 
 _COLLECTION_TAGS: Final = frozenset({None, "!", f"{_scalars.TAG}map", f"{_scalars.TAG}seq"})
 _TOO_DEEP: Final = f"it is nested too deeply: the limit is {MAX_DEPTH} levels"
 _UNFINISHED: Final = object()
+"""Stands for an anchor whose value is still being read, so that an alias inside that value can be refused."""
 _QUOTED_INPUT: Final = re.compile(r"""(?:, but found|(?<=character)|(?<=handle)) (['"]).*\1""")
 """Without libyaml, PyYAML quotes the text that it stopped at."""
 

@@ -1,4 +1,4 @@
-"""Record a link's state on the host, so that it can be restored when the link returns."""
+"""Takes a link's *snapshot*: the record of its state on the host, which is restored when it returns from a pod."""
 
 from __future__ import annotations
 
@@ -90,7 +90,8 @@ def _record_settings(snapshot: LinkSnapshot, netlink: Netlink, link: LinkInfo, h
     driver = _ethtool.Driver(netlink, link.name)
     snapshot["programs"] = [list(program) for program in _ebpf.programs(link)]
     if identity.tag_of(link) is not None:
-        # Nobody on the host has tuned a link that Dragoman created, but it can serve a second sandbox.
+        # Nobody on the host has tuned a link that Dragoman created. Its features are still recorded, because the link
+        # can serve a second pod sandbox, which must not get what the first one changed.
         snapshot["ethtool"] = driver.features()
         return
 
@@ -104,6 +105,7 @@ def _record_settings(snapshot: LinkSnapshot, netlink: Netlink, link: LinkInfo, h
 
 
 def _is_own_address(entry: Entry) -> bool:
+    """Return whether an address must be restored. The kernel forms its own and temporary addresses again by itself."""
     if entry.get("proto") in _ADDRESS_OF_KERNEL:
         return False
     return not (entry["family"] == _AF_INET6 and entry["flags"] & _IFA_F_TEMPORARY)

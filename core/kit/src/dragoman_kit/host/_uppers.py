@@ -1,4 +1,7 @@
-"""Finds the links that others have stacked on the host's links, here and in other network namespaces."""
+"""Finds *upper* links: those that are stacked on the host's links, as a VLAN is, here and in other network namespaces.
+
+A link is *foreign* if Dragoman did not create it.
+"""
 
 from __future__ import annotations
 

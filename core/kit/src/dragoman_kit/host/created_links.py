@@ -1,4 +1,6 @@
-"""Creates and deletes Dragoman's own links, each marked by a tag (see ``tags``). No other link is ever deleted.
+"""Creates and deletes Dragoman's own links. No other link is ever deleted.
+
+Each has a *tag* in its alias, which names the manager that owns it and its allocation (``tags``).
 
 A link is created under a staging name derived from its tag, then tagged and renamed in one step. After a crash in
 between, the next attempt recognises it by that name.

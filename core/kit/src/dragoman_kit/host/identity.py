@@ -45,12 +45,12 @@ def identify(link: LinkInfo) -> str:
 
 def matches(identity: str, link: LinkInfo) -> bool:
     """Whether the link has that identity. The current MAC counts only if there is no permanent one."""
-    sort, _, value = identity.partition(":")
-    if sort == "tag":
+    identity_type, _, value = identity.partition(":")
+    if identity_type == "tag":
         return tag_of(link) == value
-    if sort in ("pci", "vmbus"):
-        return link.parent_bus == sort and link.parent_device == value
-    return sort == "mac" and (link.permanent_mac or link.mac or "").lower() == value.lower()
+    if identity_type in ("pci", "vmbus"):
+        return link.parent_bus == identity_type and link.parent_device == value
+    return identity_type == "mac" and (link.permanent_mac or link.mac or "").lower() == value.lower()
 
 
 def is_surely(identity: str, link: LinkInfo) -> bool:
@@ -70,12 +70,14 @@ def find(links: Iterable[LinkInfo], identity: str, mac: str | None = None) -> Li
     """
     matching = [link for link in links if matches(identity, link)]
 
+    # Each step below narrows the choice, unless that would leave no link.
     # Stacked links inherit the hardware's MAC, but only the hardware has it as its permanent MAC. A pod with NET_ADMIN
     # can also copy our tag to another link.
     matching = [link for link in matching if link.permanent_mac] or matching
-    # A bridge or bond of ours has a port's MAC.
+    # A bridge or bond that Dragoman created has the MAC of one of its ports. The port is meant, which has no tag.
     matching = [link for link in matching if tag_of(link) is None] or matching
-    matching = [link for link in matching if hardware.is_netvsc(link)] or matching  # A VF can join it at any time.
+    # A VF with the same MAC can join a netvsc link at any time. The netvsc link is meant.
+    matching = [link for link in matching if hardware.is_netvsc(link)] or matching
     matching = [link for link in matching if link.mac == mac] or matching
 
     if len(matching) > 1:
@@ -86,9 +88,9 @@ def find(links: Iterable[LinkInfo], identity: str, mac: str | None = None) -> Li
 
 def candidates(netlink: Netlink, identity: str) -> list[LinkInfo]:
     """List the links that may have an identity, without parsing all the others."""
-    sort, _, value = identity.partition(":")
+    identity_type, _, value = identity.partition(":")
     try:
-        needle = bytes.fromhex(value.replace(":", "")) if sort == "mac" else value
+        needle = bytes.fromhex(value.replace(":", "")) if identity_type == "mac" else value
     except ValueError:
         return []
     return netlink.links(mentioning=(needle,))

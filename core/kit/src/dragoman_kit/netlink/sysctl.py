@@ -21,6 +21,7 @@ __all__ = ["differing", "write", "write_existing"]
 _VALUE_BYTES = 4096
 _MEMO_SECONDS = 60  # How long a change of the namespace's defaults can go unnoticed.
 _NOT_IN_NETLINK = {"stable_secret", "ra_honor_pio_life", "ra_honor_pio_pflag", "regen_min_advance"}
+"""The sysctls that netlink does not report, so that a fingerprint says nothing about them."""
 _IN_NETLINK = (KNOWN_SYSCTLS["IPv4"] | KNOWN_SYSCTLS["IPv6"]) - _NOT_IN_NETLINK
 
 
@@ -44,7 +45,8 @@ def write_existing(proc: Path, family: str, interface: str, leaves: Mapping[str,
 
 def write_named(proc: Path, interface: str, sysctls: Mapping[str, str]) -> None:
     """Write sysctls by their full names, in which ``IFNAME`` stands for the interface. Raises like ``write``."""
-    # Some sysctls of all interfaces overwrite those of each, so the more specific name comes later.
+    # Some sysctls of all interfaces overwrite those of each one. So shorter names come first, and among equally long
+    # ones those with ".all.".
     for name in sorted(sysctls, key=lambda name: (name.count("."), ".all." not in name, name)):
         if fault := rules.interface_name(interface) or check_pod_sysctl(name, sysctls[name]):
             raise DeviceError(f"sysctl {name} is not written: {fault}")
@@ -55,9 +57,12 @@ def write_named(proc: Path, interface: str, sysctls: Mapping[str, str]) -> None:
 def differing(proc: Path, interface: str, fingerprint: Hashable = None) -> dict[str, dict[str, str]]:
     """Return the writable sysctls of an interface that differ from the namespace's defaults, by family.
 
-    A link that leaves a namespace and comes back has the defaults again. The IPv6 MTU follows the link's and is left
-    out. This reads about 200 files. With a ``fingerprint`` of the namespace and of the values that netlink reports,
-    links that are configured alike share most of that work for a minute.
+    These are what must be restored, because a link that leaves a namespace and comes back has the defaults again. The
+    IPv6 MTU follows the link's and is left out.
+
+    This reads about 200 files. A ``fingerprint`` saves most of that: it stands for the namespace and for the values
+    that netlink reports. For a minute, links with an equal fingerprint read only the sysctls that differed on the first
+    such link, and those that netlink does not report.
     """
     by_family = {}
     for family in ("ipv4", "ipv6"):

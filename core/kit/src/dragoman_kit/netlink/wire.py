@@ -34,6 +34,7 @@ TABLE_COMPAT = 252
 _CLASSES = ("LINK", "ADDRESS", "ROUTE", "NEXTHOP", "RULE", "NEIGHBOUR", "TRAFFIC_CONTROL", "NETFILTER")
 _HEADER = struct.Struct("=IHHII")
 _RTM_KINDS, _RTM_GET = 4, 2
+"""rtnetlink's message types come in groups of four: new, delete, get and set."""
 _CACHED_MESSAGES = 256
 
 
@@ -73,6 +74,7 @@ def encode(kind: MessageClass, entry: Entry, type_: int, flags: int, sequence: i
 def entry_of(kind: MessageClass, data: bytes) -> Entry:
     """Flatten one message of that class."""
     length, type_, *_ = _HEADER.unpack_from(data)
+    # The flags, sequence number and port are zeroed, so that equal answers share one entry of the cache.
     entry: Entry = msgspec.json.decode(_as_json(kind, _HEADER.pack(length, type_, 0, 0, 0) + data[_HEADER.size :]))
     return entry
 

@@ -23,7 +23,10 @@ _DAD_FAILED, _TENTATIVE, _PERMANENT = 0x08, 0x40, 0x80
 
 
 def updated(record: Record, changed: Attached | None) -> Attached | None:
-    """Return ``changed``, or else ``record.attached``, with the present addresses. None if nothing has changed."""
+    """Return the record's attached state with the link's present autoconfigured addresses; None if nothing has changed.
+
+    ``changed`` is a newer state than ``record.attached``, if the caller has one, such as after a new DHCP lease.
+    """
     attached = changed or record.attached
     if attached is None or record.netns is None or not attached.interface:
         return changed

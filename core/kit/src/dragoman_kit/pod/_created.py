@@ -1,4 +1,7 @@
-"""Create a link inside a pod, configure it as ``move_in`` does, and delete it."""
+"""Create a link inside a pod, configure it as ``move_in`` does, and delete it.
+
+The link is recognized by the *tag* in its alias, which names its manager and its allocation.
+"""
 
 from __future__ import annotations
 

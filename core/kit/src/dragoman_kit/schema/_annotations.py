@@ -55,7 +55,7 @@ def keys(hint: Any, path: Sequence[Segment] = ()) -> list[str]:
 
 
 def _children(hint: Any, segment: Segment) -> list[Any]:
-    """Return the type of one part of a value. From the environment an index comes as text."""
+    """Return the type of one part of a value. An index may be text, as it is in a setting from the environment."""
     if hint is Any:
         return [Any]
     if dataclasses.is_dataclass(hint):

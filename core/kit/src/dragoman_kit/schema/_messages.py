@@ -60,7 +60,10 @@ def from_errors(hint: Any, data: object, errors: Iterable[Mapping[str, Any]]) ->
 
 
 def shown(value: object, path: Sequence[Segment] = ()) -> str:
-    """Show the value at ``path`` in a message, shortened. Secrets go first: a part of one could not be found later."""
+    """Format the value at ``path`` for a message, shortened.
+
+    Secrets are removed before the text is cut, because a part of a secret could not be recognized later.
+    """
     match value:
         case dict():
             return "an object"
@@ -125,7 +128,7 @@ def _merge(path: str, faults: Sequence[Fault | _Mismatch]) -> Fault:
     distinct = list(dict.fromkeys(faults))
     mismatches = [fault for fault in distinct if isinstance(fault, _Mismatch)]
     if len(mismatches) == len(distinct) > 1 and len({mismatch.found for mismatch in mismatches}) == 1:
-        # Without advice: that for one alternative may be wrong for another.
+        # The advice is left out, because the advice for one alternative may be wrong for another.
         expected = " or ".join(mismatch.expected for mismatch in mismatches)
         return Fault(path, _Mismatch(path, expected, mismatches[0].found).message)
     return Fault(path, "; ".join(fault.message for fault in distinct))

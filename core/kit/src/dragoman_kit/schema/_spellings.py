@@ -1,4 +1,7 @@
-"""Rewrites the values in JSON data to their normal form, as ``dragoman_hookspecs.values`` defines it."""
+"""Rewrites the values in JSON data to their normal form, such as ``"3"`` to ``3`` where the type is ``int``.
+
+``dragoman_hookspecs.values`` defines the *formats*: which spellings a kind of value has. A *hint* is a type annotation.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,10 @@ from dragoman_kit.schema._paths import Segment
 
 _BY_TYPE: dict[Any, values.Format[Any]] = {int: values.INTEGER, float: values.NUMBER, bool: values.BOOLEAN}
 _Parts = dict[tuple[int, Segment], list[Any]]
-"""The types of the parts of a type, by its id, because not every annotation can be hashed. Long lists repeat them."""
+"""A cache of the types under one key or index of a type, which the items of long lists ask for again and again.
+
+The type is represented by its ``id``, because not every annotation can be hashed.
+"""
 
 
 def normalise(hint: Any, data: Any, path: Sequence[Segment] = ()) -> Any:

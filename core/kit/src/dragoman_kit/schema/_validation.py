@@ -45,9 +45,9 @@ def decode(cls: type[_T], data: object, path: str = "") -> _T:
         except KeyboardInterrupt:
             raise
         except BaseException as error:  # noqa: BLE001 - checks of a plugin's class may even raise SystemExit
-            broke = redact_text(described(error), secrets_in(data))
-            # Without its cause, whose text a traceback would show.
-            raise UnusableSchema(f"a check of {cls.__name__} broke: {broke}") from None
+            failure = redact_text(described(error), secrets_in(data))
+            # Not chained to the original error, whose unredacted text a traceback would show.
+            raise UnusableSchema(f"a check of {cls.__name__} broke: {failure}") from None
         else:
             return instance
 

@@ -5,8 +5,9 @@ The agent opens this *view* for itself and all plugins, and the kernel's events 
 A read first applies the queued events. The kernel queues an event before it acknowledges the change, so a caller sees
 its own changes. Each part has its own socket and is loaded at its first use, and again after it has lost events.
 
-The kernel removes some routes without an event, so no part applies removals to a copy of the routes. The route to the
-API server is always looked up. ``test_view.py`` compares the view with fresh dumps after random changes.
+The kernel removes some routes without an event, so a copy of the routes cannot be kept current from events alone. The
+default routes are therefore dumped again when they may have changed, and the other routes are only indexed. The route
+to the API server is always looked up. ``test_view.py`` compares the view with fresh dumps after random changes.
 """
 
 from __future__ import annotations
@@ -78,7 +79,10 @@ class HostView:
 
 
 def of(netlink: Netlink) -> Parts:
-    """Return the open view if both the handle and the calling thread are in its namespace, or else an empty one."""
+    """Return the open view if both the handle and the calling thread are in its namespace.
+
+    Otherwise return parts that cache nothing, and ask the kernel at every read.
+    """
     with contextlib.suppress(OSError):
         if _open:
             cookie = netns.own().cookie

@@ -1,7 +1,8 @@
-"""The part of the host view that has the addresses. It decodes them itself.
+"""The addresses in the *host view*, the cache of the host's network state that the kernel's events keep current.
 
-kube-proxy's IPVS mode adds an address for every Service, which is too many for pyroute2's decoder.
-The kernel reports every removal, but an IPv6 address that it configures itself only after duplicate address detection.
+This module decodes the messages itself, because kube-proxy's IPVS mode adds an address for every Service, which is too
+many for pyroute2's decoder. The kernel reports every removal of an address. But it reports a new IPv6 address that it
+configures itself only after duplicate address detection.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from dragoman_kit.netlink import Netlink, _prefilters, nlattr, wire
 from dragoman_kit.netlink._subscription import ADDRESSES, NEWADDR, Event, Subscription
 
 _RTM_GETADDR = 22
+# Offsets in an address message.
 _FAMILY, _PREFIX_LENGTH, _ATTRIBUTES = 16, 17, 24
 _IFA_ADDRESS, _IFA_LOCAL = 1, 2
 
@@ -32,6 +34,7 @@ class Addresses(Part):
 
     _assignments: dict[str, tuple[_Assignment, ...]]
     _with_subnet: set[str]
+    """The addresses that have a subnet: those that are neither a /32 or /128 nor IPv6 link-local."""
 
     def read(self, netlink: Netlink) -> list[str]:
         """Return each address once, without its prefix length."""

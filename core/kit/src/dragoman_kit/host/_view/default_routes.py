@@ -1,4 +1,6 @@
-"""The part of the host view that has the default routes, which the kernel cannot dump without all the others.
+"""The default routes in the *host view*, the cache of the host's network state that the kernel's events keep current.
+
+They are worth caching, because the kernel cannot dump them without all other routes.
 
 An IPv4 route disappears without an event when its link goes down, or its source address or nexthop object is deleted.
 Its flags follow the carrier just as silently. So an event that may have such an effect causes a new dump.
@@ -19,7 +21,9 @@ from dragoman_kit.netlink._subscription import Event, Subscription
 
 _TYPE_UNICAST = 1
 _FAMILY = 16
+"""The offset of the address family in a message."""
 _LOOPBACK = 1
+"""The index of the link ``lo``."""
 
 
 class DefaultRoutes(Part):
@@ -27,6 +31,7 @@ class DefaultRoutes(Part):
 
     _routes: list[Entry]
     _sources: set[bytes]
+    """The routes' packed source addresses."""
     _links: dict[int, object]
     """The state of the routes' links at the last dump; None if it is not known."""
 
@@ -42,7 +47,8 @@ class DefaultRoutes(Part):
         return Subscription(groups, accepts=events.NO_SPECIFIC_ROUTES)
 
     def _load(self, netlink: Netlink) -> None:
-        # The kernel sends an event before it removes the routes. Unlike a dump of routes, this waits for its lock.
+        # The kernel sends an event before it has removed the routes, and a dump of routes does not wait for that.
+        # Reading a link does wait for the kernel's lock, so the removal is complete afterwards.
         netlink.link_at(_LOOPBACK)
         routes = netlink.default_routes(type_=_TYPE_UNICAST)  # the kernel then skips the local routes of every link
         self._routes = [route for route in routes if route["type"] == _TYPE_UNICAST]
@@ -53,10 +59,13 @@ class DefaultRoutes(Part):
         super()._reload(netlink)
         if self._valid:
             states = {index: _state(link) for index in self._links if (link := netlink.link_at(index))}
-            self._apply_pending()  # while no state is known, because these may be newer than the routes
+            # These states may be newer than the routes. So the queued events are applied while no state is known, which
+            # makes any event of these links cause another dump.
+            self._apply_pending()
             self._links |= states
 
     def _apply(self, event: Event) -> bool:
+        """Return False, which causes a new dump, if the event may have changed a default route."""
         message = event.message
         match event.type:
             case events.NEWROUTE | events.DELROUTE:
@@ -70,6 +79,7 @@ class DefaultRoutes(Part):
                 return message[_FAMILY] != socket.AF_INET or link_index(message) not in self._links
             case events.DELADDR:
                 return link_index(message) not in self._links and local_and_peer(message)[0] not in self._sources
+        # The remaining events are about nexthop objects.
         return all("nh_id" not in route for route in self._routes)
 
 

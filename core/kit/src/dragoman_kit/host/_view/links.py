@@ -1,4 +1,4 @@
-"""The part of the host view that has the links.
+"""The links in the *host view*, the cache of the host's network state that the kernel's events keep current.
 
 Only the ends of the pods' veth pairs are remembered, because only they come by the hundred. The kernel reports a lost
 carrier late, and many changes of a link that is down not at all. So for every other link the view only knows that it
@@ -27,6 +27,7 @@ class Links(Part):
     def read(self, netlink: Netlink) -> list[LinkInfo]:
         """Return the links in the order of their indexes."""
         with self._current(netlink) as loaded:
+            # One dump of all links may cost less than a request for each link that must be asked about.
             if not loaded and len(self._to_ask) * (_LINKS_PER_REQUEST - 1) > len(self._remembered):
                 self._reload(netlink)
             elif not loaded:

@@ -1,4 +1,6 @@
-"""The part of the host view that has the links that are stacked on the host's from other network namespaces.
+"""Finds the *upper* links in other network namespaces: those that are stacked on the host's links, as a macvlan is.
+
+This is a part of the *host view*, the cache of the host's network state that the kernel's events keep current.
 
 A namespace is entered when it is first seen, and again after one of its links has changed. ``IFLA_TARGET_NETNSID``
 would save entering, but it gives the host an id in its own namespace, after which Open vSwitch and our own listener
@@ -23,11 +25,15 @@ from dragoman_kit.netlink._subscription import DELNSID, LINKS, NAMESPACE_IDS, Ev
 
 _RTM_GETNSID, _NSID_ATTRIBUTES, _NETNSA_NSID = 90, 20, 1
 _STACKED = frozenset({"vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec", "ipoib", "vxlan"})
-"""Kinds whose link in another namespace is surely a lower one. Others name their peer there, or repeat their index."""
+"""The kinds for which a link that they name in another namespace is surely the link below them.
+
+Other kinds name their peer there, or repeat their own index.
+"""
 _NETNS_MOUNT = re.compile(rb" net:\[(\d+)\] (\S+) ")
 """Root and mount point of a network namespace in mountinfo (proc(5))."""
 
 _Mount = tuple[bytes, bytes]
+"""A mounted namespace: its inode number and its mount point."""
 
 
 class Upper(NamedTuple):
@@ -64,6 +70,7 @@ class Namespaces(Part):
 
     def _enter(self, netlink: Netlink, host: int, mount: _Mount) -> list[Upper]:
         """Read the upper links in one namespace, and remember them if events will report their changes."""
+        # mountinfo writes a space and some other characters as octal escapes.
         path = os.fsdecode(re.sub(rb"\\([0-7]{3})", lambda match: bytes([int(match[1], 8)]), mount[1]))
         with netns.opened(path) as handle, Netlink.inside(handle) as inside:
             own_id = _id_of(netlink, handle)

@@ -15,7 +15,7 @@ from dragoman_kit.pod._dhcp.client import Lease
 from dragoman_kit.pod._routing.withholding import Precedence
 
 _LATER_KEYS = ("host_ip", "default_route", "host_name")
-"""Fields of the link that are stored at the top, because earlier versions accept new keys only there."""
+"""Fields of ``LeasedLink`` that are stored at the file's top level. Earlier releases reject new keys in ``link``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -23,13 +23,16 @@ class LeasedLink:
     """A link in a pod that uses DHCP, with the parameters that its client needs."""
 
     identity: str
+    """The text by which the link is recognized in any namespace, such as ``pci:0000:03:00.1``."""
     target: Netns
+    """The pod's namespace."""
     index: int
     client_id: str
+    """The DHCP client identifier. If it is empty, the MAC identifies the client."""
     table: int
     """The table for the lease's routes."""
     routes: Sequence[Entry]
-    """The link's own IPv4 routes, which the kernel drops with the address."""
+    """The link's IPv4 routes that are not from the lease. The kernel drops them with the address."""
     detect_conflicts: bool
     probe_on: int | None
     """The index of a host link that sends the conflict probes in this link's place."""

@@ -34,7 +34,7 @@ class Leases:
         self._lock = threading.Lock()
         self._renewals: dict[Path, Renewal] = {}
         self._pending: dict[Path, Renewal] = {}
-        # A dead server must not occupy every hook thread of the manager.
+        # Limits how many callers wait for a lease, so that a dead DHCP server cannot occupy every hook thread.
         self._waiting = threading.Semaphore(_MAX_WAITING)
 
     def acquire(self, link: LeasedLink) -> None:
