@@ -62,6 +62,7 @@ def _children(task: Path) -> list[int]:
 
 def _is_stopped(task: Path) -> bool:
     """Return whether a thread is stopped, traced, a zombie, dead, or gone."""
+    # In ``stat``, the letter of the state follows the command's name, which is in parentheses and may contain any.
     with contextlib.suppress(OSError):
         return (task / "stat").read_bytes().rpartition(b") ")[2][:1] in b"TtZX"
     return True

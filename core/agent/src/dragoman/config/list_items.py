@@ -17,6 +17,7 @@ from dragoman_kit.redaction import redact
 
 def offers_devices(path: Sequence[str]) -> bool:
     """Return whether a list at this path holds pools, or the entries of a manager."""
+    # A manager's list has the path deviceManagerConfigs.MANAGER.LIST.
     return tuple(path) == ("pools",) or (len(path) == 3 and path[0] == MANAGER_PART)
 
 

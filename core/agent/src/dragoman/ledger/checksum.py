@@ -1,8 +1,10 @@
 """Detects damaged ledger rows: each row's JSON document carries a checksum of itself and the row's other columns.
 
-SQLite checks its log by checksums, and its main file only for its structure: a bit that flips inside a value reads as
-another value. The checksum is the last key of the document. Releases that do not know it ignore it, and drop it when
-they write the row: a document without one is not checked.
+SQLite has checksums for its log, but checks its main file only for its structure. A bit that flips inside a value there
+reads as another value.
+
+The checksum is the last key of the document, ``check``. Releases that do not know this key ignore it, and drop it when
+they write the row. So a document without a checksum is accepted unchecked.
 """
 
 from __future__ import annotations

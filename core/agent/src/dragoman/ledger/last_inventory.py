@@ -25,7 +25,7 @@ class _Document(msgspec.Struct):
 class LastInventory:
     """Saves and loads the managers' device lists, through ``Ledger.meta`` and ``Ledger.set_meta``.
 
-    It implements the inventory's ``LastLists``.
+    It implements ``inventory.scanner.ListStore``.
     """
 
     def __init__(self, meta: Callable[[str], str | None], set_meta: Callable[[str, str], None]) -> None:

@@ -1,6 +1,7 @@
 """Deletes host links that duplicate a created link, such as a macvlan, which is already in a pod.
 
 An old ledger can lack the attachment of a link that is in a pod, so its manager creates it again on the host.
+Both links have the same *tag*, the mark that Dragoman puts into the alias of each link that it creates.
 """
 
 from __future__ import annotations

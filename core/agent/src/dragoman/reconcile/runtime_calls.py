@@ -44,7 +44,7 @@ class RuntimeCalls:
 
         if self._last_report_was_slow:
             released.set()
-        # Also after a release, to notice that reports are quick again.
+        # Wait even if the call is released already, to notice when reports are quick again.
         self._last_report_was_slow = bool(await blockers(sandbox, REPORT_GRACE))
         if self._last_report_was_slow:
             released.set()

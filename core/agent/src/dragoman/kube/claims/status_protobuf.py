@@ -26,6 +26,7 @@ from dragoman_hookspecs import JsonObject
 
 PROTOBUF = "application/vnd.kubernetes.protobuf"
 _MAGIC = b"k8s\x00"
+"""The prefix of every Kubernetes object in protobuf. An envelope (``Unknown``) with the object's bytes follows it."""
 _TRIES = 5
 _CLAIMS = 1024
 _ESCAPED = "<>&\u2028\u2029"

@@ -3,8 +3,8 @@
 HTTP/1.1 has no ping, and a quiet watch gets a bookmark once a minute at best. A single cut looks like a restart of the
 API server. But a watch that is cut twice in a row, after equally long silences, has met a timeout.
 
-Restarts can look like that by chance, and balancers get other settings. So watches have their full length again after
-an hour, and one more such cut shortens them for the next.
+Restarts can look like that by chance, and a balancer's timeout can be changed. So after an hour, watches get their full
+length again. One more cut after the same silence then shortens them for another hour.
 """
 
 from __future__ import annotations

@@ -19,7 +19,7 @@ def create_context(configuration: Any) -> ssl.SSLContext:
     context = create_urllib3_context(cert_reqs=ssl.CERT_REQUIRED if configuration.verify_ssl else ssl.CERT_NONE)
     # A cluster's authority may be an intermediate, whose root is not in the file.
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
-    # The default from Python 3.13 on. It refuses the authorities of older MicroK8s and EKS clusters.
+    # Python turns strict checking on from 3.13, which would refuse the authorities of older MicroK8s and EKS clusters.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
 
     if configuration.verify_ssl:

@@ -43,7 +43,10 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
 
 
 def _silenced(parameters: Parameters) -> Parameters:
-    """Turn off probes and announcements. The sysctls of an IP family that is not in use may not exist."""
+    """Turn off probes and announcements, for addresses that another link may still be serving.
+
+    Only the sysctls of the IP families in use are set, because those of another family may not exist.
+    """
     ipv4, ipv6 = dict(parameters.interface_sysctl_ipv4), dict(parameters.interface_sysctl_ipv6)
     for address in parameters.addresses:
         if ":" in address:

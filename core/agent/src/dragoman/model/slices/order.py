@@ -3,6 +3,8 @@
 For each request, the scheduler walks a node's slices and their devices in order, and runs the selectors on every free
 device until one matches. In name order, a request for the last card passes the VFs of all other cards. Interleaved, a
 slice begins with one device of each resource, entry or pool, so every request finds its device among the first few.
+
+An *entry* is an item of a manager's settings, and a *resource* is a value of the attribute ``resourceName``.
 """
 
 from __future__ import annotations
@@ -30,7 +32,10 @@ class Interleaving:
     driver: str
 
     def goes_first(self, device: Device) -> bool:
-        """Return whether the device belongs at the start of the first slice, because claims for VFs begin with it."""
+        """Return whether the device belongs at the start of the first slice.
+
+        That is the device which counts the node's VFs, because claims for VFs request it first.
+        """
         return device.name == VfCount.DEVICE
 
     def reorder(self, devices: Sequence[Device]) -> list[Device]:
