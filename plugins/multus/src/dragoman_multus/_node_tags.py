@@ -1,7 +1,8 @@
 """The manager of node tags: devices without hardware, which tie a claim to the nodes that offer them.
 
-A tag carries a definition's node selector. The link's device cannot: a NIC or VF may serve any number of definitions
-with different selectors, and has room for only 32 attributes. A tag takes nothing from any other network.
+A tag carries a definition's node selector: only the selected nodes offer the tag, and the pod's claim asks for it.
+The link's own device cannot carry the selector, because a NIC or VF may serve any number of definitions with different
+selectors, and has room for only 32 attributes. A tag takes nothing from any other network.
 """
 
 from __future__ import annotations

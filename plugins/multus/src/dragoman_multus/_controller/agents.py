@@ -106,6 +106,7 @@ class Agents:
     def _may_run_older_agent(self, node: str, report: Report | None) -> bool:
         if report and report.was_valid:
             return True
-        # The first releases wrote no report. But a node that joins also publishes before it reports, and must not
-        # undo the upgrade. A report without slices may be all that is left of an agent.
+        # The first releases wrote no report, so slices without a valid report suggest an older agent. That counts only
+        # before the upgrade: a node that joins later also publishes before it reports, and must not undo the upgrade.
+        # An expired report without slices does not count, because its agent may be gone.
         return not self.are_upgraded and self.slices.first(node) is not None

@@ -100,7 +100,10 @@ def footprint(network: Network, definition: JsonObject) -> Footprint:
 
 
 def with_precedence(body: JsonObject, of: Footprint) -> JsonObject:
-    """Return a generated object. A fragment is annotated, so that it ranks by its definition's age and not its own."""
+    """Return a generated object, with an annotation if it is a fragment.
+
+    By that annotation, nodes rank the fragment by the age of its definition, and not by its own.
+    """
     if body["kind"] != "ConfigFragment" or of.precedence.startswith(_NOT_CREATED):
         return body
     annotations = body["metadata"].get("annotations", {}) | {_PRECEDENCE_ANNOTATION: of.precedence}
@@ -117,7 +120,8 @@ def conflicts(own: Footprint, others: Iterable[Footprint]) -> tuple[Fault, ...]:
 def is_contested(own: Footprint, others: Iterable[Footprint]) -> bool:
     """Return whether another definition wants the parent for a use that excludes this one.
 
-    Nodes settle that between the devices on that parent, so neither may be on the device of a trunk.
+    Nodes settle such a conflict between the devices on that parent. So neither definition may move to the device that
+    a trunk's VLANs share (see ``_definition.sharing``).
     """
     rivals = (other for other in others if own.use and other.use and other.parent == own.parent)
     return any(_excludes(rival, own) and _share_nodes(rival, own) for rival in rivals)
@@ -147,7 +151,7 @@ class Footprints:
 
 def _wire(network: Network) -> Wire:
     link = network.link
-    if link.members:  # Each pod chooses their networks, so the wire is unknown.
+    if link.members:  # Each pod chooses the networks of a bond's members, so the wire is unknown.
         return Wire(f"bond {network.name}", 0)
 
     vlan = link.vlans[0][0] if link.plugin == _VLAN else network.parameters.get("vlan", 0)
@@ -203,7 +207,8 @@ def _address_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[
 def _takes_from(one: Footprint, other: Footprint) -> bool:
     """Return whether a pod of ``one`` can get an address of ``other``.
 
-    A static address may be the other's router, because a pod can be that. Two definitions may share the bridge's.
+    A static address may equal the other's router, because a pod can be that router. And both definitions may give the
+    node's bridge the same gateway address.
     """
     fixed = [*other.static, *other.on_node]
     if one.space == other.space:

@@ -48,7 +48,7 @@ class Definition:
 
     @property
     def entry(self) -> str:
-        """The name of the entry whose devices it selects, or "" if a resource offers them."""
+        """The name of the entry in the agents' settings that offers its devices, or "" if they come from a resource."""
         return self.network.link.attributes.get("entry", "") if self.network else ""
 
     @property
@@ -91,7 +91,8 @@ def _objects(network: Network, occupied: Footprint, settings: MultusSettings, dr
     namespace = network.name.namespace
     manifests = _generate(network, settings.users(namespace), settings.rule(namespace), driver)
     objects = tuple(with_precedence(manifest, occupied) for manifest in manifests)
-    # Quotas for the resource then count the class's claims. But pods that Multus serves would get its devices too.
+    # With extendedResourceName, quotas for the resource count the class's claims. It is set only once Multus is gone,
+    # because the pods that Multus serves would get the class's devices for their limits too.
     if not settings.coexist and "/" in network.link.resource_name:
         objects[-1]["spec"]["extendedResourceName"] = network.link.resource_name
     return objects
@@ -145,6 +146,7 @@ def _demand_source_check(parameters: JsonObject, network: Network, rule: Namespa
     parameters["linkPlugins"] = parameters.get("linkPlugins", {}) | {"sourceCheck": schema.encode(rule.source_check)}
     if {ALL, "mac"}.isdisjoint(rule.privileged):
         parameters["allowed"].pop("mac", None)
-    # Only the card checks a VF outside the pod, and it knows one MAC. Some drivers have that check off by default.
+    # Outside the pod, only the card can check a VF's frames, and the card allows just one MAC. So turn that check on
+    # unless the rule allows further MACs: some drivers have it off by default.
     if network.link.plugin == "sriov" and not (rule.source_check and rule.source_check.macs):
         parameters.setdefault("spoofCheck", True)

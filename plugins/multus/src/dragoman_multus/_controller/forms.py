@@ -1,8 +1,9 @@
 """Chooses the form of a definition on a VLAN: the device that a trunk's VLANs share, or a device of its own.
 
-A class that selects a device of its own, as after an upgrade, keeps doing so while the nodes get the shared device
-beside it. It changes once all nodes that offer the first also offer the second, so no pod has to wait and no node drops
-out. The slices of a dead node never change, hence the timeout. After a restart, the stored class shows the progress.
+``_definition.sharing`` explains the two forms. A stored class may select the definition's own device, as after an
+upgrade. It keeps doing so while the nodes get the shared device in addition. The class changes once all nodes that
+offer the own device also offer the shared one, so no pod has to wait and no node drops out. There is a timeout, because
+the slices of a dead node never change. After a restart, the stored class shows the progress.
 
 No definition begins to share while an agent before 0.1.4 runs, which would give the shared VLANs to any class.
 """
@@ -60,8 +61,8 @@ class Forms:
         self._moving_since[name] = since
         timeout = _TIMEOUT_IN_GRACE_PERIODS * self._grace_seconds
         is_overdue = time.monotonic() - since > timeout
-        before, after = self._nodes(unshared), self._nodes(definition)
-        if before <= after or (is_overdue and before & after):
+        own_device_nodes, shared_device_nodes = self._nodes(unshared), self._nodes(definition)
+        if own_device_nodes <= shared_device_nodes or (is_overdue and own_device_nodes & shared_device_nodes):
             return Choice(definition)
 
         fragments = [body for body in definition.objects if body["kind"] == "ConfigFragment"]

@@ -1,8 +1,9 @@
 """Limits an outdated fragment to the nodes whose claims may still use it.
 
-Otherwise one old pod of each network would keep that network's old device on every node. The limit is a node selector,
-which agents of all releases obey, and which any controller overwrites when it wants the fragment back. Every agent
-receives each change, so the list shrinks only when half of its nodes are free.
+When a definition is edited or deleted, its old ConfigFragment is *outdated*, but is kept for the running pods. Without
+a limit, one old pod would keep the network's old device on every node. The limit is a node selector, which agents of
+all releases obey, and which any controller overwrites when it wants the fragment back. Every agent receives each change
+of a fragment, so the selector is narrowed again only when half of its nodes no longer need the fragment.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ _HOSTNAME: Final = "kubernetes.io/hostname"
 
 
 class KeptFragments:
-    """Narrows the node selector of fragments. It reads each Node once, for a hostname label need not be its name."""
+    """Narrows the node selector of fragments. It reads each Node once, as the hostname label may not be its name."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
@@ -50,10 +51,12 @@ class KeptFragments:
         try:
             labels = object_at(self._cluster.get(api_path("/api/v1/nodes", node)), "metadata", "labels")
         except ApiRefused as error:
-            if error.status == HTTPStatus.FORBIDDEN:  # a rollback takes the right before it stops this controller
+            # A rollback removes the right to read nodes before it stops this controller.
+            if error.status == HTTPStatus.FORBIDDEN:
                 return ""
             if error.status == HTTPStatus.NOT_FOUND:
-                return node[:63].rstrip("-.")  # as a label value; its claims are about to go
+                # The node is gone, and its claims are about to go. Any valid label value will do.
+                return node[:63].rstrip("-.")
             raise
         hostname = self._hostnames[node] = str(labels.get(_HOSTNAME, ""))
         return hostname

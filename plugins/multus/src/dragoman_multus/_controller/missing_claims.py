@@ -18,7 +18,10 @@ from dragoman_multus._definition.generated import DRA_VERSION
 from dragoman_multus._pod.admission import POD_CLAIM, POD_CLAIM_NAME
 
 _GRACE_SECONDS: Final = 5.0
-"""Kubernetes goes first. If both create a claim, one stays unallocated and is deleted with the pod."""
+"""How long Kubernetes gets to recreate the claim itself.
+
+If both create a claim, one of the two stays unallocated, and is deleted with the pod.
+"""
 
 
 class MissingClaims:
@@ -58,5 +61,5 @@ class MissingClaims:
         try:
             self._cluster.create(path, body)
         except ApiRefused as error:
-            if error.status != HTTPStatus.CONFLICT:  # otherwise the cache was behind
+            if error.status != HTTPStatus.CONFLICT:  # A conflict means that the claim exists, and the cache was behind.
                 raise

@@ -1,7 +1,8 @@
 """The reconciler of NetworkAttachmentDefinitions.
 
-It writes the class, fragment and pool of each definition, removes the outdated ones once no claim needs them, and
-reports the outcome on the definition. ``templates`` looks up that outcome to build the claims of pods.
+It writes the class, fragment and pool of each definition, and reports the outcome on the definition. ``templates``
+looks up that outcome to build the claims of pods. A generated object is *outdated* if its definition was deleted or no
+longer yields it. Such an object is removed once no claim needs it.
 """
 
 from __future__ import annotations
@@ -72,6 +73,7 @@ class Networks:
         self._outdated: dict[NetworkName, dict[str, float]] = {}
         """When each object, by its UID, was first seen to be outdated."""
         self._unoffered: set[NetworkName] = set()
+        """The definitions that no node offers. They are reconciled again when a slice or a NodeReport changes."""
         self._problem_queue = WorkQueue(self._report_problems, context.logger)
         self.queues = (self.queue, self._problem_queue)
         watches.definitions.listeners.append(self.queue.add)
@@ -197,7 +199,8 @@ class Networks:
         """Return a note if no node offers the network, and each reports why."""
         if not entry:
             return []
-        self._unoffered.add(network.name)  # first, so that no change of the caches is missed
+        # Add the name before reading the caches, so that a change during the reading queues the definition again.
+        self._unoffered.add(network.name)
         if self._watches.offers.first(entry):
             self._unoffered.discard(network.name)
             return []
@@ -251,7 +254,9 @@ class Networks:
     def _remove(self, name: NetworkName, outdated: _Objects) -> None:
         """Delete outdated objects.
 
-        A class goes at once, because allocations have a copy. The rest stays for the claims that hold devices.
+        A class goes at once, because allocations have a copy of its parameters. A fragment or pool first waits for the
+        grace period, in which claims may still be allocated. Then it is marked with the creation time of the network's
+        newest allocated claim, the *cutoff*, and stays until no claim up to that time is left.
         """
         now, known = time.monotonic(), self._outdated.get(name, {})
         outdated_since = {
@@ -311,7 +316,7 @@ def _resource(body: JsonObject) -> str:
 def _counted_as(stored: _Objects, wanted: _Objects) -> str:
     """Return the extended resource whose quotas count the definition's devices, or "".
 
-    The stored class must have it too, because without its feature gate the API server drops the resource.
+    The stored class must name the resource too: the API server drops ``extendedResourceName`` if its gate is off.
     """
     resources = (_resource(stored[key]) for key in stored.keys() & wanted.keys())
     return next((resource for resource in resources if resource and resource in map(_resource, wanted.values())), "")

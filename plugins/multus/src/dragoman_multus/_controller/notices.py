@@ -16,7 +16,7 @@ from dragoman_multus._pod.annotation import differ
 from dragoman_multus._pod.refusal import Refusal
 
 _SETTLE_SECONDS: Final = 1
-"""A pod that is applied together with its definition may be seen first."""
+"""How long a warning is delayed, because a pod that is applied together with its definition may be seen first."""
 
 
 def writer(cluster: Cluster, context: Context) -> Notices[TemplateName]:

@@ -1,7 +1,8 @@
 """Finds a user's DeviceClass whose pods would break if nodes published the device that counts VFs (``_pod.vf_count``).
 
-On nodes that have only VFs, a selector may read their attributes without ``has()``, or take any device of the driver.
-With the counting device, the first aborts scheduling, and the second gives a pod that device in place of a VF.
+On nodes that have only VFs, a user's selector may read VF attributes without ``has()``, or take any device of the
+driver. With the counting device, the first selector would fail and abort scheduling, and the second would give a pod
+that device in place of a VF.
 """
 
 from __future__ import annotations

@@ -15,6 +15,7 @@ from dragoman_multus._definition.network import NetworkName
 
 _POLL_SECONDS: Final = 0.1
 _CLAIMS_TIMEOUT: Final = 30
+"""The most seconds that a class waits for the claims from the old definition to be deleted."""
 
 
 class Rollout:
@@ -22,9 +23,12 @@ class Rollout:
 
     The scheduler places all waiting pods the moment that a class fits. Two things must have happened by then.
 
-    All nodes with the parent must offer the device, or the first one gets every replica. Nobody knows how many they
-    are, so the class waits until no further node has come for half of ``grace_seconds``, and at most twice that value.
-    And the claims that were created from the old definition must be gone, which ``has_stale_claims`` reports.
+    First, all nodes with the parent link must offer the device, or else the first such node gets every replica. Their
+    number is unknown, so the class waits until no further node has come for half of ``grace_seconds``, but in all for
+    at most twice ``grace_seconds``.
+
+    Second, the unallocated claims that were created from the old definition must be gone. ``has_stale_claims`` reports
+    whether there are any.
     """
 
     def __init__(self, watches: Watches, grace_seconds: float) -> None:
@@ -41,7 +45,8 @@ class Rollout:
         """Return the seconds after which to ask again, or 0 if the class may be written."""
         network, forms = (definition.network, definition.forms) if definition else (None, ())
         stored = _selectors(self._watches.generated["DeviceClass"].get(name))
-        # ``Forms`` has waited for the nodes before it moves a class to the shared device, and the claims stay the same.
+        # There is no delay if the stored class has the selectors of either form (see ``forms``). A move to the shared
+        # device has waited for the nodes already, and does not change the claims.
         form_selectors = [_selectors(body for body in form.objects if body["kind"] == "DeviceClass") for form in forms]
         if network is None or any(selectors.items() <= stored.items() for selectors in form_selectors):
             self._began.pop(name, None)

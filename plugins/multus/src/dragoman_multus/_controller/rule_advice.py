@@ -12,13 +12,14 @@ from dragoman_kit import schema
 from dragoman_multus._controller.settings import MultusSettings, NamespaceRule
 
 _MAX_OPTION: Final = 600
-"""Characters. A status or an event is cut at 1,000, and starts with the cause."""
+"""The most characters of an option in the advice. A status or an event is cut at 1,000, and starts with the cause."""
 
 
 def rule_option(settings: MultusSettings, namespace: str, additions: Mapping[str, Sequence[int | str]]) -> str:
     """Return the argument of ``--set-json`` that extends a rule. The keys of ``additions`` are the rule's fields.
 
-    It has the whole rule, because an entry with one key would replace the built-in rule, or that for ``*``.
+    The argument has the whole rule, because a rule with only the added keys would replace the rule that applies now:
+    the built-in one, or that for ``*``.
     """
     rule = extended_rule(settings, namespace, additions)
     return shlex.quote(f"multus.rules.{namespace}={json.dumps(rule, separators=(',', ':'))}")

@@ -28,6 +28,7 @@ from dragoman_multus._definition.network import Link, Network
 _ALL_IPV4: Final = span(ip_network("0.0.0.0/0"))
 _PROXY_ARP: Final = ("proxy_arp", "proxy_arp_pvlan")
 _LISTS: Final = {"macvlan": "parents", "ipvlan": "parents", "vlan": "parents", "bridge": "bridges"}
+# Other spellings of a MAC and of a PCI address in a rule's pattern, which ``_matches`` rewrites to the usual ones.
 # Shorter patterns, such as ab-* and af:*, could mean a link or a MAC, so they are not rewritten.
 _MAC_WITH_DASHES: Final = re.compile(r"([0-9a-f]{2}-){3}[0-9a-f?*-]+")
 _PCI_WITHOUT_DOMAIN: Final = re.compile(r"[0-9a-f?]{2}:[0-9a-f?*]{1,2}\.[0-7?*]")
@@ -87,7 +88,8 @@ def _is_on_vlan_link(link: Link) -> bool:
 
 def _permits_device(link: Link, rule: NamespaceRule) -> bool:
     key, name = _device(link)
-    # Without the untagged network, a wildcard in devices is meant for VFs, and must not lead past the rule's VLANs.
+    # If the rule does not allow the untagged network, a wildcard in devices is meant for VFs. It must not also admit
+    # a VLAN link such as eth1.100, which would bypass the rule's VLANs. So such a link must be listed by name.
     if key == "devices" and _is_on_vlan_link(link) and not any(0 in vlans for vlans in rule.vlan_ranges()):
         return glob.escape(name) in rule.devices
     return any(_matches(name, entry) for entry in getattr(rule, key))
@@ -189,6 +191,6 @@ def _privileges(network: Network, *, limits_ipv4: bool, checks_sources: bool) ->
     used["proxyArp"] = limits_ipv4 and any(
         parameters.get("interfaceSysctlIPv4", {}).get(key, "0") != "0" for key in _PROXY_ARP
     )
-    # The source check takes a link's MAC for the pod's own, whoever else has it.
+    # The source check trusts the link's MAC, even if another host has it too. So choosing a MAC would evade the check.
     used["mac"] = checks_sources and parameters.get("mac")
     return [name for name in get_args(Privilege) if used.get(name)]

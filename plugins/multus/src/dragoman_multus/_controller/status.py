@@ -20,8 +20,9 @@ from dragoman_multus._definition.network import FlowChanged, Network, NetworkNam
 
 _API_VERSION: Final = "k8s.cni.cncf.io/v1"
 _MAX_WRITES: Final = 3
+"""How often the same status is written as an annotation that gets removed again, before events are used instead."""
 _RENEW_SECONDS: Final = 1800
-"""Half of the time for which the API server keeps an event by default."""
+"""How often the event with the status is written again: half of the time for which the API server keeps an event."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -126,7 +127,7 @@ class StatusWriter:
             events.warn(self._cluster, self._context, _subject(definition), reason, message)
 
     def _annotate(self, definition: Definition, text: str, attempts: _Attempts) -> bool:
-        """Write the annotation. Return False if admission refuses or removes it, of which the watch reports nothing."""
+        """Write the annotation. Return False if admission refuses or removes it: no watch event would show that."""
         name = definition.name
         path = api_path(f"/apis/{_API_VERSION}/namespaces", name.namespace, "network-attachment-definitions", name.name)
         try:

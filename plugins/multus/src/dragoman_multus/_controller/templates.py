@@ -40,7 +40,11 @@ from dragoman_multus._pod.refusal import Refusal
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _State:
-    """A template, its pods and what it should be. Without ``request`` and ``refusal``, that is not known yet."""
+    """A template, its pods and what it should be.
+
+    ``request`` is the claim that the template should have, and ``refusal`` is why it cannot have one. If both are None,
+    the answer is not known yet. A template or claim is *stale* if it differs from the request, or there is a refusal.
+    """
 
     text: RequestText | None
     """The annotations that lead to the template's name, if the template or one of its pods has them."""
@@ -210,7 +214,10 @@ class Templates:
         return None
 
     def _replace_unlabelled(self, name: TemplateName) -> None:
-        """Delete a template of this name that has lost its label. Otherwise the cache was merely behind."""
+        """Handle a conflict in creating a template: delete the existing one if it is ours and has lost its label.
+
+        Without the label, the cache never shows it. A template that has its label stays: the cache was merely behind.
+        """
         stored = self._cluster.get(_template_path(name))
         if annotation(stored, CLAIM_ANNOTATION) and DRIVER_LABEL not in (stored["metadata"].get("labels") or {}):
             self._cluster.delete(_template_path(name), uid=stored["metadata"]["uid"])
@@ -244,6 +251,7 @@ def _template_path(name: TemplateName) -> str:
 
 
 def _notices(pod: Pod, state: _State, refusal: Refusal | None) -> Iterator[Notice]:
+    """Return the warnings for a pod. Its annotation may differ from the template's, as when their hashes collide."""
     if pod.text == state.text:
         return notices.about(pod, state.request, refusal)
     message = f"its annotation is not that of template {pod.template.name}: add a space to it and recreate the pod"

@@ -1,9 +1,9 @@
 """Decides whether generated claims ask for the count of VFs, which ``_pod.vf_count`` explains.
 
-The first pod with many VFs turns counting on, so other clusters get no further device. From then on every claim for a
-VF is counted, which keeps the counts exact. But a counted claim cannot run on a node that does not count, so all claims
-keep their plain shape while any node publishes VFs without a count. A node gets some time for that, because it writes
-its slices one by one. The stored fragment remembers that counting is on.
+The first pod with many VFs turns counting on, so a cluster without such pods gets no counting device. From then on
+every claim for a VF is counted, which keeps the counts exact. But a counted claim cannot run on a node that does not
+count, so no claim is counted while any node publishes VFs without a count. A node gets some time to publish its count,
+because it writes its slices one by one. The stored fragment remembers that counting is on.
 """
 
 from __future__ import annotations
@@ -41,6 +41,7 @@ class VfCounts:
         self._settings = settings
         self._watches = watches
         self._obstacle: str | None = None
+        """Why no claim can be counted now, "" if claims can be, or None before the first pass."""
         self._is_wanted = False
         self._created_at = -float("inf")
         self._uncounted_since: dict[str, float] = {}
@@ -69,7 +70,8 @@ class VfCounts:
         return None if (obstacle := self._obstacle) == _NOT_YET else obstacle
 
     def _kueue_obstacle(self, namespace: str) -> str:
-        # Queued pods share their template with others, and Kueue reads it before the controller sees the pod.
+        # The whole namespace is exempt, and not only its queued pods: those share their template with other pods, and
+        # Kueue reads the template before the controller sees the pod.
         refusal = self._watches.queue_informer.refusal
         if refusal and refusal.status == HTTPStatus.FORBIDDEN:
             return "the controller may not list Kueue's LocalQueues; apply the ClusterRole of this release"
@@ -149,7 +151,8 @@ class VfCounts:
             self._cluster.create(collection, body | {"metadata": metadata})
             self._created_at = time.monotonic()
         except ApiRefused as error:
-            if error.status != HTTPStatus.CONFLICT:  # the output of convert has the same objects
+            # The object may exist without our label, because the output of ``multus convert`` has the same objects.
+            if error.status != HTTPStatus.CONFLICT:
                 raise
 
     def _announce(self, obstacle: str) -> None:

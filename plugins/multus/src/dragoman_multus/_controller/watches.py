@@ -2,6 +2,9 @@
 
 Informers watch definitions, generated objects, claims, pods, slices and more. Each object is reduced to a small record
 and put into indexes, which the reconcilers read and listen to.
+
+A *converted* pod is one whose networks annotation the admission policy has replaced with a claim from a template. An
+*entry* is an item of the agents' settings that offers devices; each device has its name in the attribute ``entry``.
 """
 
 from __future__ import annotations
@@ -45,6 +48,7 @@ COLLECTIONS: Final = {
 }
 """The API paths of the kinds that are generated from a definition."""
 CLAIM_ANNOTATION: Final = "multus.dragoman.dev/claim-hash"
+"""On a template and its claims: a hash of the claim's spec."""
 
 _LOCAL_QUEUES: Final = ("/apis/kueue.x-k8s.io/v1beta2/localqueues", "/apis/kueue.x-k8s.io/v1beta1/localqueues")
 _SCHEDULERS_FINALIZER: Final = "resource.kubernetes.io/delete-protection"
@@ -102,7 +106,7 @@ class Pod:
     template: TemplateName
     text: RequestText
     requested: str
-    """What somebody has changed the networks in ``text`` to."""
+    """The networks annotation as the pod's owner last wrote it. It differs from ``text`` if it was edited since."""
     for_multus: str
     """What Multus still finds in the pod's annotation, if any networks are left to Multus."""
     limits: tuple[str, ...]
@@ -156,6 +160,7 @@ class Watches:
         """All NodeReports, under the key None."""
         self.agents = Agents()
         self.vf_count = {kind: Index[str, JsonObject](lambda name, _: {name} & {vf_count.NAME}) for kind in COLLECTIONS}
+        """For each kind, the object for the counting of VFs, under the key ``vf_count.NAME``."""
         self.queues = Index[str, str](lambda _, namespace: [namespace])
         """The namespaces that have a LocalQueue of Kueue."""
         self.quotas = Index[str, Quota](lambda _, quota: [quota.namespace])

@@ -38,7 +38,8 @@ def parameters(network: Network) -> JsonObject:
             if (direct := encode(Route(destination=subnet))) not in derived["routes"]:
                 derived["routes"].append(direct)
     elif network.keeps_subnet and ipam.plugin == "dhcp" and not derived["routes"]:
-        # No route can name the subnet, so the link is not confined. This protects eth0 instead.
+        # The subnet comes from a lease, so no route can name it, and the link cannot get confineRoutes.
+        # keepClusterRoutes keeps the cluster's traffic on eth0 instead.
         derived["keepClusterRoutes"] = True
 
     if sbr and sbr.table:
@@ -65,7 +66,7 @@ def routers(network: Network) -> list[Ip]:
 
 def routed_subnets(network: Network, path: str) -> Iterator[SubnetRouted]:
     """Yield a warning for each of the routes at ``path`` that sends the link's own subnet to a router."""
-    # These links reach their neighbours on the node only that way.
+    # An isolated port, and macvlan in mode private or vepa, reach neighbours on the same node only through a router.
     macvlans = network.link.settings.get("macvlan", {}).get("ifaces", ())
     if network.parameters.get("portIsolation") or any(entry["mode"] in ("private", "vepa") for entry in macvlans):
         return
@@ -141,7 +142,7 @@ def encode(route: Route) -> JsonObject:
 
 
 def _gateways(network: Network) -> Iterator[tuple[Subnet, Ip | None]]:
-    """Yield the subnet and gateway of each address. A bridge that is the gateway has a default one."""
+    """Yield the subnet and gateway of each address. If the bridge is the gateway, it defaults to the first address."""
     for subnet, gateway in network.ipam.gateways:
         yield subnet, gateway or (subnet[1] if network.is_gateway and subnet.num_addresses > 1 else None)
 
@@ -154,6 +155,7 @@ def _first_gateway(network: Network, version: int) -> Ip | None:
 
 
 def _follows_range(network: Network, route: Route) -> bool:
+    """Return whether a route takes the gateway of the pod's address range, so that it belongs in the AddressPool."""
     version = route.destination.version
     return route.gateway is None and any(span.gateway for span in network.ipam.ranges if span.subnet.version == version)
 
@@ -161,7 +163,8 @@ def _follows_range(network: Network, route: Route) -> bool:
 def _routes(network: Network) -> list[Route]:
     """Return the link's routes, with a route to its own subnet split in two.
 
-    CNI lets a route take precedence over the kernel's route to the same subnet. So do its two halves.
+    Under CNI, such a route takes precedence over the kernel's own route to that subnet. The two halves do so too,
+    because they are more specific.
     """
     return [
         replace(route, destination=part)
@@ -194,7 +197,7 @@ def _cni_routes(network: Network) -> list[Route]:
 
 
 def _is_exception(route: Route, routes: list[Route]) -> bool:
-    """Return whether another router would get the route's traffic without it."""
+    """Return whether the route is needed, because a wider route of another router would otherwise get its traffic."""
     first, last = route.destination[0], route.destination[-1]
     usual = METRICS[route.destination.version]
     for other in routes:

@@ -9,7 +9,10 @@ from dragoman_multus._json.go_json import Fields
 
 
 def without_ignored_mac(plugin: Fields, network: Network) -> Network:
-    """Return the network without a MAC if it is a bond that takes its active member's. The kernel would ignore it."""
+    """Return the network without its MAC if it is a bond that takes the MAC of its active member.
+
+    The kernel would ignore a configured MAC on such a bond.
+    """
     if not network.link.members or sets_macs(network):
         return network
     if "mac" in network.parameters:

@@ -19,6 +19,7 @@ from dragoman_multus._json.go_json import Fields, parse_ip, shown
 
 _U32 = 2**32 - 1
 _MIN_RATE, _MAX_RATE = 8000, 10**13
+"""The bounds of a rate limit, in bits per second."""
 _LINK_SYSCTL = re.compile(r"net\.ipv([46])\.conf\.IFNAME\.([^.]+)")
 
 
@@ -103,6 +104,7 @@ def rate_limit(entry: Fields) -> JsonObject:
     """Return the parameter ``rateLimit`` for the rates and bursts of the bandwidth plugin, which are in bits."""
     limit = {}
     for direction in ("ingress", "egress"):
+        # The plugin's burst is in bits, and the parameter's in bytes, of which it must fit into 32 bits.
         rate, burst = entry.number(f"{direction}Rate", 0, 2**64), entry.number(f"{direction}Burst", 0, 8 * _U32)
         if rate and rate < _MIN_RATE:
             entry.error(f"{direction}Rate", f"must be 0 or at least {_MIN_RATE} bits per second, not {rate}")

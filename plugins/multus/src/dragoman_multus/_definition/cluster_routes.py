@@ -29,8 +29,9 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
     network = replace(network, keeps_cluster_routes=keeps)
 
     is_routed = network.ipam.plugin and not network.is_vfio
-    # A route such as 10.0.0.0/8 may take Services too, and a subnet may contain nodes. Only the author can know that.
-    # The routes in a pool of nv-ipam are unknown here.
+    # If the definition's annotation asks for the parameter, set it even without a default route: a route such as
+    # 10.0.0.0/8 may take Services too, and a subnet may contain nodes. Only the author can know that.
+    # Also set it with nv-ipam, because the routes in its pools are unknown here.
     may_take = annotated or network.ipam.pools
     is_asked = may_take and keeps and is_routed and not _has_source_routed_default(network, parameters)
     if not (takes_default(network, parameters) or is_asked):
@@ -73,7 +74,7 @@ def _has_source_routed_default(network: Network, parameters: JsonObject) -> bool
 
 
 def _preferred(network: Network, parameters: JsonObject) -> Iterator[Subnet]:
-    """Yield the destinations for which the pod prefers the link to the default route of eth0. It wins a tie."""
+    """Yield the destinations for which the pod prefers the link to eth0's default route. The link wins a tie."""
     if "vrf" in network.parameters or "confineRoutes" in parameters:
         return
     for route in (*parameters.get("routes", ()), *addressing.pool_routes(network)):

@@ -25,6 +25,7 @@ _MAX_ENTRIES = 256
 _LINK_LAYERS = {"eth": "Ethernet", "ether": "Ethernet", "ib": "InfiniBand", "infiniband": "InfiniBand"}
 _UIO_DRIVERS = frozenset({"igb_uio", "uio_pci_generic"})
 _PER_NODE_CONFIG_MAP = "device-plugin-config"
+"""The name of the SR-IOV operator's ConfigMap, in which each key is the name of a node."""
 _TOPOLOGY = "not needed: only the resources in the chart value plugins.numa.resources are aligned"
 _VIRTIO_FUNCTION_DRIVER, _VIRTIO_LINK_DRIVER = "virtio-pci", "virtio_net"
 
@@ -196,7 +197,10 @@ def _hardware(selectors: Fields) -> JsonObject:
 
 
 def _with_link_drivers(hardware: JsonObject, selectors: Fields) -> JsonObject:
-    """The device plugin compares the PCI function's driver, and netdev the link's. The two differ for virtio."""
+    """Return the selector with virtio's link driver added, if it names virtio's PCI driver.
+
+    The device plugin compares the PCI function's driver, and the netdev manager the link's. The two differ for virtio.
+    """
     drivers = hardware.get("drivers", [])
     if _VIRTIO_FUNCTION_DRIVER not in drivers:
         return hardware
@@ -279,6 +283,7 @@ def _with_topology(resource: Resource, source: Fields) -> Resource:
 
 
 def _set(entry: JsonObject) -> JsonObject:
+    """Return the keys of an entry that are set."""
     return {key: value for key, value in entry.items() if value}
 
 

@@ -132,6 +132,7 @@ def _selectors(required: Mapping[str, str], optional: Mapping[str, str], driver:
 def selected_values(body: JsonObject) -> frozenset[str]:
     """Return the strings in the selectors of a generated class. Each release has the same ones for the same devices."""
     expressions = (text_at(selector, "cel", "expression") for selector in list_at(body, "spec", "selectors"))
+    # Of the pieces between double quotes, every second one is a string literal.
     return frozenset(text for expression in expressions for text in expression.split('"')[1::2] if text)
 
 

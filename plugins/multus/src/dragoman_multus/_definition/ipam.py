@@ -149,6 +149,7 @@ def _whereabouts(section: Fields, _network: str) -> Ipam:
     if section.raw("enable_overlapping_ranges") is False:
         section.note("enable_overlapping_ranges", _ALWAYS_UNIQUE)
 
+    # A range in the section itself counts as the first entry.
     entries = [section] * bool(section.raw("range")) + section.sections("ipRanges")
     gateway = section.parsed("gateway", section.text("gateway"), _sloppy_ip, "an IP address")
     ranges: tuple[Range, ...] = ()

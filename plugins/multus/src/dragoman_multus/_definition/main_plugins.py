@@ -49,7 +49,11 @@ def mtu(plugin: Fields, key: str = "mtu") -> int | None:
 
 
 def offered(manager: str, key: str, entry: JsonObject, hint: str) -> tuple[dict[str, str], JsonObject]:
-    """Return the attributes of an entry's devices, and its settings. Equal entries get one name, so they merge."""
+    """Return the attributes by which a class selects an entry's devices, and the settings that offer those devices.
+
+    ``entry`` goes into the list ``key`` of the manager's settings. Its name is ``hint`` and a hash of its content, so
+    equal entries of several definitions get the same name, and become one.
+    """
     name = label(hint, json.dumps(entry, sort_keys=True), shown=1)
     return {"deviceManager": manager, "entry": name}, {manager: {key: [{"name": name, **entry}]}}
 
@@ -107,7 +111,7 @@ def _bridge(plugin: Fields, resource: str) -> Main:
 
     name, vlan, trunk = plugin.link_name("bridge") or "cni0", plugin.number("vlan", 0, 4094), _trunk(plugin)
     vlans = (range(vlan, vlan + 1), *trunk) if vlan else trunk
-    # KubeVirt's marker advertises the nodes on which somebody else has created the bridge.
+    # With KubeVirt's bridge marker as the resource, somebody else creates the bridge, and only on some nodes.
     entry: JsonObject = {"ifName": name, "create": not resource.startswith(BRIDGE_RESOURCE)}
     entry |= {"vlans": _spelt(vlans)} if vlans else {}
     attributes, settings = offered("bridge", "bridges", entry, f"bridge-{name}")
@@ -185,13 +189,15 @@ def _host_selector(plugin: Fields, key: str) -> tuple[str, JsonObject]:
         return mac, {"macs": [mac]}
     if key == "device":
         name = plugin.text(key)
-        # An alternative name may be longer than the name of a link.
+        # An alternative name may have 127 characters, more than a link's name. The class is printable ASCII without
+        # "/" and ":". For any other text, link_name() records the error.
         if not re.fullmatch(r"[!-.0-9;-~]{1,127}", name) or unrendered(name):
             plugin.link_name(key)
         return name, {"ifNames": [literal_pattern(name)]}
 
     text = plugin.text(key)
     if key == "kernelpath":
+        # The path ends in /net/NAME, or else its last PCI address before /virtio, /net or the end is the device.
         if link := re.search(r"/net/([!-.0-9;-~]{1,15})/?$", text):
             return link[1], {"ifNames": [literal_pattern(link[1])]}
         text = ("", *re.findall(r"[0-9a-fA-F]{4}:[0-9a-fA-F]{2}:[0-9a-fA-F]{2}\.[0-7](?=/virtio|/net|/?$)", text))[-1]

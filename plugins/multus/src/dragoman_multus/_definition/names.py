@@ -32,7 +32,10 @@ def network_of(device_class: str) -> NetworkName | None:
 
 
 def tag_class_name(network: NetworkName) -> str:
-    """Return the name of the DeviceClass that selects a network's nodes. With one dot, it is no network's class."""
+    """Return the name of the DeviceClass that selects a network's nodes.
+
+    The name has one dot, so it cannot be that of a network's class, which has at least two.
+    """
     return f"{_CLASS_PREFIX}.{label('nodes', network.namespace, network.name, shown=3)}"
 
 
@@ -69,4 +72,5 @@ def resource_attributes(resource: str) -> tuple[dict[str, str], dict[str, str]]:
 
 
 def _attribute(text: str) -> str:
+    """Return the text as an attribute's value: shortened with a hash if it exceeds the API's limit of 64 bytes."""
     return text if len(text.encode(errors="replace")) <= 64 else label(text)

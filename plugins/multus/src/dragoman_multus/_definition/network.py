@@ -46,9 +46,9 @@ class Routing(Enum):
     MULTUS = auto()
     """The routes that match Multus's behaviour. This is the default."""
     UNTIL_UPGRADED = auto()
-    """Only what agents of 0.1.3 understand."""
+    """Only the routes that agents of 0.1.3 understand. It applies until all agents are newer."""
     LEGACY = auto()
-    """Those of 0.1.3, because the definition asks for them."""
+    """The routes of release 0.1.3, because an annotation of the definition asks for them."""
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -205,10 +205,11 @@ class Network:
     marker: str = ""
     """The resource by which KubeVirt's bridge marker would choose nodes."""
     node_label: NodeLabel | None = None
+    """The label that the pod's node must have, from the definition's nodeSelector annotation."""
     keeps_cluster_routes: bool = False
     """Whether Services stay on eth0, also if a pod's annotation gives the link the default route."""
     checks_sources: bool = False
-    """Whether the rule of its namespace demands the source check."""
+    """Whether the rule of its namespace demands the source check, which drops packets with a foreign source address."""
     routing: Routing = Routing.MULTUS
     notes: tuple[Fault, ...] = ()
 

@@ -51,7 +51,7 @@ def with_arguments(plugin: Fields, ipam: Ipam) -> Ipam:
 
 
 def is_given(arguments: Fields, key: str) -> bool:
-    """Return whether an argument has an effect. The index 0 has one."""
+    """Return whether an argument has an effect. The number 0 counts, because it is a valid index; false does not."""
     value = arguments.raw(key)
     return value is not False and value not in (None, "", [])
 

@@ -1,11 +1,13 @@
 """Puts the VLAN networks of one bridge or trunk on one device.
 
 The scheduler runs a class's selector on each device of hundreds of nodes for every pod, so the number of devices must
-not grow with that of the networks. ``translate`` gives each VLAN an entry of its own. The *shared form* has an entry
-that offers all VLANs, and so is equal for all these definitions, and the class locks the VLAN.
+not grow with that of the networks. ``translate`` gives each VLAN its own entry in the agents' settings, and so its own
+device. The *shared form* of a network instead has an entry that offers all VLANs. That entry is the same for all these
+definitions, and each network's class fixes its VLAN. A *trunk* is a host link that carries VLANs, such as ``bond0``.
 
-A bridge's VLANs exist wherever the bridge does. A link such as ``bond0.100`` does not: a device of its own tells the
-scheduler where it exists and works. So it shares a device only if the administrator declares that VLAN of the trunk.
+A bridge's VLANs exist wherever the bridge does. A link such as ``bond0.100`` may be missing where its trunk exists,
+and only a device of its own tells the scheduler where it exists and works. So a network on such a link shares the
+trunk's device only if the administrator declares that the trunk carries this VLAN on every node.
 Untagged networks keep their device, which also works on a bridge that cannot filter VLANs.
 """
 
@@ -30,7 +32,10 @@ _ALL_VLANS: Final = "1-4094"
 _LINKS_PER_TRUNK: Final = 10_000
 """Enough for 250 pods with 32 networks each, so that the networks do not compete."""
 _USES_OF_A_TRUNK: Final = ("macvlan", "ipvlan in mode l2")
-"""passthru takes the node's link over, and the other modes of ipvlan need its address."""
+"""The kinds of link that can move to a trunk's device.
+
+The others need the node's own VLAN link: macvlan's passthru takes it over, and ipvlan's other modes need its address.
+"""
 
 
 def shared_form(network: Network, trunks: Trunks) -> Network | None:

@@ -24,9 +24,11 @@ FOR_PODS: Final = {
 }
 """The sysctls that a claim may set.
 
-Neither Pod Security nor the kubelet checks a claim. So none of these lets a pod forward, or answer for others.
+Neither Pod Security nor the kubelet checks a claim. So the list has no sysctl that would let a pod forward packets,
+or answer for other hosts.
 """
 NO_EXTRA_LINKS: Final = ("", "all", "default", "lo", "eth0")
+"""The values of ``Sysctl.link`` that do not name an extra link."""
 _KERNELS_TUNNELS: Final = ("tunl0", "sit0", "ip6tnl0", "gre0", "gretap0", "erspan0", "ip6gre0", "ip_vti0", "ip6_vti0")
 """Every network namespace has them, once their modules are loaded."""
 
@@ -81,7 +83,8 @@ def of_definition(network: Network) -> dict[str, str]:
 def is_fixed(network: Network, family: str, leaf: str) -> bool:
     """Return whether the definition sets a sysctl of its link.
 
-    It may also do so for ``all`` links, or for a name that the pod can give to this one.
+    A sysctl counts whatever link it names, except lo and eth0: ``all`` includes this link, and a pod can give this link
+    any other name.
     """
     for name, value in of_definition(network).items():
         sysctl = Sysctl(name, value)

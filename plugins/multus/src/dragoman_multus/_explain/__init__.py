@@ -2,6 +2,8 @@
 
 An explainer gets the subject, such as a pod, with access to the cluster's objects. It yields a ``Cause`` for each thing
 that is wrong, and a ``Fact`` for what is only worth knowing. Each module here covers one kind of question.
+
+A *converted* pod is one whose networks annotation the chart's admission policy has replaced with a claim.
 """
 
 from __future__ import annotations

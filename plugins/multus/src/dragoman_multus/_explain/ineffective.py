@@ -1,4 +1,7 @@
-"""Adds to ``dragoman explain`` why a pod lacks the networks that its owner asked for."""
+"""Adds to ``dragoman explain`` why a pod lacks the networks that its owner asked for.
+
+Dragoman serves a pod only if it was *converted*: if admission has replaced its networks annotation with a claim.
+"""
 
 from __future__ import annotations
 

@@ -140,7 +140,7 @@ def _missing(request: ExplainSubject, name: NetworkName) -> Cause:
 
 
 def _of_event(request: ExplainSubject, names: Sequence[NetworkName]) -> Iterator[Cause]:
-    """Yield the refusal in the controller's latest event. Only it knows the causes that depend on rules and quotas."""
+    """Yield the refusal in the controller's latest event. Only the controller knows about rules and quotas."""
     metadata = request.subject["metadata"]
     events = [
         event

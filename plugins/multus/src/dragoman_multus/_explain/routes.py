@@ -103,7 +103,8 @@ def _gateways(network: Network, device: ReportedDevice, config: str) -> Iterator
     routed = {route.network.version for route in device.routes if route.gateway}
     written = "".join(config.lower().split())
 
-    # host-local assumes a gateway that nobody wrote. That of a bridge is how the node reaches the pod.
+    # Only a gateway that is written in the configuration counts, because host-local assumes one otherwise.
+    # A bridge's own gateway needs no route: it is the address from which the node reaches the pod.
     for subnet, gateway in () if network.is_gateway or network.source_routing else dict.fromkeys(pairs):
         if gateway is None or gateway.version in routed or f'"gateway":"{gateway}"' not in written:
             continue

@@ -1,7 +1,8 @@
 """Adds to ``dragoman status`` how a node with too few VFs can still keep a pod with many from being scheduled anywhere.
 
-Either the claim does not ask for the count that ``_pod.vf_count`` explains, or a node passes it and fails later.
-Unlike a pod's event, these notes do not expire.
+``_pod.vf_count`` explains the problem, and the count of VFs that usually prevents it. The risk remains if the claim
+does not ask for that count, or if a node passes the count and then lacks a device. Unlike a pod's event, these notes do
+not expire.
 """
 
 from __future__ import annotations

@@ -25,6 +25,7 @@ from dragoman_multus._explain.warnings import LASTING
 from dragoman_multus._pod import vf_count
 
 _MANY_DEVICES, _MANY_VLANS = 2000, 20
+"""From this many devices and VLANs on one trunk, ``status`` advises letting the VLANs share one device."""
 
 
 def explain_status(request: ExplainStatus) -> Iterator[NetworkSummary | Cause]:

@@ -53,6 +53,7 @@ def _no_constant(name: str) -> NoReturn:
 
 
 def _number(text: str) -> float:
+    """Parse a JSON number that has a fraction or an exponent. A whole one, such as 1500.0, becomes an integer."""
     number = float(text)
     return int(number) if number.is_integer() and abs(number) < 2**64 else number
 
@@ -67,6 +68,7 @@ def shown(value: object) -> str:
 
 def parse_ip(text: str) -> Ip:
     """Read an address. Raises ``ValueError``."""
+    # Go refuses a zone, as in fe80::1%eth0, and treats an IPv4-mapped IPv6 address as IPv4.
     if "%" in text:
         raise ValueError(text)
     ip = ipaddress.ip_address(text)
@@ -155,7 +157,7 @@ class Fields:
             self.raw(key)
 
     def drop(self, reason: str, *keys: str) -> None:
-        """Note those of the keys that are set, whose loss does not change the pod's network."""
+        """Record a note for each of the keys that is set. This is for keys whose loss does not change the network."""
         for key in filter(self.raw, keys):
             self.note(key, reason)
 
@@ -295,6 +297,7 @@ class Fields:
     def _typed(self, key: str, value: object, kind: type[_T]) -> _T | None:
         if value is None:
             return None
+        # In Python a bool is also an int, but in JSON it is not a number.
         if isinstance(value, kind) and isinstance(value, bool) == (kind is bool):
             return value
         is_quoted = isinstance(value, str) and kind in _LITERALS and re.fullmatch(_LITERALS[kind], value)

@@ -22,6 +22,7 @@ _VARIABLE: Final = re.compile(
 )
 _STRING: Final = r'"(?>(?:[^"\\]++|\\.)*)"'
 _TOKEN: Final = re.compile(rf"({_STRING})(\s*+:)?|[][{{}}]")
+"""A JSON string or a bracket. Group 1 is the string, and group 2 the colon that makes it a key."""
 _TYPOGRAPHIC_QUOTE: Final = re.compile("[\u2018-\u201f\u00ab\u00bb]")
 _CLOSING: Final = {"{": "}", "[": "]"}
 _QUOTE_IT: Final = "has a value without quotes; put it in double quotes"
@@ -69,7 +70,7 @@ def _causes(error: json.JSONDecodeError) -> Iterator[tuple[int, str]]:
     comma = len(before) - 1 if before.endswith(",") else at
     if re.match(r",\s*+(?:[]}]|\Z)", text[comma:]):
         yield comma, "has a trailing comma, which JSON does not allow; remove it"
-    # As a closing quote it is part of the string, so the parser stops later.
+    # Search the whole line: as a closing quote, such a quote is part of the string, and the parser stops later.
     if quote := _TYPOGRAPHIC_QUOTE.search(text, text.rfind("\n", 0, at) + 1, at + 1):
         yield quote.start(), f'has a typographic quote, the {_character(quote[0])}; write " instead'
     if rest.startswith("'"):

@@ -15,6 +15,7 @@ from typing import Final
 from dragoman_hookspecs import ConfigWarning
 
 _WORD: Final = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
+"""One word of a key in camelCase, snake_case or capitals."""
 _NO_EFFECT_ON_LINKS: Final = re.compile(
     r"log(ging|level|file)?|debug|verbose|comments?|description|notes?|owner|version|kubeconfig|dir|socket"
 )
@@ -23,7 +24,7 @@ _ABOUT_LINKS: Final = re.compile(
     r"|vlan|trunk|mtu|mac|promisc|hairpin|isolat|spoof|trust|rate|bandwidth|sysctl|rdma|vrf"
     r"|ip|addr|subnet|cidr|netmask|prefix|range|exclude|pool|dhcp|route|gateway|gw|via|nexthop|metric|table|dns|nameserver"
 )
-"""The beginnings of words."""
+"""The beginnings of the words that name something which a link has."""
 
 
 @dataclass(frozen=True, slots=True)

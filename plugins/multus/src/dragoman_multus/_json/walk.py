@@ -9,7 +9,7 @@ from dragoman_hookspecs import JsonObject
 
 
 def nested_objects(value: Any, path: str = "") -> Iterator[tuple[str, JsonObject]]:
-    """Yield the JSON objects at any depth, each with its path."""
+    """Yield the JSON objects at any depth, each with its path. A path is "" or ends in a dot: ``spec.ports[0].``."""
     if isinstance(value, dict):
         yield path, value
         for key, child in value.items():

@@ -42,19 +42,25 @@ WEBHOOK_ADVICE: Final = (
 )
 
 _ALPHABET: Final = '"{}[],:/@ .-_' + string.digits + string.ascii_letters + r"\+=*;"
+"""The characters that the hash in ``template_name`` tells apart. All others count as the same character."""
 _ANY_TAINT: Final = {"operator": "Exists", "effect": "NoSchedule"}
 _NO_NETWORKS: Final = re.compile(r"[\t\n\f\r ]*(\[[\t\n\f\r ]*\]|null)?[\t\n\f\r ]*")
+"""An annotation that asks for nothing: only white space, an empty JSON list, or ``null``."""
 _STALE_IN_A_COPY: Final = (
     "k8s.v1.cni.cncf.io/network-status",
     "multus.dragoman.dev/default-network-status",
     CHANGE_ANNOTATION,
 )
+"""Annotations that a new pod may have from the pod that it was copied from, and that would be wrong for it."""
 _TEMPLATE: Final = re.compile("multus-[0-9]+")
 _LONGHORN_LINK: Final = re.compile(r'("interface"\s*:\s*"|@\s*)lhnet[12]\s*("|,|$)')
+"""An interface called lhnet1 or lhnet2, as Longhorn names its links, in the annotation's JSON or short form."""
 
 
 def template_name(networks: str, sysctls: str = "") -> str:
     """Return the name of the ResourceClaimTemplate for a pod's annotations. Running pods depend on this function."""
+    # The policy must compute the same name in CEL, which has no hash function. So this is a hash of plain arithmetic:
+    # each character and its position give one number, which is scrambled, and the results are added up.
     text = networks + sysctls
     spread = ((at * 128 + 2 + _ALPHABET.find(char)) * 1583458089 % 2147483647 for at, char in enumerate(text))
     return f"multus-{sum((x * x % 2147483629) ** 2 % 999999999999989 for x in spread)}"
@@ -148,7 +154,10 @@ def _without_claim(pod: JsonObject) -> JsonObject:
 
 
 def _move_sysctls(pod: JsonObject, networks: str) -> str:
-    """Move the extra links' sysctls to our annotation, and return its text. A copy of a converted pod has it."""
+    """Move the extra links' sysctls to our annotation, and return the annotation's text.
+
+    A copy of a converted pod has that annotation already, and its text is kept.
+    """
     annotations = pod["metadata"]["annotations"]
     moved_earlier = str(annotations.get(link_sysctls.ANNOTATION) or "")
     text = moved_earlier + link_sysctls.encode(link_sysctls.take(pod["spec"], networks))

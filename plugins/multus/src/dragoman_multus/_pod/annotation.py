@@ -34,6 +34,7 @@ class Attachment:
     rate_limit: JsonObject = field(default_factory=dict)
     guid: str | None = None
     ipam_claim: str = ""
+    """The IPAMClaim that ``ipam-claim-reference`` names, by which a virtual machine keeps its addresses."""
     maps_ports: bool = False
     replaces_addresses: bool = False
     """Whether ``ips`` came from ``cni-args``."""
@@ -75,10 +76,11 @@ def parse_annotation(text: str, namespace: str) -> tuple[Attachment, ...]:
 
 def located(fault: Fault, pod: str) -> Fault:
     """Return an error or note about a pod with its location. ``pod`` is the prefix of the pod's paths."""
-    own = fault.location or fault.path
-    if own.startswith(("spec.", "metadata.")):
-        return replace(fault, location=pod + own)
-    rest = own.removeprefix(_PATH) if own.startswith(_PATH) else ""
+    place = fault.location or fault.path
+    if place.startswith(("spec.", "metadata.")):
+        return replace(fault, location=pod + place)
+    # Any other fault is about the annotation, whose value the parser calls "networks", as in "networks[0].ips".
+    rest = place.removeprefix(_PATH) if place.startswith(_PATH) else ""
     return replace(fault, location=f"{pod}metadata.annotations.{NETWORKS_ANNOTATION}{rest}")
 
 

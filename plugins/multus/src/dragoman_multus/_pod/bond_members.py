@@ -63,7 +63,8 @@ def connect(
 def _prefer_other_pfs(requests: Sequence[JsonObject], driver: str) -> JsonObject:
     """Give each request two choices of its class, and return the constraint on the first ones.
 
-    A resource may have only one PF on a node, or none with free VFs, and under Multus the pod would run there.
+    The first choice puts the VFs on different PFs, and the second takes any VF. The second is needed because a node may
+    have only one PF with free VFs of the resource, and under Multus the pod would run there.
     """
     for request in requests:
         exactly = request.pop("exactly")

@@ -1,5 +1,6 @@
 """Turns a pod's attachments into the spec of one ResourceClaim.
 
+An *attachment* is one entry of the pod's networks annotation, and a *network* is a translated definition.
 Each attachment becomes a request for its network's class. The class has what the definition sets, so the claim's
 parameters are only what the annotation adds or changes, such as the interface's name, addresses and default route.
 """
@@ -30,7 +31,8 @@ class Claim:
     spec: JsonObject
     """The spec of a ResourceClaim.
 
-    Its requests are ``net1``, ``net2`` and so on, whatever the links' names. Those for node tags follow them.
+    Its requests are ``net1``, ``net2`` and so on, whatever the links' names. After them come the requests for node
+    tags: placeholder devices that keep the pod on the nodes which a definition's node selector names.
     """
     notes: tuple[Fault, ...] = ()
 
@@ -51,7 +53,7 @@ def claim_spec(
     findings.errors += ipam_claims.repeated_references(attachments, networks)
 
     moves_default = any(attachment.default_route is not None for attachment in attachments)
-    moved, is_kept = list[Fault](), False
+    moved_default_notes, keeps_cluster_routes = list[Fault](), False
     links: list[routes.PodLink] = []
     for index, attachment in enumerate(attachments):
         entry, request = Fields({}, findings, f"networks[{index}]"), f"net{index + 1}"
@@ -68,16 +70,16 @@ def claim_spec(
         if not findings.errors:
             _check_parameters(entry, merged)
 
-        is_kept |= cluster_routes.PARAMETER in merged
+        keeps_cluster_routes |= cluster_routes.PARAMETER in merged
         if cluster_routes.takes_default(network, merged):
             path = entry.path("default-route" if attachment.default_route else "")
-            moved.append(cluster_routes.note(path, attachment.interface, str(network.name)))
+            moved_default_notes.append(cluster_routes.note(path, attachment.interface, str(network.name)))
 
         requests.append({"name": request, "exactly": {"deviceClassName": class_name(network.name)}})
         configs.append({"requests": [request], "opaque": {"driver": driver, "parameters": parameters}})
 
-    # The routes that one link keeps on eth0 are more specific than the default routes of all.
-    findings.notes += () if is_kept else moved
+    # One link with keepClusterRoutes is enough: the routes that it keeps on eth0 beat the default routes of all links.
+    findings.notes += () if keeps_cluster_routes else moved_default_notes
     findings.notes += routes.changed_flows(links)
     if not findings.errors:
         _combine_routes(links, findings)
@@ -159,7 +161,10 @@ def _check_nv_ipam(entry: Fields, attachment: Attachment, network: Network, *, m
 
 
 def _check_gateways(entry: Fields, attachment: Attachment, network: Network, parameters: JsonObject) -> None:
-    """Check that the gateways of ``default-route`` are reachable. The parameters' check knows no pool's subnets."""
+    """Check that the gateways of ``default-route`` are reachable.
+
+    The general check of parameters cannot do this for a link with an AddressPool, whose subnets it does not know.
+    """
     subnets = [span.subnet for span in network.ipam.ranges]
     direct = [route["destination"] for route in parameters["routes"] if "gateway" not in route]
     others = [ip_network(cidr, strict=False) for cidr in (*parameters.get("addresses", ()), *direct)]

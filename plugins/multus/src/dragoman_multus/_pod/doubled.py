@@ -19,7 +19,10 @@ from dragoman_multus._pod.annotation import Attachment
 from dragoman_multus._pod.mentions import Mention
 
 _DRIVER: Final = r"\b(?:\w+\.k8snetworkplumbingwg\.io|dra\.net|dranet|[\w.-]{0,40}cilium\.k8s\.io)\b(?![/-])"
-"""The names of other network drivers, and of their classes. Before a slash it is only the domain of an attribute."""
+"""The names of other network drivers, and of their classes.
+
+A name that is followed by a slash does not match, because it is then only the domain of an attribute.
+"""
 
 _CLAIM_FIELDS: Final = {"resourceClaimName": "ResourceClaim", "resourceClaimTemplateName": "ResourceClaimTemplate"}
 _CLASS: Final = re.compile(r'"deviceClassName": "([^"]+)"')
@@ -28,7 +31,7 @@ _ATTRIBUTE_DOMAIN: Final = re.compile(r"attributes\[[^]]*\]")
 
 def shared_mac(template: PodTemplate, attachment: Attachment, network: Network | None) -> str:
     """Return the warning for a MAC that two pods of a workload would have at the same time, or ""."""
-    # A bridge may end at its node, and a DaemonSet has one pod there.
+    # A DaemonSet on a bridge is exempt: it has one pod per node, and the bridge's network may end at that node.
     is_alone = template.per_node and network is not None and network.link.plugin == "bridge"
     if template.has_replicas and not is_alone and (mac := _mac(attachment, network)):
         return f"all replicas have the MAC {mac} on {attachment.network.name}; to give each its own, remove it"
@@ -54,6 +57,7 @@ def _mac(attachment: Attachment, network: Network | None) -> str | None:
 def chart_surges(mention: Mention) -> bool:
     """Return whether the values around an annotation choose a rolling update. A chart's default is not known."""
     for parent in reversed(mention.parents):
+        # Charts put the strategy beside the annotations, under "controller", or under "controllers.NAME".
         holders = [parent, object_at(parent, "controller")]
         if "controllers." not in mention.path:
             holders += (object_at(parent, "controllers", name) for name in object_at(parent, "controllers"))
@@ -76,9 +80,9 @@ class OtherDrivers:
     def __init__(self, bodies: Sequence[JsonObject] = ()) -> None:
         classes = {_name(body): _driver(body) for body in bodies if body.get("kind") == "DeviceClass"}
         self.objects = [body for body in bodies if body.get("kind") == "DeviceClass" and classes[_name(body)]]
-        """Those claims and templates, and the classes of such drivers."""
+        """The claims and templates that ask another network driver for a device, and the classes of such drivers."""
         self._drivers: dict[tuple[str, str], dict[str, str]] = {}
-        """By kind and name, then by namespace."""
+        """The other driver of each such claim or template: by kind and name, then by namespace."""
 
         for body in bodies:
             if body.get("kind") in _CLAIM_FIELDS.values():

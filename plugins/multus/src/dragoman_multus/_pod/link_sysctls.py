@@ -39,7 +39,8 @@ def of_pod(spec: JsonObject) -> list[Sysctl]:
 def of_attachments(spec: JsonObject, annotation: str) -> list[Sysctl]:
     """Return a pod's sysctls for the links that its annotation adds.
 
-    The admission policy decides alike, and cannot parse JSON. So any word of the annotation counts as a link's name.
+    The admission policy must select the same sysctls, and cannot parse JSON. So in both, any word of the annotation
+    counts as a link's name, and so do the default names net1, net2 and so on.
     """
     words = re.findall(r"[A-Za-z0-9_.-]+", annotation)
     extra = (sysctl for sysctl in of_pod(spec) if sysctl.link not in NO_EXTRA_LINKS)
@@ -96,7 +97,10 @@ def parameters(sysctls: Iterable[Sysctl], network: Network, findings: Findings) 
 
 
 def _range_conflict(network: Network, leaf: str, value: str) -> str:
-    """Return why a sysctl conflicts with the network's ranges, or "". The parameters' check sees only static ones."""
+    """Return why a sysctl conflicts with the network's address ranges, or "".
+
+    The general check of parameters finds this conflict only for static addresses.
+    """
     if leaf == "disable_ipv6" and value != "0" and any(span.subnet.version == 6 for span in network.ipam.ranges):
         return f"turns IPv6 off, but {network.name} assigns an IPv6 address; remove it, or use a network without one"
     return ""

@@ -1,6 +1,7 @@
 """Recognize the objects that put Longhorn on a Multus network.
 
-Longhorn needs Multus: a converted pod's ``nodeName`` is empty at first, and Longhorn deletes such backing image pods.
+Longhorn needs Multus. Converting a pod to a claim replaces its ``nodeName`` by a node affinity, and Longhorn deletes a
+backing image pod whose ``nodeName`` is empty.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ NEEDS_MULTUS: Final = "Longhorn still needs Multus, because it deletes a pod who
 _SETTINGS: Final = ("storage-network", "endpoint-network-for-rwx-volume")
 _CHART_VALUES: Final = ("storageNetwork", "endpointNetworkForRWXVolume")
 _DEFAULT_SETTING: Final = re.compile(rf"""^ *({"|".join(_SETTINGS)}): *["']?[a-z0-9-]+/""", re.MULTILINE)
+"""A line of Longhorn's ``default-setting.yaml`` that sets one of those settings to ``namespace/name``."""
 
 
 def uses_multus(body: JsonObject) -> bool:

@@ -1,8 +1,12 @@
 """Finds the places where a document asks for Multus networks, whatever its kind.
 
-In a repository the annotation is seldom on a pod template. It stands in a chart's values or in a patch, and often in
-YAML that is itself a string, as in Argo CD's ``helm.values``. Such a string is parsed and searched too. If it is a
-template, and so no YAML, the text after the annotation's key is all that is known. Nothing here renders anything.
+A pod asks for them with the annotation ``k8s.v1.cni.cncf.io/networks``. In a Git repository, that annotation is seldom
+on a pod template. It stands in a chart's values or in a patch, or a program such as KubeVirt writes it from a field of
+its own. Each such place is a ``Mention``.
+
+Often the YAML is itself a string, as in Argo CD's ``helm.values``. Such a string is parsed and searched too. A string
+that is a template cannot be parsed, and nothing here renders it. Then a regular expression finds the annotation's key,
+and the text after the key is taken as the value.
 """
 
 from __future__ import annotations
@@ -18,11 +22,18 @@ from dragoman_kit.json_access import object_at, text_at
 from dragoman_multus._definition.names import NETWORKS_ANNOTATION
 
 DEFAULT_NETWORK: Final = "v1.multus-cni.io/default-network"
+"""The annotation by which a pod has Multus replace its eth0."""
 RENDER_FIRST: Final = "pipe in the output of `kustomize build`, `flux build kustomization` or `helm template` with -f -"
+"""The advice that other modules give when a value cannot be checked until its template or patch is rendered."""
 KEY_PATTERN: Final = r"cncf\\*\.io(?:/|~1)[Nn]etworks?(?![\w/-])"
 """The annotation's key and its near misses, also as a JSON patch or Helm's ``--set`` escapes it."""
 
 _ANY_REQUEST: Final = re.compile(rf"{KEY_PATTERN}|{DEFAULT_NETWORK}|networkName|provider\W+multus|kubevirt\.io/")
+"""A quick test of whether a string may contain a request at all, so that other strings need not be parsed."""
+
+# Finds a request in text that is not YAML. The first line of the pattern matches, in this order: the indentation; any
+# text except a comment; the annotation's key, DEFAULT_NETWORK, or KubeVirt's "multus: networkName"; an optional closing
+# quote; and ":" or "=", but not "==". The value is the rest of that line, and the following empty or deeper lines.
 _KEY_IN_TEXT: Final = re.compile(
     rf"""^(?P<indent>[ ]*+)[^#\n]*?(?:{KEY_PATTERN}|{DEFAULT_NETWORK}|multus:[\s{{]+networkName)["']?[ ]*[:=](?!=)
     (?P<value>.*(?:\n(?:(?P=indent)[ ].*)?$)*)  # with the lines that are indented further""",
@@ -34,6 +45,7 @@ _MIGRATION_NETWORKS: Final = {
 }
 """By kind, the field that names a network for virt-handler's pods, which run in the object's namespace."""
 _COPIES: Final = ("managedFields", "kubectl.kubernetes.io/last-applied-configuration")
+"""These keys hold copies of the object's own fields, which would be found a second time."""
 _PATTERNS: Final = ("openAPIV3Schema", "validate", "match", "exclude")
 """Under these keys, schemas and admission policies describe the annotation without setting it."""
 
@@ -59,9 +71,15 @@ class Mention:
         return namespace_of(self.parents)
 
     def located(self, fault: Fault) -> Fault:
-        """Return a finding about the annotation with its location in the document."""
-        own = fault.location or fault.path
-        return replace(fault, location=self.path + (own.removeprefix("networks") if own.startswith("networks") else ""))
+        """Return an error or note about this request's value, with its location in the document.
+
+        The annotation's parser calls the value "networks", as in ``networks[0].ips``. That word is replaced by this
+        mention's path. A fault with any other path is located at the mention as a whole.
+        """
+        place = fault.location or fault.path
+        return replace(
+            fault, location=self.path + (place.removeprefix("networks") if place.startswith("networks") else "")
+        )
 
 
 def namespace_of(parents: Sequence[JsonObject]) -> str:
@@ -83,6 +101,7 @@ def find(value: Any, path: str = "", parents: tuple[JsonObject, ...] = ()) -> It
         parents = (*parents, value)
         prefix = f"{path}." if path else ""
         for mention in _of_object(value):
+            # A value such as {"type": "string"} is a JSON schema that describes the key, and requests nothing.
             is_schema = bool(text_at(mention.value, "type"))
             if mention.value and not is_schema:
                 yield replace(mention, path=prefix + mention.path, parents=parents)
@@ -115,6 +134,7 @@ def _of_object(value: JsonObject) -> Iterator[Mention]:
         yield Mention(path=".".join(keys), value=name, program="virt-operator")
     if value.get("provider") == "multus":
         for role, selector in object_at(value, "selectors").items():
+            # Rook also takes a single JSON object. The annotation's syntax needs a list around it.
             listed = f"[{selector}]" if isinstance(selector, str) and selector.startswith("{") else selector
             yield Mention(path=f"selectors.{role}", value=listed, program="Rook")
 

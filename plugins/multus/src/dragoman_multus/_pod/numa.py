@@ -19,6 +19,7 @@ from dragoman_multus._definition.main_plugins import BRIDGE_RESOURCE
 from dragoman_multus._definition.network import Network
 
 _WHOLE_CPUS = re.compile(r"[1-9][0-9]*(\.0*|000m)?")
+"""A whole number of CPUs, such as 2, 2.0 or 2000m. The kubelet gives exclusive CPUs only for such a limit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +83,10 @@ def _add_tokens(containers: Sequence[JsonObject], resource: str) -> None:
 
 
 def _pinned(containers: Sequence[JsonObject], replaced: Collection[str]) -> str:
-    """Name what the kubelet may align. A LimitRange can make any pod Guaranteed, so its class is not checked."""
+    """Name the pod's resources that the kubelet may align, such as "exclusive CPUs and huge pages", or return "".
+
+    The pod's QoS class is not checked, because a LimitRange can make any pod Guaranteed.
+    """
     aligned = set()
     for container in containers:
         for name, amount in object_at(container, "resources", "limits").items():

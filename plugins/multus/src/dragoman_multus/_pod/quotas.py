@@ -1,7 +1,8 @@
 """Reads the ResourceQuotas on extended resources, and builds their replacements.
 
-A converted pod loses its limit for such a resource, so the old quota may no longer count it. A replacement counts the
-devices of each network's class instead.
+Under Multus, a pod has a limit for an extended resource such as ``intel.com/fast``, and a quota counts that limit.
+When the pod is *converted*, a claim replaces its networks annotation and that limit, so the old quota may no longer
+count the pod. A replacement quota counts the devices of each network's DeviceClass instead.
 """
 
 from __future__ import annotations
@@ -56,6 +57,7 @@ def unreplaced(quotas: Iterable[Quota], networks: Iterable[NetworkName]) -> list
 
 def replacement(quota: Quota, resource: str, networks: Collection[NetworkName]) -> JsonObject:
     """Return a ResourceQuota that allows each of the networks as many devices as ``quota`` allows of their resource."""
+    # The name shows the old quota's name and the resource without its prefix. The full resource only enters the hash.
     return {
         "apiVersion": "v1",
         "kind": "ResourceQuota",

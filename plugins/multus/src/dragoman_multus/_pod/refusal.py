@@ -1,4 +1,7 @@
-"""Why a converted pod gets no claim. The controller writes that as an event, which ``dragoman explain`` reads."""
+"""Why a converted pod gets no claim. The controller writes that as an event, which ``dragoman explain`` reads.
+
+A pod is *converted* if the admission policy has replaced its networks annotation with a reference to a claim template.
+"""
 
 from __future__ import annotations
 

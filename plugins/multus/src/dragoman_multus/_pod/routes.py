@@ -1,6 +1,7 @@
 """Sets the routes that depend on a pod's whole annotation: ``default-route``, and equal routes of several links.
 
 The aim is that packets leave by the same link as under Multus. ``claims`` calls these functions.
+sbr is the CNI plugin for source-based routing, which moves a link's routes from the main table to a table of its own.
 """
 
 from __future__ import annotations
@@ -45,7 +46,8 @@ class PodLink:
 def for_default_route(parameters: JsonObject, attachment: Attachment, network: Network) -> JsonObject:
     """Return a link's changed parameters in a pod whose annotation has ``default-route``.
 
-    Only an entry with that key has default routes: through its gateways, or else its own.
+    Only an entry with that key has default routes. They lead through the gateways that the key lists. If that list is
+    empty, the link keeps the default routes of its definition.
     """
     gateways, routes = attachment.default_route, parameters["routes"]
     removes = gateways is not None and not network.is_vfio and network.routing is Routing.MULTUS
@@ -98,8 +100,9 @@ def rank_leases(links: Sequence[PodLink]) -> None:
 def rank_equal_routes(links: Sequence[PodLink]) -> None:
     """Change the links' parameters so that, of equal routes, the one that CNI prefers has the lowest metric.
 
-    For IPv4 that is the last link's. IPv6 balances between them, so the first link's will do. A link with sbr comes
-    after the others, because CNI takes its routes out of the main table.
+    For IPv4, CNI prefers the last link's route. For IPv6 the kernel balances between equal routes, so any order is
+    right, and the first link's route wins here. A link with sbr comes after the others, because CNI takes its routes
+    out of the main table.
     """
     if any(link.network.routing is Routing.LEGACY for link in links):
         return
@@ -117,8 +120,8 @@ def rank_equal_routes(links: Sequence[PodLink]) -> None:
 def _last_first(links: Sequence[PodLink]) -> list[PodLink]:
     """Return the links in reverse order.
 
-    Links of one subnet with the source check keep their order: the first has no table of its own, so its routes
-    must win.
+    Links of one subnet keep their order among themselves if one has the source check, which drops packets with a
+    foreign source address. The first of them has no routing table of its own, so its routes must win in the main table.
     """
 
     def position(link: PodLink) -> int:

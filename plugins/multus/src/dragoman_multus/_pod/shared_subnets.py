@@ -1,15 +1,17 @@
-"""Gives two links in one subnet the choice of routers that they have under CNI.
+"""Makes a pod's links that are in the same subnet use the same routers as they would under CNI.
 
-There, the main table routes all packets, and of two default routes the later wins. Here, such a link has a table of its
-own routes, and the earlier default route wins. That differs only if the links have different routes. Then:
+Under CNI, the main table routes all packets, and of two default routes the later wins. In Dragoman, a link that shares
+a subnet gets a table with only its own routes, and the earlier default route wins. The results differ only if the
+links have different routes. This module then changes the claim's parameters in three ways:
 
-- a rule sends the packets of one link's addresses to the main table, for each route of the other that wins there;
-- their replies still arrive on the link that has the address, so its reverse-path filter must be loose;
-- the later default route asks for metric 0, which puts it first.
+- Where the other link's route wins in the main table, a rule sends the packets from this link's addresses there.
+- The replies to those packets still arrive on the link that has the address, so its reverse-path filter becomes loose.
+- The later default route gets metric 0, which puts it first.
 
-The main table forgets a lost link by itself, so none of this needs the agent then.
+If a link is lost, the kernel removes its routes from the main table, so the agent need not change any of this.
 
-The source check drops a packet that leaves by the other link. With it, each link gets the winning routes as its own.
+The *source check*, which a namespace's rule can demand, drops a packet that leaves by another link than the one with
+its source address. With that check, each link gets the winning routes as its own, and no rules.
 """
 
 from __future__ import annotations
@@ -26,6 +28,7 @@ from dragoman_multus._json.go_json import Subnet
 from dragoman_multus._pod.routes import PodLink
 
 _LOOSE = "2"
+"""The value of the sysctl rp_filter that accepts a packet if any link has a route back to its source."""
 
 
 class _Hop(NamedTuple):
@@ -143,6 +146,8 @@ def _follow_main_table(link: PodLink, subnet: Subnet, best: Sequence[_Hop], *, i
     """Add rules that send a link's packets to the main table wherever another link's route wins there."""
     own, merged = _hops(link, subnet.version), link.merged
     foreign = [hop for hop in best if not any(_is_as_good(rival, hop) for rival in own)]
+    # ``foreign`` are the winning routes that this link lacks. With keepClusterRoutes, the link's own table may get a
+    # default route that is not among its parameters, and that would take their packets too.
     has_guessed_default = cluster_routes.PARAMETER in merged
 
     rules = []

@@ -1,13 +1,15 @@
 """Makes a claim for many VFs fail at once on a node that has too few.
 
-The scheduler allocates requests in order. When one fails, it tries every other choice for those before it: 8^7 if the
-last of eight rails is down. After 10 s it gives up the whole pod, also on the nodes that fit. So a *counted* claim
-begins with a request for the node's one counting device, and consumes its number of VFs from a capacity for each
-resource. That request has no other choice, and if it succeeds, so do those for the VFs.
+The scheduler allocates requests in order. When one fails, it tries every other choice for those before it. With eight
+requests for cards of 8 VFs each, that is 8^7 choices if the last card is down. After 10 s it gives up the whole pod,
+also on the nodes that fit. So a *counted* claim begins with a request for the node's one counting device, and consumes
+its number of VFs from a capacity for each resource. That request has no other choice, and if it succeeds, so do those
+for the VFs.
 
-The device is a node tag, which an agent of 0.1.3 can prepare, recover and free after a rollback. The built-in
-``vf_count`` adds its capacities. An extended resource of the node would not do: admission does not know a definition's
-resource, a pod's limits cannot be taken back, and the kubelet fails pods whose resource is missing when it starts.
+The counting device is a node tag (a placeholder device, see ``_node_tags``), because an agent of 0.1.3 can prepare,
+recover and free such a device after a rollback. The built-in ``vf_count`` adds its capacities. An extended resource of
+the node would not do: admission does not know a definition's resource, a pod's limits cannot be taken back, and the
+kubelet fails pods whose resource is missing when it starts.
 """
 
 from __future__ import annotations
@@ -27,7 +29,7 @@ from dragoman_multus._pod.annotation import MAX_ATTACHMENTS
 from dragoman_multus._pod.claims import Claim
 
 NAME: Final = "multus.vf-count"
-"""The name of the DeviceClass and the ConfigFragment. With one dot, it is no network's."""
+"""The name of the DeviceClass and the ConfigFragment. No network's class can have it, because those have two dots."""
 MANY: Final = 3
 """With fewer VFs in a claim, even the search through a large card is quick."""
 
@@ -52,7 +54,10 @@ def needed(attached: Sequence[Network]) -> Counter[str]:
 
 
 def with_count(claim: Claim, attached: Sequence[Network], obstacle: str) -> Claim:
-    """Return the counted claim. If ``obstacle`` says why that would not run, only add a note to one with many VFs."""
+    """Return the claim with the request for the count in front.
+
+    If ``obstacle`` has a reason why the claim cannot be counted, return it uncounted, with a note if it has many VFs.
+    """
     vfs, devices = needed(attached), claim.spec["devices"]
     if len(devices["requests"]) >= MAX_ATTACHMENTS:
         obstacle = f"its {MAX_ATTACHMENTS} devices leave no room in the claim for a count of VFs"
@@ -76,7 +81,7 @@ def is_counted(spec: JsonObject) -> bool:
 
 def _first_late_link(attached: Sequence[Network]) -> Network | None:
     """Return a network that the scheduler looks for only after many VFs, except a bond, which must follow them."""
-    # It cannot move ahead, because the order of the requests is that of the pod's routes and network-status.
+    # Such a request cannot be moved ahead of the VFs: the order of requests is that of routes and of network-status.
     for position, network in enumerate(attached):
         if not (network.link.resource_name or network.link.members) and needed(attached[:position]).total() >= MANY:
             return network

@@ -29,6 +29,7 @@ _NOT_COUNTED = (
     "its claim does not count them first; with Kubernetes 1.36 and agents of 0.1.4 or later, convert with --count-vfs"
 )
 _OTHER_DOMAIN = re.compile(r".*(cncf\.io|multus[^/]*)(?<!\.dragoman\.dev)/networks?")
+"""A key that ends in /network or /networks and whose domain looks like Multus's, except Dragoman's own keys."""
 
 
 def mentions_multus(body: JsonObject) -> bool:
@@ -220,10 +221,14 @@ def _unused_name(claims: Sequence[JsonObject]) -> str:
 def _holders(
     containers: Sequence[JsonObject], resources: Mapping[str, str], findings: Findings
 ) -> dict[str, list[int]]:
-    """Remove the old limits, and return which containers had each device. The others do not get its device nodes."""
+    """Remove the old limits, and return for each request the indexes of the containers that had a limit for its device.
+
+    Only those containers get the device's nodes in /dev. A request for which none had a limit is not in the result.
+    """
     holders: dict[str, list[int]] = {}
     for resource in filter(None, dict.fromkeys(resources.values())):
         requests = [request for request, own in resources.items() if own == resource]
+        # One slot for each unit of a container's limit. The cap keeps a huge limit cheap, and still shows an excess.
         counts = [min(_take_limit(container, resource), len(requests) + 1) for container in containers]
         slots = [index for index, count in enumerate(counts) for _ in range(count)]
         if len(slots) > len(requests):

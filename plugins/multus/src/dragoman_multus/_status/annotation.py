@@ -28,7 +28,7 @@ def write(request: ReportPod, *, required: bool, logger: logging.Logger) -> None
         if pod_entries.others or pod_entries.of_guest:
             listed = _completed(pod_entries, request.cluster.get(path))
         annotations = {KEY: json.dumps(listed, indent=4)}
-        # The UID keeps a late write from a new pod of the same name.
+        # With the UID, a late write is refused if a new pod has taken the name meanwhile.
         metadata = {
             "name": request.name,
             "namespace": request.namespace,
@@ -50,7 +50,10 @@ def _is_gone(error: ApiRefused) -> bool:
 
 
 def _completed(pod_entries: entries.PodEntries, pod: JsonObject) -> list[JsonObject]:
-    """Add what only the annotations know: the entries of Multus, and the gateways that went to a guest."""
+    """Return the pod's entries with what only its stored annotations know.
+
+    That is Multus's entries for other links, and the gateways of the links that a virtual machine has taken over.
+    """
     annotations = pod["metadata"].get("annotations") or {}
     gateways = {}
     for earlier in _entries_for(pod_entries.of_guest, annotations.get(KEY)):

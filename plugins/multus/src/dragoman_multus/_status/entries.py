@@ -20,7 +20,7 @@ from dragoman_kit.pod import FoundLink, find_attached
 DEFAULT_INTERFACE: Final = "eth0"
 """What containerd and CRI-O call the link of the cluster's network."""
 DEFAULT_NAME: Final = "default"
-"""The name of a definition has a slash, so none can be mistaken for this."""
+"""The network name of the entry for eth0. It cannot be mistaken for a definition, whose name has a slash."""
 _PCI_ATTRIBUTES: Final = {"pci-address": pci.PCI_BUS_ID, "pf-pci-address": "pfPciBusID", "rdma-device": "rdmaDevice"}
 
 
@@ -113,6 +113,7 @@ def _read_links(request: ReportPod) -> dict[str, _Link]:
         links = {}
         for name, located in _find_links(request, netlink.links()):
             if located.placeholder:
+                # A virtual machine has taken the link, and a placeholder link in the pod keeps its name.
                 links[name] = replace(_read_link(netlink, located.placeholder), taken_by_guest=True)
             elif located.link:
                 links[name] = _read_link(netlink, located.link)
