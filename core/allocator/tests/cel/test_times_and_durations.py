@@ -57,3 +57,16 @@ def test_what_is_no_number_in_an_offset_is_named(zone: str, error: str) -> None:
 def test_fractions_count_as_many_digits_as_64_bits_hold(text: str, nanoseconds: int) -> None:
     # time.leadingFraction
     assert verdict(f'duration("{text}") == duration("{nanoseconds}ns")') is True
+
+
+@pytest.mark.parametrize(
+    "expression",
+    [
+        'int("-ZEROS7") == -7',
+        'uint("ZEROS7") == 7u',
+        'duration("ZEROS7s") == duration("7s")',
+        f'{NOON}.getHours("ZEROS1:00") == 13',
+    ],
+)
+def test_a_number_may_have_more_leading_zeros_than_python_reads(expression: str) -> None:
+    assert verdict(expression.replace("ZEROS", "0" * 5000)) is True

@@ -78,7 +78,7 @@ def parse_duration(text: str) -> Duration:
 def _nanoseconds(whole: str, part: str, unit: int) -> int:
     if len(whole.lstrip("0")) > 19:
         raise _no_duration()
-    return int(whole or "0") * unit + _part_of_unit(part, unit)
+    return int(whole.lstrip("0") or "0") * unit + _part_of_unit(part, unit)
 
 
 def _part_of_unit(digits: str, unit: int) -> int:
@@ -189,6 +189,7 @@ def _offset(text: str) -> int:
 def _number(text: str) -> int:
     if not _NUMBER.fullmatch(text):
         raise EvaluationError(f'strconv.Atoi: parsing "{text}": invalid syntax')
-    if len(text.lstrip("+-0")) > 19 or not amounts.fits64(int(text)):
+    # By way of Decimal, because int() refuses a text of more than 4,300 digits, even if they are leading zeros.
+    if len(text.lstrip("+-0")) > 19 or not amounts.fits64(int(Decimal(text))):
         raise EvaluationError(f'strconv.Atoi: parsing "{text}": value out of range')
-    return int(text)
+    return int(Decimal(text))

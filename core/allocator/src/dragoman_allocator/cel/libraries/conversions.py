@@ -36,9 +36,14 @@ def _failed(source: str, target: str) -> EvaluationError:
 def _integer(text: str, form: re.Pattern[str], low: int, high: int, target: str) -> int:
     work.characters(len(text))
     digits = text.lstrip("+-").lstrip("0")
-    if form.fullmatch(text) is None or len(digits) > 20 or not low <= int(text) <= high:
+    if form.fullmatch(text) is None or len(digits) > 20:
         raise _failed("string", target)
-    return int(text)
+
+    # By way of Decimal, because int() refuses a text of more than 4,300 digits, even if they are leading zeros.
+    number = int(Decimal(text))
+    if not low <= number <= high:
+        raise _failed("string", target)
+    return number
 
 
 def int_of_text(text: str) -> int:
