@@ -29,6 +29,7 @@ from dragoman_multus._pod.workloads import is_misspelt, misspellings
 from dragoman_multus._rule_checks import Rules
 
 _CLAIMS_AND_CLASSES: Final = r"""\bkind["']?\s*:\s*["']?(ResourceClaim(Template)?|DeviceClass)\b"""
+"""Selects the documents of the kinds ResourceClaim, ResourceClaimTemplate and DeviceClass, in YAML or JSON."""
 _SUGGESTIONS: Final = 20
 """How many missing networks get a "did you mean". Similar names are slow to find among many definitions."""
 
@@ -110,6 +111,7 @@ class _Checker:
                         )
 
     def _document(self, body: JsonObject) -> Iterator[Fault]:
+        """Check a document's requests for networks, except those on pod templates, which ``workloads`` checks."""
         templates = pod_templates(body, include_missing=True) if "kind" in body and "apiVersion" in body else []
         if not all(template.partial for template in templates):
             return
@@ -150,7 +152,7 @@ class _Checker:
             if template.prefix is not None:
                 yield from _misplaced(body, template)
                 yield from _early_sysctls(template)
-                # The strategy of a patched workload is in another file.
+                # A patch does not show the workload's update strategy, so do not warn about rolling updates.
                 is_patch = "containers" not in object_at(template.body, "spec")
                 pods = replace(template, surges=False) if is_patch else template
                 for fault in self._template(mentions.namespace_of([body]), pods):
@@ -230,7 +232,7 @@ def _repeated_address(template: PodTemplate, attachment: Attachment, network: Ne
     """Return the warning for a static address that all replicas get, or ""."""
     addresses = list(attachment.ips)
     if network:
-        # A bridge may end at its node, and a DaemonSet has one pod there.
+        # A DaemonSet on a bridge is exempt: it has one pod per node, and the bridge's network may end at that node.
         is_alone = network.link.plugin == "bridge" and template.per_node
         if is_alone or network.ipam.plugin in ("", "dhcp"):
             return ""
@@ -244,7 +246,10 @@ def _repeated_address(template: PodTemplate, attachment: Attachment, network: Ne
 
 
 def _early_sysctls(template: PodTemplate) -> Iterator[Fault]:
-    """Yield a warning for each sysctl of a link that stays in a pod with claims."""
+    """Yield a warning for each sysctl of an extra link that stays in the spec of a pod with claims.
+
+    The runtime writes such a sysctl before the link exists.
+    """
     spec = object_at(template.body, "spec")
     if not spec.get("resourceClaims"):
         return
@@ -265,7 +270,7 @@ def _misplaced(body: JsonObject, template: PodTemplate) -> Iterator[Fault]:
         return
 
     places = {template.path("metadata.labels"): object_at(metadata, "labels")}
-    # An unknown controller may pass the annotations of the workload on to its pods.
+    # Look at the enclosing objects only for known kinds. An unknown controller may pass their annotations on to pods.
     if template.prefix and not template.partial:
         for path, outer in nested_objects(body):
             if right_path.startswith(path):

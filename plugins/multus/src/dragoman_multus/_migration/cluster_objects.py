@@ -115,7 +115,10 @@ def _may_be_affected(workload: JsonObject) -> bool:
 
 
 def _definitions(survey: Survey) -> Iterator[JsonObject]:
-    """Yield the definitions with the controller's status, which is only in an event if their owner removes it."""
+    """Yield the definitions, each with the controller's status as an annotation.
+
+    If a definition's owner removes that annotation, the controller writes the status as an event, which is used then.
+    """
     definitions = survey.list(DEFINITION)
     events = survey.list("Event", None, **{"involvedObject.kind": DEFINITION}) if definitions else ()
     statuses = {

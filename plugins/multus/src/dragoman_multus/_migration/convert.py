@@ -32,6 +32,7 @@ KINDS = (DEFINITION, *sriov_networks.PLUGINS, POLICY)
 
 DEFAULT_PREFIX = "openshift.io"
 _GENERATORS = ("MacvlanNetwork", "HostDeviceNetwork", "IPoIBNetwork", "OVSNetwork", "SpiderMultusConfig")
+"""The kinds from which other operators generate definitions."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,7 +72,7 @@ _Step = Callable[[JsonObject, Findings], Sequence[JsonObject]]
 def convert(manifests: Sequence[Manifest], options: Options) -> list[Result]:
     """Return a result for each manifest, in their order."""
     converter, results = _Converter(manifests, options), {}
-    # A definition goes before the SriovNetwork that generated it, because it has the resource's full name.
+    # A definition goes before the SriovNetwork that generated it, because only it has the resource's prefix.
     order = {kind: rank for rank, kind in enumerate((POLICY, "ConfigMap", DEFINITION, *sriov_networks.PLUGINS))}
     for index, manifest in sorted(enumerate(manifests), key=lambda item: order.get(_kind(item[1].body), len(order))):
         results[index] = _run(converter.step(manifest.body), manifest)
@@ -198,7 +199,10 @@ class _Converter:
         return [with_precedence(body, own) for body in generated.objects(network, self._options.driver)]
 
     def with_conflicts(self, result: Result) -> Result:
-        """Add a definition's network, and the form and the notes that need all definitions to be known."""
+        """Complete a definition's result, now that all definitions are known.
+
+        Add its network and its conflicts, and move it to the device that a trunk's VLANs share if that is possible.
+        """
         generated_objects = result.objects if result.concerns_multus and not result.errors else ()
         classes = (body["metadata"]["name"] for body in generated_objects if body.get("kind") == "DeviceClass")
         if (name := next(map(network_of, classes), None)) is None:

@@ -1,6 +1,6 @@
 """Notes for the migration report on what Multus's daemon and the SR-IOV device plugin do without a pod asking for it.
 
-They are found by the programs' own configuration. Nothing here blocks a move.
+The two programs are found by their own configuration. Nothing here blocks a move.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from dragoman_multus._migration.row import Row
 
 _CONFIG_MAPS: Final = ("multus-daemon-config", "multus-cni-config")
 _ISOLATION_FLAG: Final = re.compile(r"--namespace-isolation\b(?!=[fF0])")
+"""Multus's flag, unless its value begins like "false" or "0"."""
 _SETTINGS: Final = {
     "defaultNetworks": (
         "Multus adds these networks to pods that do not ask for them, and Dragoman does not. Put them at the start of "

@@ -76,7 +76,7 @@ def _placeholders(assessment: Assessment) -> dict[Path, str]:
 
 
 def _chart_values(assessment: Assessment) -> JsonObject:
-    """Return the values under ``multus`` with which all that can move does, and the rest keeps running."""
+    """Return the chart values under ``multus`` that move all that can move, and leave the rest running under Multus."""
     placeholders = _placeholders(assessment)
 
     def shown(namespace: str, verdict: Verdict) -> str:

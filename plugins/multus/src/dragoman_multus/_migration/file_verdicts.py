@@ -1,9 +1,9 @@
-"""Decides what in a repository can move, with its definitions and annotations as they are.
+"""Decides what in a Git repository can *move* from Multus to Dragoman, with its definitions and annotations unchanged.
 
 Files say less than a cluster. Kustomize or Helm may set a namespace, fill in a variable, or choose one of several
-versions of a definition. So a verdict can be open. A folder has the namespace that Flux gives it. Elsewhere, a
-definition without a namespace gets the one in which its users look for it, or else ``UNSET``. Each version of a
-definition is judged by itself, and a workload against all of them.
+versions of a definition. So a verdict can be yes, no or unknown. A folder has the namespace that Flux gives it.
+Elsewhere, a definition without a namespace gets the one in which its users look for it, or else ``UNSET``. Each version
+of a definition is judged by itself, and a workload against all of them.
 """
 
 from __future__ import annotations
@@ -37,7 +37,9 @@ UNSET: Final = "namespace-is-unset"
 """Stands for a namespace that the files do not show. It must be a valid name."""
 
 _KIND_IN_TEXT: Final = re.compile(rf"""^[^#\n]*\bkind"?: *["']?{DEFINITION}\b""", re.MULTILINE)
+"""A line of unparsed text, outside a comment, that has ``kind: NetworkAttachmentDefinition``."""
 _MAX_COMBINATIONS: Final = 64
+"""The most combinations of its definitions' versions that are checked for one workload."""
 _NEEDS_RENDERING: Final = "is a template, or invalid YAML"
 _KUBEVIRT: Final = "a virtual machine gets a hot-plugged interface through a live migration after the move"
 
@@ -139,7 +141,8 @@ class Assessment:
 
     def _definition(self, result: Result) -> Verdict:
         body = result.manifest.body
-        if result.errors:  # perhaps only because it has another version
+        # The error may only be that the input has another version of this definition, so convert it again alone.
+        if result.errors:
             (result,) = convert.convert([result.manifest], self._options)
 
         namespace = text_at(body, "spec", "networkNamespace") or self._namespace(body)

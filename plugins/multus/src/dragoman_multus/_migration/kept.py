@@ -1,9 +1,9 @@
 """Keeps a definition in the output of ``convert -f`` while anything in the input still names it.
 
 Flux and Argo CD delete what leaves a repository, so a dropped definition is a deleted network. A definition that stays
-replaces its native objects, beside which the controller would refuse it. Its workloads then keep their annotation,
-which keeps their other networks too, and so on. In doubt a definition stays: a namespace that is not written matches
-any, and so does a name that is a variable.
+is printed in place of the objects generated from it, because the controller would refuse it beside those objects. Its
+workloads then keep their annotation, so their other definitions stay too, and so on. In doubt a definition stays: a
+namespace that is not written matches any, and so does a name that is a variable.
 """
 
 from __future__ import annotations
@@ -26,6 +26,7 @@ from dragoman_multus._pod.annotation import parse_annotation
 
 _ANY: Final = ""
 _WORD: Final = re.compile(r"(?:([a-z0-9-]{1,63})/)?([a-z0-9][a-z0-9.-]*)")
+"""A word that could be a definition's name, with an optional ``namespace/`` before it."""
 _NAME_IN_JSON: Final = re.compile(r'"name"\s*:\s*"?([^",]*)')
 _NAMING_FIELD: Final = re.compile(
     r"netAttachDefName$|liveMigrationConfig\.network$|storageNetwork$|endpointNetworkForRWXVolume$|default-setting\.yaml$"

@@ -132,7 +132,8 @@ def _row(kueue_objects: Sequence[JsonObject], kueue: _Installation, results: Seq
     """Return the advice, unless no network needs a mapping."""
     queued = [result for result in results if _claim_parts(result) and kueue.is_queued(result.manifest.body)]
     used, unused = _networks_by_use(results, queued)
-    # Jobs come and go, so any network may be used from a queue. Those in use get the first of the limited places.
+    # If Kueue is installed, map every network, because a later job may use any. The number of mappings is limited, so
+    # the networks that queued workloads use now come first.
     wanted = [*used, *unused] if kueue_objects else used
     if not wanted:
         return None
@@ -238,7 +239,7 @@ def _name(body: JsonObject) -> str:
 
 def _mounted(survey: Survey, deployment: JsonObject) -> Iterator[JsonObject]:
     """Yield the ConfigMaps that a Deployment mounts."""
-    # Kueue's cannot be found by name alone, because a Helm release names it after itself.
+    # Kueue's ConfigMap cannot be found by name alone, because a Helm release names it after itself.
     for volume in object_at(deployment, "spec", "template", "spec").get("volumes") or ():
         if name := object_at(volume, "configMap").get("name"):
             config_map = survey.optional("ConfigMap", deployment["metadata"]["namespace"], name)

@@ -17,11 +17,12 @@ from dragoman_multus._definition.network import Network
 from dragoman_multus._pod import vf_count
 
 MAX_MAPPINGS, MAX_CLASSES, MAX_LENGTH = 16, 8, 63
+"""Kueue's limits: on the mappings, on the classes in one mapping, and on the characters in a class's name."""
 VF_COUNT_RESOURCE: Final = "dragoman.dev/vf-count"
 
 _LINKS: Final = "dragoman.dev/links"
 _RESOURCE: Final = re.compile(r"[a-z0-9][a-z0-9.-]{0,180}/[A-Za-z0-9][A-Za-z0-9_.-]{0,59}(?<![_.-])")
-"""A name that stays valid with a number after it."""
+"""A resource name that is short enough to stay valid with a suffix such as ``-2``."""
 
 
 @dataclass(slots=True)

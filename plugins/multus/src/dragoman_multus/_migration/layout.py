@@ -1,8 +1,8 @@
 """Finds the namespace that Flux gives each folder of a GitOps repository, and the folders that the input lacks.
 
 Both follow from the paths in Kustomizations and Argo CD's Applications. Nothing here renders anything. Such a path
-starts at the repository's root, which the input does not name. It is the nearest folder above the file in which the
-path exists.
+starts at the repository's root, which the input does not name. The root is taken to be the nearest folder above the
+file in which the path exists.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ class Layout:
                 target = _resolved(path, file) if file else None
                 if target is None or target not in read:
                     self.unread.append(path)
-                # Every repository has a root, so that path is no sign that this one is meant.
+                # The path "./" exists in every repository, so it does not show that Flux means this repository.
                 elif _is_of_flux(manifest.body) and path.strip("./"):
                     self._targets[target].add(namespace_of([manifest.body]))
 

@@ -23,14 +23,19 @@ NAME: Final = re.compile(r"\bmult(?:i|us)-?network-?policy\b")
 """The daemon in the names of workloads, images and programs. OpenShift calls it multus-networkpolicy."""
 
 _FALSE: Final = frozenset({"0", "f", "F", "false", "False", "FALSE"})
+"""The spellings of false that Go's flag parser accepts."""
 # The nftables daemon also takes its flags with one dash.
 _FLAG: Final = re.compile(r"--?([a-z0-9-]+)(?:=(.*))?", re.DOTALL)
 _RUNTIME_FLAG: Final = re.compile(r"--?container-runtime-endpoint(=|$)")
 _SCRIPT_OPTION: Final = re.compile(r"-[a-z]{0,3}c[a-z]{0,3}")
+"""A shell's option ``-c``, alone or in a group such as ``-ec``. The script follows it."""
 _ASSIGNMENT: Final = re.compile(r"\w+\+?=(.*)", re.DOTALL)
 _VARIABLE: Final = re.compile(r"\$(?:\([\w.-]+\)|\{\w+\}|[A-Za-z_]\w*)")
+"""A variable as Kubernetes or a shell writes it: ``$(NAME)``, ``${NAME}`` or ``$NAME``."""
 _COMMENT_OR_WORD: Final = re.compile(r"""#.*|((?:"(?:\\.|[^"\\])*"|'[^']*'|\$\([\w.-]+\)|\\.|[^\s;&|()<>'"\\])+)""")
+"""A shell comment, or one word as group 1. A word may have quoted parts, ``$(NAME)`` and escaped characters."""
 _MAX_NESTING: Final = 4
+"""How many levels of scripts within scripts are split into words."""
 
 
 class Flag(enum.StrEnum):

@@ -22,7 +22,9 @@ from dragoman_multus._pod import doubled, link_sysctls
 from dragoman_multus._pod.annotation import Attachment, located, parse_annotation
 
 _ORDINARY_RUNTIME: Final = re.compile(r"runc|crun|nvidia(-cdi|-legacy)?|performance-.*")
+"""The runtime classes that are known to run a pod on the node's own kernel."""
 _DEVICE_VARIABLE: Final = re.compile(r"(?<!\$)\$\((PCIDEVICE_[\w.-]+)\)")
+"""A ``$(PCIDEVICE_...)`` for the kubelet to expand. ``$$(...)`` is an escape, and does not match."""
 _BANDWIDTH: Final = ("kubernetes.io/ingress-bandwidth", "kubernetes.io/egress-bandwidth")
 _HOST_FOLDERS: Final = {
     "/run/k8s.cni.cncf.io": "Dragoman writes no files there; read device-info in the network-status annotation",
@@ -146,7 +148,10 @@ def _changed_effect(sysctl: Sysctl, networks: Sequence[Network]) -> str:
 
 
 def _capabilities(pod: _Pod) -> Iterator[Fault]:
-    """Multus passes what the runtime means for eth0 to every network that has the capability."""
+    """Yield notes on the pod's bandwidth annotations and host ports, which now apply only to eth0.
+
+    Multus also passes them to every network whose plugin has the capability.
+    """
     if names := pod.accepting("bandwidth"):
         for key in filter(pod.annotations.get, _BANDWIDTH):
             message = f"limits only eth0; to limit {names} too, set bandwidth in the networks annotation"
@@ -158,7 +163,10 @@ def _capabilities(pod: _Pod) -> Iterator[Fault]:
 
 
 def _device_variables(pod: _Pod) -> Iterator[Fault]:
-    """The kubelet knows a device plugin's variables, but those of a claim are set later, by the runtime."""
+    """Yield notes on the PCIDEVICE variables.
+
+    The kubelet can expand a device plugin's variables, but not those of a claim, which the runtime sets later.
+    """
     for resource in pod.resources:
         holders = [limits for _, limits in pod.parts(r"containers\[\d+\]\.resources\.limits") if resource in limits]
         if len(holders) > 1:

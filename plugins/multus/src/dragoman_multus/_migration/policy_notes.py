@@ -69,7 +69,7 @@ def of_files(manifests: Sequence[Manifest], namespace: str) -> Iterator[tuple[Ma
         notes += [(source, note) for note in _workload_notes(source.body, partial(config_map, source.body))]
 
     with_daemon = {namespace_of(source.body) for source, _ in notes}
-    # Without the daemon, only its name shows that a ConfigMap holds rules.
+    # In a namespace whose daemon is not in the input, only a ConfigMap's name shows that it holds custom rules.
     for source in config_maps:
         if namespace_of(source.body) not in with_daemon:
             notes += ((source, note) for note in _config_map_notes(source.body))

@@ -33,7 +33,8 @@ def read(paths: Sequence[Path], *, quiet: bool) -> Repository:
     """Read files and folders. Unless ``quiet``, report what is skipped on standard error. Raises ``Unreadable``."""
     repository, skipped = Repository(), []
     for file in manifests.files(paths):
-        # The report counts a damaged file, but output that lacks its objects must not be applied.
+        # A damaged file with these kinds is an error, because converted output that lacks its objects must not be
+        # applied. The report (``quiet``) only counts such a file.
         contents = file.contents(() if quiet else (*KINDS, "ConfigMap", *workloads.KINDS))
         repository.objects.extend(contents.objects)
         repository.others.extend(contents.others)
