@@ -19,7 +19,6 @@ class MemoryCluster:
         self.errors = {}
         self.requests = []
         self.listed = Counter()
-        self.last_listed = ""
         self.watches = []
         self._changed = threading.Condition()
         self._objects = defaultdict(dict)
@@ -37,7 +36,6 @@ class MemoryCluster:
         with self._changed:
             self.listed[urlsplit(path).path] += 1
             self._request("list")
-            self.last_listed = path
             return self._selected(path)
 
     def watch(self, path, changed, stopped):

@@ -108,7 +108,7 @@ def test_an_address_that_the_controller_reserved_is_skipped_even_in_the_nodes_ow
 
 
 @pytest.mark.parametrize("network", ["", "blue"])
-def test_an_ordinary_claim_needs_no_write_and_lists_only_its_pod(api, start, network):
+def test_an_ordinary_claim_needs_no_write_and_no_list(api, start, network):
     accepted = {"status": {"observedGeneration": 0, "otherGateways": []}}
     api.put(POOLS, address_pool("lan", "10.0.0.0/16", network=network) | accepted)
     provider = start()
@@ -118,5 +118,4 @@ def test_an_ordinary_claim_needs_no_write_and_lists_only_its_pod(api, start, net
     api.requests.clear()
 
     assert provider.assign().assigned.addresses != first.assigned.addresses
-    assert (set(api.requests), api.requests.count("list")) == ({"get", "list"}, 1)
-    assert "/pods?fieldSelector=metadata.name" in api.last_listed
+    assert set(api.requests) == {"get"}
