@@ -57,6 +57,7 @@ def warnings(use: AddressUse, preview: AddressPreview) -> Iterator[Fault]:
         parameters = decode(applicable(use.values, ANY_DEVICE), None)
     except InvalidConfig:
         return  # reported with the parameters
+    # The source may assign any of its answers, so warn only if a gateway is unreachable with each of them.
     by_answer = [_unreachable_gateways(parameters, assigned) for assigned in answers]
     if use.routes_path and by_answer and all(by_answer):
         for fault in by_answer[0]:
@@ -67,7 +68,7 @@ def warnings(use: AddressUse, preview: AddressPreview) -> Iterator[Fault]:
 def _unreachable_gateways(parameters: Parameters, assigned: AssignedAddresses) -> Sequence[Fault]:
     """Return the errors of the routes whose gateway cannot be reached with the assigned addresses."""
     merged = with_addresses(parameters, assigned)
-    # The written routes go first, so that they keep their numbers.
+    # The routes that the user wrote go before the provider's, so that a fault's path has the user's index.
     provided = merged.routes[: len(merged.routes) - len(parameters.routes)]
     complete = replace(merged, address_from=Parameters().address_from, routes=(*parameters.routes, *provided))
     return [fault for fault in check_parameters(complete) if isinstance(fault, UnreachableGateway)]

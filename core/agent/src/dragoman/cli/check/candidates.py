@@ -2,6 +2,9 @@
 
 Without a node there is no device to look at. So the *candidates* follow from the CEL selectors: they may name a
 manager, name a pool whose filter names one, or ask for an attribute that only some managers have.
+
+A ``Kind`` of device is one manager's set of parameters, with their rules. An *entry* is one item of the list ``config``
+of a class or claim.
 """
 
 from __future__ import annotations
@@ -56,7 +59,7 @@ class Candidates:
         ]
 
     def can_judge(self, fault: Fault) -> bool:
-        """Return whether a fault holds whatever parameters the missing managers have."""
+        """Return whether a fault is certain, no matter which parameters the managers that are missing here take."""
         return not self.missing or not fault.path or key_of(fault) in ANY_DEVICE.keys
 
     @property
@@ -130,7 +133,7 @@ class Plugins:
         allowed = [type_ for type_ in named or self.managers if selection.allows({"deviceManager": type_})]
         if named and allowed:
             return self.named(allowed)
-        if self.installed.broken:  # the remaining managers would be taken for all that there are
+        if self.installed.broken:  # a plugin that cannot be imported may be the manager, so the others prove nothing
             return Candidates(missing=[_BROKEN], is_open=True)
         return Candidates(self._with_attributes(self.named(allowed or self.managers).managers, selection), is_open=True)
 
@@ -143,7 +146,10 @@ class Plugins:
         return [type_ for types in lists for type_ in types]
 
     def _with_attributes(self, managers: Sequence[DeviceManager], selection: Selection) -> Sequence[DeviceManager]:
-        """Drop the managers that lack a needed attribute. A pool can add any, so this takes the settings."""
+        """Drop the managers whose devices lack an attribute that the selectors need, unless that leaves none.
+
+        A pool can add any attribute to a device. So nothing is dropped unless the settings' pools are known.
+        """
         if not self.pools:
             return managers
         declared = {name for manager in managers for name in manager.attributes or ()}

@@ -178,7 +178,8 @@ def _layer(values: JsonObject, name: str, installed: Installed) -> Layer:
         if object_at(entry).get("enabled") is False and installed.named([package]):
             own.setdefault("blockedPlugins", [*list_at(values, "settings", "blockedPlugins")]).append(package)
 
-    # Unlike a file, the values cannot have dynaconf_merge: the chart's schema refuses it.
+    # A file can extend a list with the marker ``dynaconf_merge``. The values cannot, because the chart's schema refuses
+    # the marker, so these layers do not count as files.
     parts = [Layer(name, files.spec(part, name), is_file=False) for part in (object_at(values, "settings"), own)]
     return Layer(name, Stack(parts).values(), is_file=False)
 

@@ -18,6 +18,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.json_access import list_at, object_at, objects_at, text_at
 
 _CONTAINER_PREFIX: Final = "plugin-"
+"""The chart names the init container of each plugin's image with this prefix and the plugin's name."""
 
 
 @dataclass(slots=True)
@@ -50,7 +51,7 @@ class Declared:
         """Add the names that a set of the chart's values declares."""
         self.other_names.update(map(str, list_at(values, "thirdPartyNames")))
         for name, entry in object_at(values, "plugins").items():
-            if f"requiredPlugins.{name}" not in PACKAGES:
+            if f"requiredPlugins.{name}" not in PACKAGES:  # not one of Dragoman's standard plugins
                 self.parameters.setdefault(str(name), set()).update(map(str, list_at(entry, "parameters")))
 
     def add_agents(self, daemon_set: JsonObject) -> None:

@@ -14,6 +14,7 @@ from dragoman_kit import device_nodes
 
 def check(spec: JsonObject, requests: Iterable[tuple[Sequence[str], Request]]) -> Iterator[ConfigWarning]:
     """Check a pod's spec. Each request comes with the names that its claim has there."""
+    # ``certain`` has the nodes that follow from the manifests, and ``possible`` those if each device also had RDMA.
     certain, possible = [], []
     for names, request in requests:
         attributes = _attributes(request)
@@ -53,6 +54,7 @@ def _paths(request: Request, attributes: dict[str, object]) -> list[str]:
 
 
 def _locks_memory(spec: JsonObject) -> bool:
+    """Return whether a container has the capability ``IPC_LOCK``, which programs need to use RDMA."""
     for container in spec.get("containers") or ():
         match container:
             case {"securityContext": {"capabilities": {"add": list(added)}}} if "IPC_LOCK" in added:

@@ -2,6 +2,9 @@
 
 First each file is sorted by what it holds: settings, the chart's values, Kubernetes objects, a Kustomize patch, or
 something for another program. Then come the checks that need the whole input, such as a claim against its class.
+
+A file that the user names is always checked. A file that is found in a folder (``in_folder``) may be for another
+program, and is skipped unless it looks like ours. A *drop-in* is a settings file in ``conf.d``.
 """
 
 from __future__ import annotations
@@ -40,6 +43,7 @@ _CONFIG_KINDS: Final = (NODE_CONFIG, CLUSTER_CONFIG, fragment.KIND)
 _KINDS: Final = frozenset({*DRA_KINDS, *workloads.KINDS, *_CONFIG_KINDS})
 _KIND: Final = re.compile(r"^kind: *(\w+)", re.MULTILINE)
 _SETTINGS_KEY: Final = re.compile(rb"^\[{0,2}(?:deviceManagerConfigs|pluginConfigs)[:.\]]", re.MULTILINE)
+"""A top-level key that only our settings have, at the start of a line of YAML or TOML."""
 
 
 def check_paths(
@@ -128,20 +132,23 @@ class _Checker:
 
         is_foreign = file.in_folder and files.is_main(file.path) and unrelated.has_foreign_keys(file, _CONFIG_KINDS)
         is_settings_path = _is_settings_path(file.path) and not is_foreign
-        # In a folder, settings cannot be told from unrelated YAML by their lack of a kind.
-        filtered = file.in_folder and not is_settings_path and not _SETTINGS_KEY.search(file.content)
+        # In a folder, a file without a kind may be any program's YAML. It counts as settings only by its path or keys.
+        objects_only = file.in_folder and not is_settings_path and not _SETTINGS_KEY.search(file.content)
         if file.path.suffix.lower() == ".toml":
-            if filtered:
+            if objects_only:
                 self.skipped.not_objects.append(file.name)
             else:
                 self._settings_file(file)
             return
 
         try:
-            documents = self._objects(file) if filtered else list(file.objects())
-            is_added = files.is_drop_in(file.path) and any(files.is_fragment(manifest.body) for manifest in documents)
-            if is_added or (
-                not filtered and _holds_settings(documents) and (documents or b"items" not in file.content)
+            documents = self._objects(file) if objects_only else list(file.objects())
+            is_fragment = files.is_drop_in(file.path) and any(
+                files.is_fragment(manifest.body) for manifest in documents
+            )
+            # A file without documents is empty settings, unless it is a Kubernetes List with no ``items``.
+            if is_fragment or (
+                not objects_only and _holds_settings(documents) and (documents or b"items" not in file.content)
             ):
                 self._settings_or_values(file, documents)
             else:
@@ -235,6 +242,7 @@ class _Checker:
                 continue
 
             kind = str(body.get("kind"))
+            # A kind that is at least 90% like one of ours is taken for a typing error, which the check then reports.
             if closest(kind, _CONFIG_KINDS, 0.9) and _may_be_ours(body):
                 if too_deep := json_errors(body):
                     self.results.checked += 1
@@ -259,7 +267,7 @@ class _Checker:
             self.skipped.kinds[kind] += 1
 
     def _patch(self, manifest: manifests.Manifest, *, is_wanted: bool) -> None:
-        """Check what a patch sets as a whole. The object that it leads to is only known to Kustomize."""
+        """Check the values that a Kustomize patch replaces whole. Only Kustomize knows the resulting object."""
         kind = str(manifest.body.get("kind"))
         patch = None if json_errors(manifest.body) else patches.written_values(manifest)
         if patch is not None and self._add_own_patch(patch):

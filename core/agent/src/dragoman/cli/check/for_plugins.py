@@ -105,7 +105,11 @@ def _requests(
     driver: str,
     plugins: Plugins,
 ) -> Iterator[requests.Request]:
-    """Yield the driver's requests. An allocation has the chosen ones, and a copy of their classes' parameters."""
+    """Yield the claim's requests for the driver.
+
+    If the claim is allocated, only the requests that the scheduler has chosen count. Their classes' parameters then
+    come from the copy in the allocation, which is what the node uses.
+    """
     classes = {}
     for device_class in device_classes:
         spec = device_class.spec

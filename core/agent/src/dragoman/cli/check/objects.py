@@ -1,4 +1,8 @@
-"""Checks claims, templates, classes and pods: each as the API server does, then together as the agent does."""
+"""Checks claims, templates, classes and pods: each as the API server does, then together as the agent does.
+
+An *entry* is one item of the list ``config`` of a class or claim, and holds parameters for one driver. A ``place`` is
+the manifest at which a finding is reported.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +40,10 @@ from dragoman_kit.commands.workloads import PodTemplate, pod_templates
 from dragoman_kit.schema import below
 
 _RELEASES: Final = (Features.of("all", NEWEST), Features.of("all"))
-"""The cluster's release and gates are not known. The newest release has more fields, but also stricter rules."""
+"""Two Kubernetes releases with all feature gates on. The cluster's release and gates are not known.
+
+The newest release has more fields, but also stricter rules, so an object is checked against both.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,6 +123,7 @@ class Objects:
             pods.check(self._pods, claims, self._results)
 
     def _check_patches(self, drivers: Sequence[str], plugins: Plugins) -> None:
+        """Check the patches in an instance of their own, so that no claim takes a patch for its whole class."""
         patches = Objects(self._results, self._references)
         for patch in self._patches:
             with contextlib.suppress(InvalidMember):

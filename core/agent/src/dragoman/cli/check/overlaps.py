@@ -17,6 +17,7 @@ _OF_EVERY_AGENT: Final = (
     LabelRequirement(key="kubernetes.io/os", operator="In", values=("linux",)),
     LabelRequirement(key="kubernetes.io/hostname", operator="Exists"),
 )
+"""The labels that every node with an agent has."""
 _UNMENTIONED: Final = "?"
 """Not a valid label value, so no selector has it."""
 

@@ -1,7 +1,8 @@
 """Checks the parameters of classes and claims as the agent would, but without a device.
 
 An *entry* is one item of their list ``config``. Each entry is checked alone, and then merged with the others that apply
-to the same request. The device is not known, so the check tries the ``Kind`` of each manager that could serve it.
+to the same request. The device is not known, so the check tries the ``Kind`` of each *candidate*: the parameters and
+rules of each manager that could serve the request.
 """
 
 from __future__ import annotations
@@ -40,7 +41,7 @@ def unchecked_keys(config: OpaqueConfig, candidates: Candidates) -> list[str]:
 
 
 def entry_warnings(config: OpaqueConfig, plugins: Plugins) -> Iterator[Fault]:
-    """Yield a warning for each name in a valid entry that nothing can have, or that is hardly meant."""
+    """Yield a warning for each name in a valid entry that cannot exist, or that is probably a mistake."""
     for type_, source in (config.parameters.get("addressFrom") or {}).items():
         provider = plugins.providers.get(type_)
         check = provider.check_source if provider else None
@@ -68,7 +69,9 @@ def request_errors(
     class_known: bool,
     namespace: str | None,
 ) -> Sequence[Fault]:
-    """Check merged entries as prepare does. They pass if one of the ``kinds`` that take most of their keys accepts.
+    """Check the merged entries as a prepare does.
+
+    Only the ``kinds`` that know the most of the keys are tried. The result is that of the kind with the fewest errors.
 
     ``others`` are the kinds that the claim's other devices may have.
     """
@@ -104,7 +107,8 @@ def class_warnings(configs: Sequence[OpaqueConfig], candidates: Candidates, plug
     faults = request_errors(configs, "", candidates.kinds, plugins.kinds, plugins, class_known=False, namespace=None)
     messages = [str(fault) for fault in faults if isinstance(fault, ConfigWarning)]
 
-    # Only the check of a claim finds an error here, because the node lets it pass if another device there takes it.
+    # For a class this is only a warning, because a node accepts such a key if another device of the claim takes it.
+    # Only the check of a claim can tell whether it is an error.
     untaken = {key for config in configs for key in config.parameters} - _keys(candidates) - policy.KEYS
     types = " or ".join(kind.type for kind in candidates.kinds)
     messages += [f"{key}: does not apply to a {types} device" for key in sorted(untaken)]
@@ -127,7 +131,10 @@ def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, plugins: Plugi
 
 
 def _may_be_set_elsewhere(fault: Fault) -> bool:
-    """Return whether the error is a missing key that another entry may supply. Lists are replaced whole."""
+    """Return whether the error is a missing key that another entry may supply.
+
+    A key inside a list does not count, because entries replace lists whole instead of merging them.
+    """
     return fault.message == MISSING_KEY and "[" not in fault.path
 
 
@@ -142,7 +149,8 @@ def _as_unknown(fault: Fault, candidates: Candidates, plugins: Plugins) -> Fault
     if meant := near_miss(key, {declared for keys in plugins.elsewhere.values() for declared in keys}):
         return Fault(key, unknown_key(key, [meant]))
 
-    # A loose likeness to the parameter of a manager that may never be selected would mislead.
+    # Suggest only common parameters. A key that is vaguely like that of a manager which may never be selected would be
+    # a misleading suggestion.
     close = close_keys(key, known & ANY_DEVICE.keys)
     hint = f"did you mean {' or '.join(close)}? If" if close else "if"
     advice = "it belongs to a manager that is not installed here, install that, or select it by deviceManager"

@@ -1,7 +1,8 @@
 """Recognizes Kustomize patches, and decides which errors in one hold whatever it is applied to.
 
-A patch looks like an object, but lacks required fields. Kustomize merges its objects key by key, and replaces scalars
-and the lists of custom resources as a whole. So only those are complete.
+A patch looks like an object, but may lack required fields. Kustomize merges mappings key by key, but replaces scalars,
+and the lists of custom resources, as a whole. So an error in a scalar or list of a patch is certain, while a mapping
+may be completed by the object that is patched.
 """
 
 from __future__ import annotations
@@ -84,7 +85,7 @@ def is_certain(patch: JsonObject, fault: Fault) -> bool:
     """Return whether a finding is an unknown key, or an error in a scalar or a list, that the patch sets."""
     if isinstance(fault, ConfigWarning):
         return False
-    # A patch with a target may have any name.
+    # The metadata is left out, because a patch for which the kustomization names a target may have any name.
     value: Any = {key: inner for key, inner in patch.items() if key != "metadata"}
     for key in (fault.location or fault.path).partition("[")[0].split("."):
         if not isinstance(value, dict):

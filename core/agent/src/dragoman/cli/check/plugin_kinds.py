@@ -35,6 +35,7 @@ from dragoman_kit.redaction import described
 from dragoman_kit.schema import json_errors
 
 _WORKLOADS: Final = ("*", "*")
+"""The header with which a plugin registers a check for all objects that have a pod template."""
 
 
 class PluginKinds:
@@ -176,4 +177,5 @@ def _is_meant(api_version: str, kind: str, body: JsonObject) -> bool:
         return False
     if written != kind and not is_typo(written, kind):
         return False
+    # The group is ours apart from its last part, such as ``.io`` for ``.dev``, or apart from a typing error.
     return group.rsplit(".", 1)[0] == own_group.rsplit(".", 1)[0] or bool(near_miss(group, [own_group]))

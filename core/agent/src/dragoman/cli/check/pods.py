@@ -1,4 +1,9 @@
-"""Checks a pod or pod template as the API server does, then together with its claims as attach does."""
+"""Checks a pod or pod template as the API server does, then together with its claims as attach does.
+
+A *partial* template is something that only looks like a pod spec, inside an object of an unknown kind. A manager's
+*reach* is how far the traffic of its links goes. Links that reach only their ``pod`` or ``node`` are not on a network
+that other pods or nodes share, so equal addresses do not clash there.
+"""
 
 from __future__ import annotations
 
@@ -174,9 +179,10 @@ def _fixed_macs(keys: Mapping[str, Key], claims: Mapping[Key, Claim], template: 
 
 
 def _clashing_addresses(request: Request, *, one_per_node: bool) -> Sequence[str]:
-    """Return the static addresses that replicas would have on one wire.
+    """Return the static addresses that several replicas would have on the same network.
 
-    If the manifests allow a link without a wire, an address without a subnet is taken for a service address on one.
+    If one of the possible managers has links that reach only their pod, a /32 or /128 address is assumed to be a
+    service address on such a link, and is not returned.
     """
     addresses: Sequence[str] = request.values.get("addresses") or ()
     reaches = {manager.reach for manager in request.candidates.managers}

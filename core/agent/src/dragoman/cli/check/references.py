@@ -33,10 +33,14 @@ _NETWORK_KINDS: Final = (
 )
 """People think of each of these as "the network"."""
 _COUNTER: Final = re.compile(r"\d|\b[a-z]\b")
+"""A digit or a lone letter: what tells the members of a series apart, as in vlan100 or team-a."""
 _SUFFIX: Final = re.compile(r"-(net|network|link|pool|class|claim|template|conf)$")
-"""Says what a thing is, and not which."""
+"""Endings that only say what kind of thing a name stands for. Names that differ only in these may mean the same."""
 _MAX_COMPARISONS: Final = 200_000
-"""Each missing name is compared with all of its kind, and a dump can have thousands of both."""
+"""Limits the search for misspellings, which compares each missing name with all names of its kind.
+
+A dump of a cluster can have thousands of both.
+"""
 
 
 class References:
@@ -123,7 +127,7 @@ class References:
     def _hints(self, reference: Reference, own_kind: str) -> Iterator[str]:
         """Yield the ways to end the warning, the most telling first."""
         name = reference.name
-        # This comes first, because the parts of a network often share one name.
+        # Another namespace is the best hint. Another kind is weaker, because a network's objects often share one name.
         for kind in reference.kinds:
             if elsewhere := self._namespaces[kind].get(name):
                 yield f" of namespace {reference.namespace}, but among those of {some(sorted(elsewhere))}"
@@ -133,7 +137,8 @@ class References:
         for kind in reference.kinds:
             for known in self._near_misses(kind, reference):
                 yield f"; did you mean {known}?"
-        # For the same reason, a namesake says nothing if the wanted kind is kept elsewhere.
+        # An object of another kind with this name is a hint only if the input has some objects of the wanted kind.
+        # Otherwise those are probably kept elsewhere, and one of them may well have this name too.
         choices = [known for kind in reference.kinds if kind in _NETWORK_KINDS for known in self._namespaces[kind]]
         for kind in _NETWORK_KINDS:
             if choices and kind != own_kind and self._has(kind, name, reference.namespace):

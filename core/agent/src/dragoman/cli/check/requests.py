@@ -2,6 +2,8 @@
 
 ``resolve`` picks the requests that are for the driver, and merges the parameters of class and claim for each.
 ``errors_by_key`` then checks those parameters, and the names that the links would get in the pod.
+
+An *entry* is one item of the list ``config`` of a class or claim, and holds parameters for one driver.
 """
 
 from __future__ import annotations
@@ -23,7 +25,7 @@ from dragoman_kit.json_access import list_at
 from dragoman_kit.schema import below
 
 _MAX_DEVICES: Final = 32
-"""The limit of one claim."""
+"""The most devices that Kubernetes allocates to one claim."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +78,8 @@ def resolve(
         selection = selection_of([*of_class.selectors, *(part.selectors or ())], driver)
         configs = [*of_class.configs, *(entry for entry in own if covers(entry, name))]
 
-        # An entry for all requests says nothing about which of several classes are the driver's.
+        # A request is ours if its selectors name the driver, or if it has parameters for the driver. But a claim's
+        # entry for all requests does not show which requests are the driver's, if they have different classes.
         one_class = all(other.device_class_name == part.device_class_name for _, _, other in all_parts)
         addressed = of_class.configs or any(one_class or entry.requests for entry in configs)
         if not (selection.names_driver or (addressed and selection.allows({}))):
@@ -163,7 +166,11 @@ def _beside(request: Request, requests: Iterable[Request]) -> list[Request]:
 
 
 def _in_place(part: ExactRequest | DeviceSubRequest, candidates: Candidates) -> bool:
-    """Whether ``podIfName`` selects an existing interface. If selectors leave it open, the names used decide."""
+    """Return whether ``podIfName`` selects an interface that the pod already has, instead of naming a new link.
+
+    That is so for in-place managers. If the selectors allow both kinds of manager, it is assumed when the name of the
+    class or of a requested capacity contains the type of an in-place manager.
+    """
     if candidates.missing:
         return True  # it may, so the name cannot be called a clash
     types = [manager.type for manager in candidates.managers if manager.in_place]

@@ -2,6 +2,9 @@
 
 It groups the settings files by node and merges each group as an agent would. NodeConfigs, ClusterConfigs and
 ConfigFragments are then checked on top of the files.
+
+A node has one *main file* and any number of *drop-ins* in the folder ``conf.d`` beside it. Each is a *layer* that
+overrides the earlier ones. A *place* is the name under which a finding is reported: the file, and the object in it.
 """
 
 from __future__ import annotations
@@ -102,7 +105,10 @@ class SettingsInputs:
         self._patch_faults.append((patch, faults))
 
     def check(self, installed: Installed) -> ValidSettings:
-        """Check each node's files. If all are those of one node, check each object merged over them instead.
+        """Check each node's files, and each NodeConfig, ClusterConfig and ConfigFragment.
+
+        If the input has the files of exactly one node, the objects are merged over those files. The files are then not
+        checked alone, because an object may complete them.
 
         ``installed`` has the names that all inputs declare.
         """
@@ -188,6 +194,7 @@ class SettingsInputs:
             self._results.warnings += ineffective_blocks(loaded.settings.blocked_plugins, self._installed)
 
             warnings = [(loaded.origin(fault.path), fault) for fault in values.invisible_characters(loaded.raw)]
+            # ``losses`` are the values of one layer that a later layer overrides.
             for loss in loaded.losses:
                 warnings.append((loss.layer, ConfigWarning(schema.dotted(loss.path), loss.message)))
             blocked = loaded.settings.blocked_plugins

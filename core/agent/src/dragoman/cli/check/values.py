@@ -19,8 +19,12 @@ from dragoman_kit.schema import dotted
 _Path = tuple[str | int, ...]
 
 _UNQUOTED_NUMBER: Final = re.compile(rb"(?:[:-] |[\[,]) *+(0\d++|\d++[eE]\d++)(?= *+(?:[,\]}#\r\n]|\Z))")
+"""A YAML value that is digits with a leading zero, such as ``0644``, or with an exponent, such as ``1e3``.
+
+It follows a colon, a hyphen, a bracket or a comma, and ends at a comma, a bracket, a comment or the end of the line.
+"""
 _OUR_GROUPS: Final = ("resource.k8s.io/", "dragoman.dev/")
-"""In other objects a leading zero is usual, as in a volume's ``defaultMode: 0644``."""
+"""The API groups in which such values are reported. Elsewhere a leading zero is usual, as in ``defaultMode: 0644``."""
 
 
 def invisible_characters(settings: JsonObject) -> Iterator[Fault]:

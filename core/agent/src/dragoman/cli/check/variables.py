@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from typing import Any, Final
 
 _VARIABLE: Final = re.compile(r"\$\{\w|\{[{%]")
+"""The start of ``${NAME}``, ``{{`` or ``{%``."""
 
 
 def has_variable(text: str) -> bool:
