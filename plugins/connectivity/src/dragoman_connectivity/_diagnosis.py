@@ -59,6 +59,7 @@ def gaps(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[str]:
 
 
 def _unpaired_nodes(nodes: Mapping[str, Node], paths: Sequence[Path]) -> Iterator[str]:
+    """Yield the gap for the nodes that have tested no path to another node."""
     paired = {path.source for path in paths if path.destination}
     if alone := in_order(set(nodes) - paired):
         why = "no other probe ran" if len(nodes) == 1 else "no other probe has a unique address with a route to it"

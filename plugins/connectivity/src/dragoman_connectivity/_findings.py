@@ -6,6 +6,10 @@ or more ``NetworkFinding``, which name the nodes and the equipment to check.
 A *probe* is the test pod on a node, and a *path* is one direction from a probe to another probe or to a gateway. The
 ``Site`` is the kind of place: a gateway, the way to it, one node's switch port, the link between two groups of nodes,
 one pair of nodes, or everywhere. *Silence* means that not even ARP or neighbour discovery is answered.
+
+Of a path's result, ``neighbour`` says whether the next hop is known to be there, ``resolves`` whether it answered the
+probe's own broadcast request for its MAC, and ``passed`` which protocols got through. A path to a gateway has no
+``destination``. A *flow* is one protocol over one IP family.
 """
 
 from __future__ import annotations
@@ -94,6 +98,7 @@ class _Description:
                 return map(self._with_cilium, self._silence())
 
     def _finding(self, cause: FaultKind, message: str, advice: str) -> NetworkFinding:
+        """Return a finding about this fault, with the groups of nodes that it concerns, the largest group first."""
         groups = [self._near, self._far] if self._site is Site.GROUP else [self._near]
         if self._site in (Site.PAIR, *_AT_GATEWAY):
             groups = [nodes_of(self._paths)]
@@ -135,7 +140,8 @@ class _Description:
 
     def _loss(self) -> NetworkFinding:
         loss = self._fault.loss
-        # A rate is that of one direction, but pings measure only the round trip, so report the loss of both together.
+        # The fault's rate is that of one direction. A gateway can only be pinged, which measures the round trip, so
+        # report the loss of both directions together there.
         if self._site in _AT_GATEWAY:
             loss = 1 - (1 - loss) ** 2
         message = f"packet loss of {percent(loss)}{self._over} {self._where()}"
@@ -162,6 +168,7 @@ class _Description:
 
     def _with_cilium(self, finding: NetworkFinding) -> NetworkFinding:
         """Add Cilium's VLAN filter as a possible cause, for the finding's nodes that have it and receive nothing."""
+        # An answered request for a MAC shows that both ends of that path receive packets.
         receiving = {path.source for path in self._tested if path.result.neighbour}
         receiving.update(path.ends[1] for path in self._tested if path.result.neighbour)
         silent = [self._nodes[name] for group in finding.groups for name in group if name not in receiving]
@@ -219,6 +226,7 @@ class _Description:
             advice = "Look for port isolation or a private VLAN, or a bridge that has no port to the other nodes."
             yield self._finding(FaultKind.FILTER, f"{_reach(self._near)} the gateway, but no other node", advice)
         else:
+            # The nodes are cut off from everything. Those with the same circumstances share one finding.
             heard = {path.destination for path in self._paths if path.result.neighbour}
             names_by_wording = grouped(self._near, lambda name: _cut_off(self._nodes[name], is_heard=name in heard))
             for (circumstance, advice), names in names_by_wording.items():
@@ -241,6 +249,7 @@ class _Description:
         """Yield a finding for the flows (IP family and protocol) that a policy denies, and one for the other flows."""
         flows = grouped(self._fault.explains, lambda observation: (observation.path.family, observation.protocol))
         denied: dict[tuple[str, str], set[str]] = {}
+        # The start of the advice for the flows that no policy denies. ``_filter`` continues it with " for ...".
         verdict = "No network policy denies it. Look"
         try:
             for flow, observations in flows.items():
@@ -274,6 +283,7 @@ class _Description:
         if sidecars and self._fault.protocols == [TCP]:
             suspects = f"a redirect by {sidecars}, which was injected into the probe pods, and then for {suspects}"
 
+        # Find what still passes on all of these paths, which shows that a filter is at work and not a broken link.
         passing = [
             protocol for protocol in paths[0].result.passed if all(protocol in path.result.passed for path in paths)
         ]
@@ -320,7 +330,7 @@ def _cut_off(node: Node, *, is_heard: bool) -> tuple[str, str]:
     else:
         advice = f"The usual causes are {port}, and {_UNKNOWN_MACS}."
 
-    # A bridge port has carrier whatever becomes of the bridge's uplink.
+    # A pod's link on a bridge has carrier even if the bridge's uplink is down, so the carrier proves nothing there.
     if node.is_bridge:
         advice = advice if is_heard else f"Check that {parent} has a port to the other nodes. {advice}"
         return f"{network}, behind the bridge {parent}", advice

@@ -1,6 +1,9 @@
 """Renders the report of ``dragoman connectivity`` as one HTML page, with a matrix of which node reaches which.
 
-The page has no scripts or outside resources. It is built as a tree of elements, so names stay text.
+A *path* is one direction from a node's test pod to another one or to a gateway. A cell of the matrix shows the paths
+from its row to its column.
+
+The page has no scripts or outside resources. It is built as a tree of elements, so that names are always escaped.
 """
 
 from __future__ import annotations
@@ -143,6 +146,7 @@ def _matrix(names: Sequence[str], paths: Sequence[Path]) -> Element:
     for source, destination in cells:
         tested[source].append(position[destination])
 
+    # In each row, ``filled`` counts the columns so far. The untested columns between two cells become one wide gap.
     rows = []
     for name in names:
         row, filled = _tag("tr", _tag("th", name, scope="row")), 0

@@ -7,6 +7,10 @@ the share of packets that were lost.
 A fault is a symptom at a place, such as a node's switch port. It explains the observations whose packets cross that
 place. For each symptom on its own, the task is to cover all bad observations with few faults. A *candidate* is a fault
 that no observation contradicts. The search is exhaustive for up to two faults of one symptom, and greedy beyond that.
+
+An observation's *legs* are the directions that it measured: one, or two for a round trip, which may cross a place
+twice. The symptoms are values of ``State``: ``LOSSY``, ``NO_BROADCAST``, ``UNREACHABLE`` (not even ARP is answered),
+``FILTERED`` (some protocols fail) and ``SMALL`` (large packets are lost).
 """
 
 from __future__ import annotations
@@ -122,6 +126,7 @@ def _candidates(symptom: State, observations: Sequence[Observation]) -> Iterator
 
     known_effects = set()
     for place in suspects(observations, is_directed=symptom in _DIRECTED):
+        # To save time, look only at the observations that start or end at the place.
         nearby = observations
         if place.near:
             nearby = [observation for end in sorted(place.near) for observation in by_end[end]]
@@ -152,6 +157,7 @@ def _fit_to_observations(fault: Fault) -> Fault:
 
 
 def _fit_loss(fault: Fault) -> Fault:
+    """Return the fault with its loss rate, or explaining nothing if too few counts across the place show loss."""
     counts = list(fault.explains)
     # Most counts across a lossy place must show loss. Not all, because at a low rate a few lose nothing by chance.
     is_plausible = sum(count.severity > 0 for count in counts) > 0.8 * len(counts)
@@ -159,6 +165,7 @@ def _fit_loss(fault: Fault) -> Fault:
 
 
 def _fit_mtu(fault: Fault) -> Fault:
+    """Return the fault with the place's size limit, or explaining nothing if a good path carries larger packets."""
     sizes = {observation: observation.path.result.largest or 0 for observation in fault.explains}
     # The place lets through the largest size that any path carries across it. A path with less has another fault.
     limit = max(sizes.values()) - _VLAN_TAG
@@ -173,6 +180,7 @@ def _smallest(candidates: Sequence[Fault], bad: Sequence[Observation]) -> list[F
 
     The search is breadth first: a set that fails on an observation grows by each candidate that explains that one.
     """
+    # Each set of faults that is not enough yet, with one observation that it fails on. It starts as the empty set.
     failed: list[tuple[list[Fault], Observation]] = [([], observation) for observation in bad[:1]]
     for _ in range(_EXHAUSTIVE):
         grown: list[list[Fault]] = []
@@ -180,6 +188,7 @@ def _smallest(candidates: Sequence[Fault], bad: Sequence[Observation]) -> list[F
             grown += ([*faults, fault] for fault in candidates if misfit in fault.explains and fault not in faults)
 
         failed = []
+        # Try the most plausible sets first. A set must explain every bad observation, and its loss rates must fit.
         for faults in sorted(grown, key=lambda faults: sum(fault.place.cost for fault in faults)):
             if wrong := next(_unexplained(bad, faults), None) or _worst_count(_with_rates(faults)):
                 failed.append((faults, wrong))
@@ -222,7 +231,11 @@ def _without_overlap(filters: Sequence[Fault]) -> list[Fault]:
 
 
 def _with_rates(faults: Sequence[Fault]) -> list[Fault]:
-    """Estimate each loss rate, the widest fault first, from the counts that the later faults do not affect."""
+    """Return the faults with their loss rates estimated anew, as they act together. Other symptoms are unchanged.
+
+    The fault that explains the most counts comes first. Its rate is taken from the counts that cross none of the
+    remaining faults, if there are such counts, after allowing for the loss of the faults that are estimated already.
+    """
     if faults[0].symptom is not State.LOSSY:
         return list(faults)
 
@@ -252,6 +265,7 @@ def _survival(observation: Observation, faults: Sequence[Fault]) -> float:
 
 def _worst_count(faults: Sequence[Fault]) -> Observation | None:
     """Return None if all counts fit the loss rates, and otherwise the count with the most loss beyond them."""
+    # ``excess`` is by how many standard deviations each count's loss lies above what the faults predict.
     excess, fits = {}, True
     counts = [observation for fault in faults for observation in fault.explains if observation.sent]
     for count in counts:

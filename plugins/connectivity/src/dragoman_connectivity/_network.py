@@ -64,6 +64,7 @@ class Network:
     status: str = ""
     """A definition's status, with its warnings."""
     gateways: tuple[str, ...] = ()
+    """The gateways of its pool's ranges, which are tested even if no route uses them."""
 
     @property
     def mtu(self) -> int:
@@ -181,7 +182,7 @@ def read_pool(body: JsonObject) -> Pool:
     ranges = msgspec.convert(spec.get("ranges") or (), tuple[Range, ...])
     return Pool(
         name=body["metadata"]["name"],
-        families=len({":" in span.cidr for span in ranges}),
+        families=len({":" in span.cidr for span in ranges}),  # only an IPv6 subnet has colons
         free=status.get("free"),
         ranges=tuple(msgspec.structs.replace(span, gateway=_canonical(span.gateway)) for span in ranges),
         reserved=(*routers, *(status.get("reserved") or ())),

@@ -1,4 +1,9 @@
-"""Renders the report of ``dragoman connectivity`` as text, JSON or YAML. The HTML page uses the same sentences."""
+"""Renders the report of ``dragoman connectivity`` as text, JSON or YAML. The HTML page uses the same sentences.
+
+A *path* is one direction from a node's test pod to another one or, without a ``destination``, to a gateway. A *finding*
+is a fault that was located, and a *gap* is something that could not be tested. A node has a ``link`` only if its test
+pod ran. The exit code is 0 only if nothing failed and there is no gap.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +23,7 @@ COLUMNS: Final = ("node", "parent", "addresses", "mtu", "gateway", "peers", "los
 _MAX_ROWS: Final = 20
 _WIDTH: Final = 120
 _NEVER_TESTED: Final = ("a limit of MACs on a port", "duplicated frames", "loss that hits only TCP")
+"""Faults that the command cannot detect at all."""
 
 
 def text(report: Report, output: str) -> str:

@@ -67,7 +67,10 @@ class Place:
 
     @property
     def cost(self) -> int:
-        """How special the place is. The cheaper of two explanations is the more plausible."""
+        """How special the place is. The cheaper of two explanations is the more plausible.
+
+        The site's cost counts double. A limit to one direction or one IP family adds 1, and sparing gateways adds 3.
+        """
         return 2 * self.site + (self.direction is not Direction.BOTH) + bool(self.family) + 3 * self.spares_gateways
 
     def crossings(self, observation: Observation) -> int:
@@ -83,6 +86,7 @@ class Place:
         return self.direction is not Direction.FROM and self._leaves(receiver, sender)
 
     def _leaves(self, start: str, end: str) -> bool:
+        """Return whether a packet from ``start`` to ``end`` goes from the near side to the far side."""
         if self.near is None:
             return True
         return start in self.near and end not in self.near and (self.far is None or end in self.far)

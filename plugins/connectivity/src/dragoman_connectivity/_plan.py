@@ -51,6 +51,7 @@ def next_round(nodes: Mapping[str, Node], paths: Sequence[Path]) -> list[Path]:
     for of_family in grouped(between_nodes, lambda path: path.family).values():
         answered = [path for path in of_family if path.result.passed]
         faultless = [path for path in of_family if path.works]
+        # Form the groups twice: joined by any path that passes something, and joined only by paths without a fault.
         for joining in (answered, faultless):
             # The first node of each smaller group tests a node of the largest, and a few of the other first nodes.
             # ``largest * 2`` gives each node of the largest group at most two such tests.
@@ -123,6 +124,7 @@ def _between(nodes: Mapping[str, Node], pairs: Iterable[tuple[str, str]]) -> lis
 
 
 def _path(source: Node, destination: Node, version: int) -> Path | None:
+    """Return the path over one IP version, or None if an end lacks such an address or the source lacks a route."""
     address = _address(destination, version)
     if not (source.link and destination.link and address and _address(source, version)):
         return None

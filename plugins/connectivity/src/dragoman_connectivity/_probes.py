@@ -1,6 +1,9 @@
 """Starts the probe pods of ``dragoman connectivity``, tells them what to measure, and collects their replies.
 
 Everything goes through the API server: an order is an annotation of the pod, and a reply is the last line of its log.
+
+A *probe* is the test pod on one node. A *round* is one set of orders with their replies. Both carry the round's number,
+so that an old line in the log is not taken for the reply. A Job owns all objects, so deleting it removes them.
 """
 
 from __future__ import annotations
@@ -47,7 +50,9 @@ class AgentReport:
     """What a node's agent has found for its probe: the annotations ``HOLDERS`` and ``CILIUM`` of its event."""
 
     holders: Mapping[str, tuple[str, ...]]
+    """The MACs that answered when the agent asked who has an address, by that address."""
     cilium_links: Mapping[str, int]
+    """The host links that have Cilium's programs, each with the VLAN on it, or 0."""
 
     @classmethod
     def of(cls, event: JsonObject) -> AgentReport:
@@ -84,8 +89,9 @@ class Probes:
         """The causes of delay that were shown already."""
 
     def check(self, node: str) -> None:
-        """Have the API server admit the objects without storing them."""
-        # OpenShift assigns a user ID from the namespace's range, and refuses any other.
+        """Have the API server admit the objects without storing them. This also decides the pods' user ID."""
+        # OpenShift assigns a user ID from the namespace's range, and refuses any other. So try a pod without one first,
+        # and if the server fills one in, leave ours out from now on.
         without_user = replace(self._objects, user=None)
         with contextlib.suppress(ApiRefused):
             if _pod_status.has_user(self._pods.create(without_user.pod(0, node, None), dry_run=True)):
@@ -93,6 +99,7 @@ class Probes:
 
         self._resource(JOBS).create(self._objects.job(), dry_run=True)
         pod = self._pods.create(self._objects.pod(0, node, None), dry_run=True)
+        # For a Multus definition, Dragoman's webhook adds the claim. If it has not, it does not serve this namespace.
         if not pod["spec"].get("resourceClaims"):
             raise DragomanError(
                 f"Dragoman does not attach {self._objects.network.name} to pods in namespace {self._pods.namespace}; "
@@ -123,6 +130,7 @@ class Probes:
 
                 # Allow the scheduler a tenth of a second more for each node.
                 is_late = time.monotonic() > began + _UNSCHEDULABLE_SECONDS + len(nodes) / 10
+                # This is also true if no probe is waiting any more, which is the usual end of the loop.
                 only_unschedulable = all(is_late and _pod_status.is_unschedulable(self.pods[node]) for node in waiting)
                 if time.monotonic() > deadline or only_unschedulable:
                     break
@@ -224,6 +232,7 @@ class Probes:
                 yield f"Still waiting for the probe on {listed(delayed)}: {cause}."
 
     def _give_up(self, nodes: Sequence[str]) -> None:
+        """Drop the nodes whose probes are still not ready, each with the reason."""
         events = self._events(type="Warning") if nodes else ()
         for node in nodes:
             pod = self.pods[node]

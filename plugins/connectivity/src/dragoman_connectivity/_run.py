@@ -2,6 +2,9 @@
 
 It finds the network and the nodes that offer it, and starts a probe pod on each. It has the probes measure paths in
 rounds, diagnoses the results, deletes the pods and returns the report. Progress goes to standard error.
+
+A *network* is a class or a Multus definition. A node's *offer* is its devices for that network, or the problem that
+keeps it from having one. A *path* is one direction from a probe to another probe or to a gateway.
 """
 
 from __future__ import annotations
@@ -76,6 +79,7 @@ def run(options: Options, connect: Connect) -> Report | None:
         else:
             return None
 
+        # Put first the findings on why some nodes could not be tested.
         untested = {node.name: offers[node.name] for node in report.nodes if node.problem}
         return replace(report, findings=[*_offers.faults(cluster, network, options.driver, untested), *report.findings])
 
@@ -104,6 +108,7 @@ def _probe(cluster: Cluster, network: Network, offers: Mapping[str, Offer], opti
 
     deadline = time.monotonic() + objects.seconds
     try:
+        # The probes may take half of the time to start. The rest is for measuring.
         probes.start(ready, options.driver, deadline - objects.seconds / 2, _say)
         _say(f"{len(probes.pods)} of {counted(len(ready), 'probe')} started.")
         report = _test(probes, network, offers, options, deadline)
@@ -156,6 +161,7 @@ def _test(probes: Probes, network: Network, offers: Mapping[str, Offer], options
     replies = ask(dict.fromkeys(probes.pods, ()))
     nodes = {name: _node(name, replies[name], probes, network, offers[name]) for name in offers if name in replies}
 
+    # After the first round, measure further paths for as long as they help to locate a fault.
     rounds = Rounds(nodes, ask)
     rounds.measure(_plan.first_round(nodes, network.gateways))
     skipped = []

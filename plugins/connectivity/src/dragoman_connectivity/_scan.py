@@ -35,6 +35,7 @@ class Scan:
         self._cluster, self._pool, self._limit = cluster, network.pool, limit
         self._held_before = self._held()
         self.seconds = limit // LOOKUPS_PER_SECOND + _LOOKUP_SECONDS
+        """How long the scan takes at most."""
 
     def add_to(self, report: Report, probes: Probes, deadline: float) -> Report:
         """Scan, and return the report with the outcome."""
@@ -42,6 +43,7 @@ class Scan:
             return replace(report, gaps=[*report.gaps, "the free addresses; raise --timeout"])
 
         addresses = free_addresses(self._pool, self._held_before | self._held(), self._limit)
+        # Prefer the probes that have a working path, because a cut-off probe would hear no answer.
         working = {path.source for path in report.paths if path.works}
         nodes = sorted(report.nodes, key=lambda node: node.name not in working)
         macs: dict[str, tuple[str, ...]] = {}

@@ -2,6 +2,9 @@
 
 A *subject* is a pod, claim or template that the user asks about. This module reads the objects, applies ``--what-if``
 and ``--without``, repeats the scheduler's work, and lets the later steps add causes and details.
+
+The objects that were read are kept as JSON in a ``Store``. A ``ClusterState`` is the scheduler's view of that store. It
+changes as subjects are explained, because a subject that fits takes its devices. So each new pass builds a new one.
 """
 
 from __future__ import annotations
@@ -57,13 +60,17 @@ class Question:
     files: Sequence[Path] = ()
     """The files of ``-f``, which are read in place of a cluster."""
     what_if: Sequence[Path] = ()
+    """Files with objects to add or replace before answering."""
     without: Sequence[str] = ()
+    """The names of objects to leave out before answering."""
     namespace: str | None = None
     kubeconfig: Path | None = None
     context: str | None = None
     request_timeout: float | None = None
     release: str | None = None
+    """The Kubernetes release whose rules apply, if the user overrides the detected one."""
     gates: str | None = None
+    """The Kubernetes feature gates that the user sets."""
     compare_all: bool = False
     """Whether to compare a running pod with the pods of all nodes, even if that means reading the whole cluster."""
     driver: str = ""
@@ -72,6 +79,7 @@ class Question:
     explainers: Sequence[Explainer] = ()
     managers: Sequence[DeviceManager] = ()
     context_namespace: str = "default"
+    """The default namespace of the kubeconfig's context."""
 
     @property
     def home(self) -> str:
@@ -100,6 +108,7 @@ def answer(question: Question, connect: Connect, check: CheckParameters, now: da
 
 
 def _answer(question: Question, connect: Connect, check: ParameterCheck, now: datetime) -> Answer:
+    # Read the objects, from files or from the cluster.
     question = _checked(question)
     with ExitStack() as stack:
         connection = None if question.files else stack.enter_context(_cluster(question, connect))
@@ -119,6 +128,7 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
     before = store.copy()
     new = asked.new.keys() | _change(question, store)
 
+    # Repeat the scheduler's work for the named subjects, or else for all that wait. Then find the causes.
     cluster = ClusterState.of(store, gates, now)
     keys = asked.keys or _pending(cluster, question.namespace)
     reports = _explain(cluster, keys, asked, new, question.devices, check)
@@ -127,6 +137,7 @@ def _answer(question: Question, connect: Connect, check: ParameterCheck, now: da
         reports = _explain(cluster, keys, asked, new, question.devices, check)
     reports = _with_explainers(question, connect, cluster, reports, asked, check.check)
 
+    # A job that Kueue has suspended has no pods, and so no report. Mention it when the user asks about everything.
     if not asked.keys:
         for job, why in kueue.suspended_jobs(store).items():
             if question.namespace in (None, job.namespace):
@@ -148,7 +159,11 @@ def _explain(
     nearest: int | None,
     check: ParameterCheck,
 ) -> list[Report]:
-    """Explain the subjects that compete for devices, then each group that does not."""
+    """Explain the subjects that compete for devices, then each group that does not, on a fresh state of the cluster.
+
+    ``new`` are the objects that come from the user's files and do not exist yet. ``nearest`` is how many nearly fitting
+    devices are kept for each request and node.
+    """
     apart = {key for group in asked.apart for key in group}
     reports = explain(cluster, [key for key in keys if key not in apart], new, nearest, check)
     for group in asked.apart:
@@ -186,8 +201,8 @@ def _with_explainers(
 ) -> list[Report]:
     """Add the causes that nodes and plugins know, and the links of running pods.
 
-    The connection to the cluster is opened anew here, and only on demand. The first one was closed because its thread
-    would have prevented forking the processes that try the nodes.
+    A second connection to the cluster is opened here, and only on demand. The first connection had to be closed before
+    the nodes were tried: that step forks worker processes, which is unsafe while the connection's thread runs.
     """
     with ExitStack() as stack:
         reader = cache(lambda: CompactReader(stack.enter_context(_cluster(question, connect))))
@@ -206,7 +221,8 @@ def _with_explainers(
 
 
 def _note_unused(store: Store, objects: Objects, asked: Asked) -> None:
-    """Report the objects in files that had no part in the answer."""
+    """Print a note about the objects in files that had no part in the answer."""
+    # ``untried`` are workloads that were not given as subjects. ``unused`` are other objects that no plugin has read.
     unused, untried = [], []
     in_subjects = set(map(id, asked.beside))
     for manifest in store.others:
@@ -224,12 +240,16 @@ def _note_unused(store: Store, objects: Objects, asked: Asked) -> None:
 
 
 def _as_partial(report: Report, place: str) -> Report:
+    """Mark a pod that was built from something that only looks like a pod spec. ``place`` says where that was found."""
     note = f"{place} looks like a pod spec and may be partial; one pod was tried, and the exit code ignores it"
     return replace(report, partial=True, notes=[*report.notes, note])
 
 
 def _recreates(store: Store, key: Key, manifest: Manifest) -> bool:
-    """Whether a manifest replaces an existing pod, which must not compete with it for devices."""
+    """Whether a manifest replaces an existing pod, which must not compete with it for devices.
+
+    Only an object that the API server has created has a UID.
+    """
     existing = store.objects.get(key) if key.kind == "Pod" else None
     return existing is not None and "uid" in existing.body["metadata"] and "uid" not in manifest.body["metadata"]
 
@@ -259,7 +279,7 @@ def _read_files(question: Question) -> tuple[Features, Store]:
     store.lacks_events = "Event" not in kinds
     # A pod with a UID or a status comes from a dump of a cluster. Assume that such a dump has all pods.
     if any("uid" in pod.body["metadata"] or "status" in pod.body for _, pod in store.of_kind("Pod")):
-        store.pod_namespaces = None
+        store.pod_namespaces = None  # None stands for all namespaces
     return features(question.release or implied_release(store), question.gates, implied_gates(store)), store
 
 
@@ -270,6 +290,7 @@ def _read_cluster(question: Question, asked: Asked, connection: Cluster) -> tupl
     has_changes = asked.new or asked.beside or question.what_if or question.without
     store = named_subjects.read(live, asked.keys) if asked.keys and not has_changes else None
     if store:
+        # Only what the subjects need was read. ``own_nodes`` is set if the subjects' own nodes suffice for the answer.
         gates = features(release, question.gates, implied_gates(store))
         if store.own_nodes is None and gates.on(_ACCOUNTING):
             live.add_pods(store, {key.namespace for key in asked.keys}, everywhere=True)
@@ -292,6 +313,7 @@ def _read_widely(question: Question, asked: Asked, live: Live, release: str) -> 
     if not asked.keys and all(store.hides(Key(kind, question.home, "")) for kind in ("Pod", "ResourceClaim")):
         raise Unusable(f"you may list neither pods nor claims in namespace {question.home}: give yours with -n")
 
+    # Where the user may not list a kind, read by name the subjects and the objects that they refer to.
     unnamed = [] if asked.keys else [key for key in store.objects if key.kind in object_names.SUBJECTS]
     unnamed += [pod for key in asked.keys if key.kind in ALL_WORKLOADS for pod in workloads.pods_of(store, key)]
     live.fetch_unlisted(store, [*named, *unnamed], asked.new)
@@ -331,12 +353,13 @@ def _claim_names(cluster: ClusterState, pod: Key) -> Iterator[str]:
 
 
 def _waits(cluster: ClusterState, key: Key) -> bool:
+    """Return whether a pod needs devices, and either has no node yet or is blocked on its node."""
     pod = cluster.pods[key]
     if pod.status.phase in FINISHED or pod.metadata.deletion_timestamp:
         return False
     if pod.spec.resource_claims or pod.status.extended_resource_claim_status or cluster.extended.wanted_by(pod):
         return not pod.spec.node_name or bool(collect_subject(cluster, key, new=False).blocked)
-    # A manifest may seem to have no claims only because they are misplaced.
+    # A pod without a phase comes from a file. It may seem to have no claims only because they are in the wrong field.
     return not pod.status.phase and not pod.spec.node_name and bool(collect_subject(cluster, key, new=False).blocked)
 
 

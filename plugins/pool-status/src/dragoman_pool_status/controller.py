@@ -69,8 +69,10 @@ class PoolStatusController:
         self._grace = grace
         self._clock = clock
         self._queue = WorkQueue(self._reconcile, logger, workers=2)
+        # This queue has a single key, which queues itself again, and so serves as a timer with retries.
         self._version_queue = WorkQueue(self._refresh_version, logger, workers=1)
         self._features: Features | None = None
+        """The Kubernetes rules and feature gates of the server's version, or None before it was first read."""
 
         self._slices = Informer(cluster, SLICES, transform=self._read_slice, on_change=self._slice_changed)
         self._claims = Informer(cluster, CLAIMS, transform=partial(self._read, LeanClaim))
@@ -90,8 +92,11 @@ class PoolStatusController:
         self._waiting: dict[_Key, str] = {}
         """The driver of each request that may be waiting for a complete pool."""
         self._counting = threading.Lock()
+        """Guards the two counters, which both workers change."""
         self._processed: Counter[str] = Counter()
+        """By driver, how often the controller has tried to write an answer."""
         self._errors: Counter[str] = Counter()
+        """By driver, how many of those writes the API server has refused."""
 
     def run(self, stopped: threading.Event) -> None:
         """Answer requests until stopped. Raises the error that ends a watch."""
@@ -130,6 +135,7 @@ class PoolStatusController:
             )
 
     def _read(self, kind: type[_T], body: JsonObject) -> _T | None:
+        """Decode an object into a struct for the cache. An invalid one is logged, and None leaves it out."""
         try:
             return read(body, kind)
         except msgspec.ValidationError as error:
@@ -203,7 +209,8 @@ class PoolStatusController:
             self._cluster.update(f"{key.kind.of(key.name)}/status", {**body, "status": status})
         except ApiRefused as error:
             self._count(driver, self._processed, self._errors)
-            if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):  # else the watch brings the change
+            # After a conflict or a deletion, the watch queues the request again. Any other error is raised for a retry.
+            if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
                 raise
         else:
             self._count(driver, self._processed)

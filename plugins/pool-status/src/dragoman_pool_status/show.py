@@ -2,6 +2,9 @@
 
 It counts the devices of each DRA pool. With ``--holders`` it also lists the claims that hold devices, and when a taint
 will evict their pods.
+
+A *holder* is one claim's use of one device. *Partitions* are devices that draw on shared counters of the same hardware
+(KEP-4815). The JSON form follows the status of a ResourcePoolStatusRequest, Kubernetes' API for these counts.
 """
 
 from __future__ import annotations
@@ -49,6 +52,7 @@ class Question:
     driver: str | None = None
     pool: str | None = None
     partition_attribute: str | None = None
+    """The attribute by whose value partitions are grouped, for slices that name none."""
     holders: bool = False
 
 
@@ -214,6 +218,7 @@ def _has_shared_room(shared: ShareableSummary | None) -> bool:
 
 
 def _shares(pool: PoolStatus, usable: ShareableSummary | None) -> str:
+    """Return the SHARES cell. ``usable`` summarizes the pool's shared devices without the tainted ones."""
     cells = []
     if usable:
         cells.append(f"unused {usable.fully_available_devices}/{_shared_devices(usable)}")

@@ -24,7 +24,8 @@ from dragoman_kit.netlink import Netlink
 _TRIES: Final = 120
 """How often a protocol is tried within an order's time."""
 _CONTROLS: Final = 24
-"""A size counts as blocked once this many small packets, each sent right after one of that size, were answered alone.
+"""A size counts as blocked once this many small packets, each sent right after one of that size, were answered while
+no packet of that size was.
 
 Random loss does that at most once in 2**24 times.
 """
@@ -59,6 +60,7 @@ async def check(netlink: Netlink, link: Link, target: Target, seconds: float) ->
             async with asyncio.timeout(seconds * 1.5):
                 result = replace(result, largest=await _largest(client, min(target.mtu, MAX_PACKET), interval))
 
+        # Count the loss: with UDP if it passes, and otherwise with pings over one second.
         if not target.packets:
             return result
         if UDP in result.passed:
@@ -85,6 +87,7 @@ async def _reach(netlink: Netlink, link: Link, target: Target, clients: Mapping[
     passed = tuple(protocol for protocol, answer in zip(tests, running.result(), strict=True) if answer)
     neighbour_states.discard(None)  # the kernel was not asking then
     answered = any(neighbour_states) if neighbour_states else None
+    # Only a pod that always asks by broadcast can tell from an answer that its broadcasts arrive.
     resolves = answered if link.asks_by_broadcast else None
     if passed and resolves is False:
         resolves = await _resolves_later(netlink, link, target, interval)
@@ -137,8 +140,10 @@ async def _round_trip_ms(client: Client, interval: float) -> float:
 
 async def _largest(client: Client, mtu: int, interval: float) -> int:
     """Return the size of the largest packet that comes back, by a binary search that starts at the MTU."""
+    # ``client.largest`` is the lower bound: the client raises it by itself whenever a larger packet is answered.
     size, too_large = mtu, mtu + 1
     while too_large - client.largest > 1:
+        # How many small packets came back although the large one before them did not.
         overtaken = 0
         while client.largest < size and overtaken < _CONTROLS:
             overtaken += await client.exchange(interval, _TRIES, behind=size)

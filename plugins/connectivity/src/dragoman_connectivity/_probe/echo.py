@@ -1,4 +1,9 @@
-"""A probe's echo client, which sends numbered packets over UDP or ICMP, and the servers that answer other probes."""
+"""A probe's echo client, which sends numbered packets over UDP or ICMP, and the servers that answer other probes.
+
+A *probe* is the test pod on a node. To measure loss, the client marks packets as *counted*. The UDP server counts those
+for each sender, and reports the total in its answer to any unmarked packet. So the client can tell the loss on the way
+there from the loss on the way back.
+"""
 
 from __future__ import annotations
 
@@ -56,6 +61,7 @@ class Client:
         self._address = address
         self._overhead = _IP_HEADER[self.socket.family] + (_UDP_HEADER if protocol == UDP else 0)
         self._sent_at: list[float] = []
+        """The time at which each packet was sent. A packet's number is its index here."""
         self._arrival = asyncio.Event()
 
     def __enter__(self) -> Self:
@@ -103,6 +109,7 @@ class Client:
                 data, stamps, _, sender = self.socket.recvmsg(MAX_PACKET, socket.CMSG_SPACE(_TIMESPEC.size))
                 packet = _parse(data)
                 if packet and sender[0] == self._address and packet.number < len(self._sent_at):
+                    # ``stamps`` has one control message, as (level, type, data): the time of arrival.
                     seconds, nanoseconds = _TIMESPEC.unpack(stamps[0][2])
                     self.round_trips[packet.number] = seconds + nanoseconds / 1e9 - self._sent_at[packet.number]
                     self.largest = max(self.largest, len(data) + self._overhead)

@@ -2,6 +2,10 @@
 
 The main cause comes first, and the details that it explains are dropped. An object that a plugin has generated, such as
 the class for a Multus network, is called by its *title*, which names what the user wrote.
+
+A report is about one *subject*: a pod, claim or template. The *nearest* node is the one on which it comes closest to
+fitting. A *remedy* is a change that would make it fit there. The *guard* is a CDI device that keeps a pod's containers
+from starting until its links are attached.
 """
 
 from __future__ import annotations
@@ -37,6 +41,7 @@ _WORDS: Final = {
     Check.CAPACITY_USED: "full",
     Check.TAINT: "tainted",
 }
+"""How the brief form describes a device that fails one of these checks. Other checks keep the allocator's words."""
 
 
 def class_title(report: Report, name: str) -> str:
@@ -61,7 +66,10 @@ def with_cause_first(report: Report) -> Report:
 
 
 def simplified(report: Report, devices: int) -> Report:
-    """Leave out the nodes that a cause explains, generated names, and devices of other classes."""
+    """Leave out the nodes that a cause explains, generated names, and devices of other classes.
+
+    ``devices`` is how many nearly fitting devices are shown for each request and node.
+    """
     titles = _titles(report)
     notes = [with_titles(note, titles) for note in report.notes]
     if report.main_cause:
@@ -126,6 +134,7 @@ def _other_reasons(report: Report, titles: Titles) -> Iterator[str]:
 
 
 def _reason(report: Report, reason: Reason, titles: Titles) -> str:
+    """Return the brief text of a reason. It names its claim, unless that claim is the subject itself."""
     if isinstance(reason, NodeFailure):
         if reason.prepare_error:
             reason = replace(reason, text=f"its devices cannot be prepared: {reason.prepare_error}")
@@ -155,6 +164,7 @@ def _is_guard(reason: Reason) -> bool:
 
 
 def _is_of_interest(held: Held, titles: Titles) -> bool:
+    """Return whether to show an allocated claim. A generated one is shown only if it waits or its pods are evicted."""
     return ("ResourceClaim", held.claim) not in titles or bool(held.waits or held.causes)
 
 
@@ -175,8 +185,10 @@ def _node(report: Report, node: NodeReport, devices: int) -> NodeReport:
     if not node.short or node.reasons is None:
         return node
 
+    # ``node.short`` are the requests that lack devices. The user's own are those whose class is not generated.
     own_requests = [request for request in node.short if request.device_class not in classes]
-    # A selector is worth showing if the user wrote it, and it is the reason.
+    # Show the selectors of a request only if they are the reason: if the class has no device here that fails a later
+    # check, or if the request's own selector rejects a device.
     rejected = {
         request.request
         for request in own_requests
@@ -193,6 +205,7 @@ def _node(report: Report, node: NodeReport, devices: int) -> NodeReport:
 
 
 def _cause_on(report: Report, node: NodeReport) -> str:
+    """Return why the subject does not fit on the node, with classes called by their titles."""
     if node.misfit is None:
         return node.text
 
@@ -208,6 +221,7 @@ def _cause_on(report: Report, node: NodeReport) -> str:
 
 def _lacking_amounts(request: RequestReasons) -> str:
     """Describe the capacities of which a request needs several units. For a single one, "full" says it all."""
+    # A "foreign" device is outside the request's class. A finding is a check that a device fails.
     facts = (finding.data for device in request.devices if not device.foreign for finding in device.findings)
     lacking = (fact for fact in facts if "capacity" in fact and fact["asked"] != "1")
     return ", ".join(
@@ -223,6 +237,7 @@ def _of_class(request: RequestReasons) -> Mapping[Check, int]:
 def _shortfall(request: RequestReasons, title: str, node: NodeReport) -> str:
     """Describe how many devices a request wants, and why those of its class on this node do not fit."""
     counts = _of_class(request)
+    # Without a count to compare (after an error, for "all devices", or with no device at all), use the standard text.
     if request.error or request.wanted is None or not (request.tally or request.fits):
         return shortfall(request, title)
     if not counts and not request.fits:
@@ -254,6 +269,7 @@ def _near_misses(request: RequestReasons, node: NodeReport, devices: int) -> Ite
 
 
 def _finding(finding: Finding, device: DeviceId, node: NodeReport) -> str:
+    """Return the text of a check that a device fails. For its driver's health taint, say why it is unhealthy."""
     is_health = finding.check is Check.TAINT and finding.data["taint"].get("key") == f"{device[0]}/unhealthy"
     if is_health and device in node.unhealthy:
         why = node.unhealthy[device]

@@ -7,6 +7,9 @@ The selectors show which managers and pools could serve the request: by name, or
 managers declare. The chain shows the first step at which those fail. If no step fails, devices are published, and the
 cause is a later one: the selector, a device in use, or the parameters. Checked before all these steps is a
 ClusterConfig that has such devices, and never reached the node.
+
+A node is *explained* if a cause was found for it. A manager's *type* is its name, such as ``macvlan``. A manager may
+*declare* which attributes its devices have, so that this is known even while it publishes none.
 """
 
 from __future__ import annotations
@@ -34,6 +37,7 @@ _MAX_GROUPS: Final = 5
 _CUTOFF: Final = 0.8
 """How similar two names must be, from 0 to 1, for one to count as a misspelling of the other."""
 _UNKNOWN: Final = "Unknown"
+"""The reason of the problems that this module infers itself, as opposed to those that an agent reports."""
 _OF_BYSTANDERS: Final = ("NotInstalled", "NotConfigured", _UNKNOWN)
 """Reasons that a *bystander* reports too: a node that was never meant to have such devices. They are shown last."""
 _OF_THE_PLUGIN: Final = ("NotInstalled", "NotLoaded", "Disabled")
@@ -44,7 +48,7 @@ _OF_THE_SETTINGS: Final = ("SettingsRejected", "NotFound")
 
 @dataclass(slots=True)
 class ChainFindings:
-    """What the nodes' chains reveal about one subject."""
+    """What the nodes' chains reveal about one subject: the pod, claim or template that the user asks about."""
 
     causes: list[Cause] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
@@ -87,6 +91,7 @@ def follow_chain(cluster: ClusterState, report: Report, facts: ClusterFacts) -> 
     left_out = [*list(failures.values())[_MAX_GROUPS:], *list(doubts.values())[_MAX_GROUPS:]]
     if others := sorted({name for nodes in left_out for name in nodes}):
         findings.notes.append(f"further findings on {node_names(others)} are not shown; run dragoman status NODE")
+    # If the causes were dropped, no node counts as explained.
     return findings if findings.causes else replace(findings, nodes=set())
 
 
@@ -112,11 +117,15 @@ def _causes(report: Report, failures: dict[_Failure, dict[str, None]], explained
 
 
 def _selects_nothing(node: NodeReport) -> bool:
+    """Return whether the node has a request whose selectors reject every device there."""
     return any(not request.fits and request.causes.keys() <= SELECTOR_CHECKS for request in node.short)
 
 
 def _searches(cluster: ClusterState, report: Report, node: NodeReport, facts: ClusterFacts) -> Iterator[_Search]:
-    """Yield a search for each request that finds no device of the driver on the node, unless its class is generated."""
+    """Yield a search for each request that finds no device of the driver on the node.
+
+    A request is skipped if a plugin has generated its class, as for a Multus definition.
+    """
     generated = {origin.name for origin in report.origins if origin.kind == "DeviceClass"}
     failing = [request for request in node.reasons.requests if request.error] if node.reasons else []
     for request in failing or node.short:
@@ -134,6 +143,11 @@ class _Search:
 
     request: RequestReasons
     selection: Selection
+    """What the selectors of the request and of its class ask for together.
+
+    ``wanted(attribute)`` returns all values that they would accept by name. ``required(attribute)`` returns those
+    values only if no other value can match, and otherwise nothing.
+    """
     node: NodeFacts
     cluster: ClusterFacts
     rejected: Sequence[RejectedConfig] | None
@@ -151,6 +165,8 @@ class _Search:
             # A ConfigFragment's entry is not in the node's own settings, and may never reach its manager. Then the
             # chain does not show it, but the node's problems do.
             problem = self._among_problems(ENTRY) or problem
+        # If some device passes the selectors, the pod could just wait for it. A problem is then the cause only if the
+        # node will withdraw that device.
         if problem is None or (self._selects_some and not self._withdraws(problem)):
             return None
 
@@ -159,7 +175,10 @@ class _Search:
         return _Failure(self._need(), problem)
 
     def doubts(self, *, is_explained: bool) -> Iterator[str]:
-        """Yield what was not checked, and what may be the cause."""
+        """Yield notes on what was not checked, and on what may be the cause.
+
+        ``is_explained`` means that ``failure`` has found the cause, so that mere suspicions are left out.
+        """
         for config in () if is_explained else self.rejected or ():
             yield f"this may be related: {config.problem.message}"
 
@@ -172,6 +191,7 @@ class _Search:
             yield f"plugins and settings are not checked: {self.node.why_unchecked}"
         elif self.rejected is None:
             yield "it is not checked whether a ClusterConfig was rejected: clusterconfigs cannot be listed"
+        # The selectors name no manager or pool, so the managers are inferred from the attributes that are missing.
         is_inferred = self._missing_attributes() and not any(map(self.selection.required, (MANAGER, POOL)))
         for type_ in self._undeclared() if is_inferred else ():
             yield f"it is not checked whether {type_} devices have that attribute: the manager declares none"
@@ -180,7 +200,11 @@ class _Search:
                 yield f"this may be related: {problem.message}"
 
     def correct_names(self) -> set[str]:
-        """Return what the selectors name and the facts confirm, although no device may have it."""
+        """Return the names and values in the selectors that are known to exist, even if no device has them now.
+
+        These are the attributes that managers declare, the known managers and pools, and the values of devices that
+        the node has failed to publish.
+        """
         declared = {name for type_ in self._allowed() for name in self.cluster.attributes.get(type_) or ()}
         named = {
             name for key in (MANAGER, POOL) for name in self.cluster.names[key] if name in self.selection.wanted(key)
@@ -197,6 +221,8 @@ class _Search:
         if self._selects_some or not self.rejected:
             return None
 
+        # Collect the words that a config with such devices would contain: the pools and values that the node lacks,
+        # or else the settings keys of the managers, if none of them publishes a device.
         pools = {name for attributes in self.node.published.values() for name in attributes.get(POOL, ())}
         missing = {*self.selection.required(POOL)} - pools | {*self._unmatched_values()}
         managers = self._managers()
@@ -226,7 +252,8 @@ class _Search:
     def _withdraws(self, problem: Problem) -> bool:
         """Return whether the problem makes the node withdraw the selected devices once they are free."""
         if self.node.chain and problem.reason in _OF_THE_SETTINGS:
-            # When the settings are rejected as a whole, the earlier ones stay in force.
+            # When the settings are rejected as a whole, the earlier ones stay in force. So ignore the failures of the
+            # whole node, its ``stops``, and see whether the manager or pool itself fails.
             in_force = msgspec.structs.replace(self.node.chain, stops=())
             return in_force.first_failure(self._managers(), (), self.selection.required(POOL)) is not None
         return problem.reason in _OF_THE_PLUGIN
@@ -249,7 +276,8 @@ class _Search:
             problem = first_failure(self.selection.required(MANAGER), values, pools) or self._of_empty_pool()
             if problem:
                 return problem
-        # Without any device, an attribute that no manager declares, such as a pool's, narrows nothing down.
+        # If no manager is found for the attributes, and the node publishes nothing at all, consider every manager that
+        # the selectors allow. The attribute may be one that no manager declares, such as one that a pool adds.
         return first_failure(self._managers() or (() if self.node.published else self._allowed()), values)
 
     def _of_empty_pool(self) -> Problem | None:
@@ -279,7 +307,10 @@ class _Search:
         return [type_ for type_ in known if self.selection.allows({MANAGER: type_})]
 
     def _managers(self) -> list[str]:
-        """Return the types of the managers that could serve the request."""
+        """Return the types of the managers that could serve the request.
+
+        These are the ones that the selectors name, or else those that declare all attributes which the node lacks.
+        """
         if named := self.selection.required(MANAGER):
             return named
         declared, missing = self.cluster.attributes, set(self._missing_attributes())
@@ -304,7 +335,7 @@ class _Search:
         return [name for name in self.selection.attributes if name not in present and self.selection.needs(name)]
 
     def _unmatched_values(self) -> list[str]:
-        """Return the values that are asked for, and that no device of those managers has on the node."""
+        """Return the values that are asked for, and that no device of the suitable managers has on the node."""
         published = [self.node.published.get(type_, {}) for type_ in self._managers()]
         unmatched: list[str] = []
         for name in set(self.selection.attributes) - {MANAGER, POOL}:

@@ -1,4 +1,8 @@
-"""Adds causes to a subject's report: first from the plugins' explainer functions, then from this package's modules."""
+"""Adds causes to the report on a *subject*: a pod, claim or template that the user asks ``dragoman explain`` about.
+
+The report arrives with the allocator's verdict, such as "no device matches". A *cause* says why that is so, and what to
+do. Causes come first from the plugins' *explainer* functions, and then from the other modules of this package.
+"""
 
 from __future__ import annotations
 
@@ -25,18 +29,27 @@ from dragoman_kit.redaction import described
 
 @dataclass(frozen=True, slots=True)
 class Explainers:
-    """The plugins' explainers, and what they read."""
+    """The plugins' explainers, and all that they and this package's own searches for causes read."""
 
     functions: Sequence[Explainer]
     objects: ObjectReader
+    """Reads any objects of the cluster, or of the files that stand for it."""
     nearby: ObjectReader
+    """Like ``objects``, but in a large cluster it may leave out other nodes and their claims."""
     driver: str
+    """Dragoman's DRA driver name."""
     misspellings: Misspellings
     facts: ClusterFacts
+    """What is known of each node's managers and pools. It is unrelated to the plugins' ``Fact`` records."""
     check: CheckParameters
+    """Checks a claim's parameters by the agent's rules."""
 
     def extend(self, cluster: ClusterState, report: Report) -> Report:
-        """Return the report with the plugins' records. An explainer that fails leaves a note."""
+        """Return the report with all causes that are found, and with the main cause as its headline.
+
+        Besides causes, a plugin may return an ``Origin``, which says from what it generated an object, and a ``Fact``
+        to show. An explainer that fails leaves a note.
+        """
         try:
             claims = [_claim(cluster, claim) for claim in report.claims]
         except RecursionError:
@@ -71,12 +84,21 @@ class Explainers:
             facts=[record for record in records if isinstance(record, Fact)],
         )
 
+        # Say why devices are tainted as unhealthy.
         report = with_health(report, self.objects, self.driver)
+
+        # Each agent reports a "chain": how far it got from an installed plugin, through its settings, to published
+        # devices. A failure there explains a missing device better than a guess at a typo does. So look for typos only
+        # on the nodes that the chain does not explain, and not in names that the chain shows to exist.
         chain = follow_chain(cluster, report, self.facts)
         guesses = self.misspellings.find(report, explained=chain.nodes, correct=chain.correct)
         report = replace(report, causes=[*report.causes, *guesses, *chain.causes], notes=[*report.notes, *chain.notes])
+
+        # The agents may have been stopped for an uninstall, or may still be attaching the pod's devices.
         report = with_agents(report, request)
+        # Add why Kueue holds the pod back. Then the first cause that applies becomes the headline.
         report = with_cause_first(with_queue(cluster, report, self.objects))
+        # Last, look for classes that were edited after the claim was allocated.
         return with_changed_classes(cluster, report, self.check, self.driver)
 
 
@@ -110,7 +132,8 @@ def _unmatched(report: Report) -> dict[str, list[str]]:
     nodes_by_class: defaultdict[str, dict[str, None]] = defaultdict(dict)
     for node in report.nodes if report.state is State.STUCK else ():
         for request in node.reasons.requests if node.reasons and node.state is State.STUCK else ():
-            # Devices of the class are listed before the others.
+            # A device is "foreign" if the class's selectors reject it. The list may be cut short, but it starts with
+            # the devices of the class. So if all listed devices are foreign, the class has none on this node.
             if request.missing and all(device.foreign for device in request.devices):
                 nodes_by_class[request.device_class][node.node] = None
     return {name: list(nodes) for name, nodes in nodes_by_class.items()}

@@ -1,4 +1,9 @@
-"""Finds the names and values that a claim or class asks for and no device has, and what was probably meant."""
+"""Finds the names and values that a claim or class asks for and no device has, and what was probably meant.
+
+It starts from the *rejections* on one node. A rejection is a part of a CEL selector that is false, or fails, for some
+devices. Each name that this part reads, and each value that it expects, is compared with what the devices of all nodes
+publish. The names in constraints and capacity requests are checked in the same way.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +28,7 @@ _CUTOFF: Final = 0.65
 _DRIVER_CUTOFF: Final = 0.83
 """The least similarity of a misspelt driver name. It is higher, because one vendor's drivers have similar names."""
 _NOUNS: Final = {"attributes": "attribute", "capacity": "capacity"}
+"""The sections of a device that a selector can read, with the word for one of their entries."""
 _RECREATE: Final = "(recreate the claim or template: its spec is immutable)"
 
 
@@ -71,16 +77,18 @@ class Misspellings:
         self._by_driver: dict[str, dict[_Name, _Published]] = {}
 
     def find(self, report: Report, explained: Collection[str], correct: Collection[str]) -> list[Cause]:
-        """Return the causes for a subject that fits on no node.
+        """Return the causes for a pod, claim or template that fits on no node.
 
-        The ``explained`` nodes are skipped, because an earlier step fails there. The names and values in ``correct``
-        are known to exist.
+        The ``explained`` nodes are skipped, because a plugin or its settings already account for the missing devices
+        there. The names and values in ``correct`` are known to exist.
         """
         nodes = [node for node in report.nodes if node.node not in explained]
         if report.state is State.FITS or report.blocked or not nodes:
             return []
 
+        # Examine one node: one on which a selector fails with an error, or else the one that comes nearest to fitting.
         node = next((candidate for candidate in nodes if candidate.fatal), nodes[0])
+        # A class that a plugin has generated is skipped, because the user has not typed its selectors.
         generated = {origin.name for origin in report.origins if origin.kind == "DeviceClass"}
         causes: list[Cause] = []
         for rejection in _decisive_rejections(node):
@@ -89,6 +97,7 @@ class Misspellings:
                     if not any(value in correct for value in read.expected):
                         causes += self._of_selector(rejection, read, _values_in_class(report, rejection), correct)
 
+        # ``node.short`` are the requests that lack devices.
         for request in node.short:
             if not request.fits and request.device_class not in generated:
                 causes += self._of_request(request)
@@ -97,7 +106,10 @@ class Misspellings:
     def _of_selector(
         self, rejection: Rejection, read: Read, in_class: Collection[str], correct: Collection[str]
     ) -> Iterator[Cause]:
-        """Check one thing that a selector reads: the driver, an attribute or a capacity."""
+        """Check one thing that a selector reads: the driver, an attribute or a capacity.
+
+        ``in_class`` are the values that devices of the request's class have, as CEL literals.
+        """
         match read.path:
             case ["driver"]:
                 drivers = {slice_.spec.driver for slice_ in self._slices}
@@ -110,6 +122,7 @@ class Misspellings:
                     yield from _unknown_values(rejection, identifier, read.expected, published[name].values, in_class)
                     return
                 meant = _nearest(name, {*published, *self._declared(domain)} - {name})
+                # A known identifier is no typo, but it may still stand in the wrong section or domain.
                 if meant and (meant.identifier == identifier or identifier not in correct):
                     yield _unknown_name(rejection, name, meant)
 
@@ -120,13 +133,17 @@ class Misspellings:
                 yield from (_Name("attributes", domain, identifier) for identifier in identifiers or ())
 
     def _of_request(self, request: RequestReasons) -> Iterator[Cause]:
-        """Check the names in constraints and capacity requests that the nearest device lacks."""
+        """Check the names in constraints and capacity requests that the best-fitting device lacks.
+
+        That is done only if the device passes the selectors.
+        """
         for device in request.devices[:1]:
             if SELECTOR_CHECKS.isdisjoint(other.check for other in device.findings):
                 for finding in device.findings:
                     yield from self._of_finding(request.request, finding, driver=device.device[0])
 
     def _of_finding(self, request: str, finding: Finding, driver: str) -> Iterator[Cause]:
+        """Check the names in a ``finding``, which is one check that a device of this driver fails."""
         if finding.check is Check.CONSTRAINT:
             name = _Name.of("attributes", finding.data["attribute"], driver)
             meant = _nearest(name, self._of_driver(driver))
@@ -179,6 +196,7 @@ def _decisive_rejections(node: NodeReport) -> list[Rejection]:
         return errors
     if any(request.fits or request.causes.keys() - SELECTOR_CHECKS for request in node.short):
         return []
+    # On a "doubtful" node the user may not read everything, so any of its rejections may be the decisive one.
     short = {(request.claim, request.request) for request in node.short}
     return [
         rejection for rejection in node.rejections if node.doubtful or (rejection.claim, rejection.request) in short
@@ -206,6 +224,7 @@ def _nearest(name: _Name, known: Collection[_Name]) -> _Name | None:
 
 
 def _unknown_name(rejection: Rejection, name: _Name, meant: _Name) -> Cause:
+    """Return the cause for a selector that reads ``name`` in place of ``meant``. It shows only what differs."""
     if meant.section != name.section:
         written, hint = name.identifier, f"the {_NOUNS[meant.section]} {meant.identifier}"
     elif meant.domain != name.domain:
@@ -228,7 +247,10 @@ def _unknown_values(
     known: Collection[str | int],
     in_class: Collection[str] = (),
 ) -> Iterator[Cause]:
-    """Yield a cause for each expected value, unless a device has one of them."""
+    """Yield a cause for each value that a selector expects of ``what``, unless a device has one of those values.
+
+    ``known`` are the values of all devices. Hints prefer those in ``in_class``, which the class's devices have.
+    """
     if not known or any(wanted in known for wanted in expected):
         return
 

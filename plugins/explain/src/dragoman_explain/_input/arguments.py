@@ -35,7 +35,9 @@ class Asked:
     """The subjects that the user asks about."""
 
     namespace: str
+    """The namespace of subjects that name none."""
     keys: list[Key] = field(default_factory=list)
+    """All subjects, in the order of the arguments."""
     new: dict[Key, Manifest] = field(default_factory=dict)
     """The manifests of the subjects that come from files."""
     beside: list[Manifest] = field(default_factory=list)
@@ -43,7 +45,7 @@ class Asked:
     apart: list[list[Key]] = field(default_factory=list)
     """Groups of pods that do not compete for devices with the other subjects."""
     partial: dict[Key, str] = field(default_factory=dict)
-    """For each pod whose template may be incomplete, the place of that template."""
+    """For each pod whose template only looks like a pod spec and may be incomplete, where that template was found."""
     _in_files: set[Key | None] = field(default_factory=set)
     """The keys of all objects in the files. The pods that stand for a workload must get other names."""
 
@@ -62,11 +64,12 @@ class Asked:
         return asked
 
     def _add_file(self, name: str, manifests: Sequence[Manifest]) -> list[Key]:
+        """Add the objects of one file, and return those that are subjects."""
         subjects = [key for manifest in manifests for key in self._add(manifest)]
         if not subjects:
             raise Unusable(f"{name} has no claim, template or pod to explain: give a cluster's manifests with -f")
 
-        # A template is a subject only if the file has no pod or claim.
+        # A template is a subject only if the file has no pod or claim. Pods from partial templates do not count.
         others = [key for key in subjects if key.kind != _TEMPLATE]
         if all(key in self.partial for key in others):
             return subjects
@@ -77,17 +80,20 @@ class Asked:
         return others
 
     def _add(self, manifest: Manifest) -> list[Key]:
+        """Add one object of a file, and return the subjects that it is or stands for."""
         key = key_of(manifest, self.namespace)
         if key is not None and key.kind in object_names.SUBJECTS:
             self.new[key] = manifest
             return [key]
 
+        # An object of an unknown kind may be a workload. If it has no certain pod template, it is also kept as it is.
         templates = pod_templates(manifest.body, include_missing=True) if key is None else []
         if all(template.partial for template in templates):
             self.beside.append(manifest)  # a plugin may read its kind
         return [pod for template in templates for pod in self._add_pods(manifest, template)]
 
     def _add_pods(self, workload: Manifest, template: PodTemplate) -> list[Key]:
+        """Add the pods that one template of a workload would create, and return their keys."""
         if template.faults:
             raise Unusable(f"{workload.source}: {template.faults[0]}")
         if (count := template.count) > _MAX_REPLICAS:
@@ -105,6 +111,7 @@ class Asked:
             self.new[key] = Manifest(workload.source, pod | {"metadata": metadata})
         if template.partial:
             self.partial |= dict.fromkeys(keys, place)
+        # Pods that are only a guess, or that end before the others start, must not take the others' devices.
         if template.partial or template.ends_first:
             self.apart.append(keys)
         return keys
@@ -120,7 +127,7 @@ class Asked:
 
 
 def _pod(workload: JsonObject, template: PodTemplate) -> JsonObject:
-    """Return a pod without a name. It is in the queue of its workload."""
+    """Return a pod without a name. It gets the workload's label that names its Kueue queue."""
     body = completed(template.body) if template.partial else template.body
     metadata = {}
     for key in ("labels", "annotations"):
@@ -132,6 +139,7 @@ def _pod(workload: JsonObject, template: PodTemplate) -> JsonObject:
 
 
 def _why_not_tried(template: PodTemplate, pod: JsonObject) -> str:
+    """Return why no pod of this template can be tried, or "" if one can."""
     if not template.body:
         return "it is missing"
     if template.partial:

@@ -1,6 +1,8 @@
 """Explains why Kueue, the job queueing system, holds back a pod or a job.
 
-The reason is in the conditions of the Workload object that Kueue keeps for each of them.
+The reason is in the conditions of the Workload object that Kueue keeps for each of them. Kueue *admits* a Workload once
+its queue has quota for it. Until then a job stays suspended, and a pod is *gated*: it has a scheduling gate, which
+makes the scheduler ignore it.
 """
 
 from __future__ import annotations
@@ -81,6 +83,7 @@ class _Workload(Struct):
 
     @property
     def why(self) -> str:
+        """A sentence on why a waiting Workload is not admitted."""
         start, quota = f"Kueue has not admitted it to queue {self.spec.queue_name}", self.condition("QuotaReserved")
         if not self.spec.active:
             return f"{start}: its Workload {self.metadata.name} is deactivated"
@@ -161,6 +164,7 @@ def _why_gated(pod: PodDetails, needs: str, objects: ObjectReader) -> Cause:
 
 
 def _is_of(workload: _Workload, pod: PodDetails) -> bool:
+    """Return whether this is the pod's Workload: the pod names it, or owns it. A pod from a file has no UID."""
     marks = (pod.metadata.annotations or {}) | (pod.metadata.labels or {})
     if workload.metadata.name in map(marks.get, _WORKLOAD_NAMES):
         return True

@@ -1,6 +1,9 @@
 """Reads objects from a cluster's API server into the store, in whatever version of resource.k8s.io it serves.
 
 A kind that the user may not list is no error: the store records it, and the answer says what is unknown.
+
+The *store* holds the objects as JSON, and records how complete they are. A *subject* is an object that the user asks
+about. A *tenant* is a user who may read only some namespaces.
 """
 
 from __future__ import annotations
@@ -39,14 +42,17 @@ _OTHER_GROUPS: Final = {
     **dict.fromkeys(("Pod", "Node", "Namespace", "Event"), "v1"),
     **WORKLOADS,
 }
+"""The API version of each kind that is not in resource.k8s.io."""
 _MAX_BY_NAME: Final = 20
 """For more objects of one namespace, a list is faster than a request for each."""
 _OF_PODS: Final = {"involvedObject.kind": "Pod"}
+"""The field selector for the events that concern pods."""
 _REFERENCES: Final = {
     "resourceClaimName": "ResourceClaim",
     "resourceClaimTemplateName": "ResourceClaimTemplate",
     "deviceClassName": "DeviceClass",
 }
+"""The fields by which one object names another, with the kind of that other object."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +62,7 @@ class Live:
     cluster: Cluster
     reader: CompactReader
     _parts: SharedParts = field(default_factory=SharedParts)
+    """Makes equal parts of different objects share their memory."""
 
     @classmethod
     def of(cls, cluster: Cluster) -> Live:
@@ -77,7 +84,11 @@ class Live:
         return store
 
     def complete(self, store: Store, namespaces: Collection[str], *, everywhere: bool) -> None:
-        """Add all that matters besides slices: for these namespaces, or for all if ``everywhere`` and the user may."""
+        """Add all that matters besides slices, for these namespaces.
+
+        With ``everywhere``, all namespaces are read if the user may. For claims that is always tried, because a claim
+        of any namespace can hold a device.
+        """
         self.add_rules(store, namespaces)
         self.add_all(store, "Node")
         self._list_in(store, "ResourceClaim", namespaces, everywhere=True)
@@ -131,7 +142,10 @@ class Live:
         self._add(store, (body for body in slices if text_at(body, "spec", "pool", "name") in pools))
 
     def add_allocations(self, store: Store, namespaces: Iterable[str]) -> None:
-        """Add the other allocated claims, without what drivers report. A tenant gets those of ``namespaces``."""
+        """Add the allocated claims that the store lacks, without their managed fields and ``status.devices``.
+
+        If the user may not list the claims of the whole cluster, only those of ``namespaces`` are added.
+        """
         store.partial.add("ResourceClaim")
         if (claims := self._read(store, "ResourceClaim")) is None:
             claims = [claim for name in namespaces for claim in self._read(store, "ResourceClaim", name) or ()]
@@ -155,7 +169,10 @@ class Live:
             store.listed[kind, ""] = False
 
     def fetch_unlisted(self, store: Store, subjects: Iterable[Key], new: Mapping[Key, Manifest]) -> None:
-        """Read the subjects and what they refer to by name, where the user may not list their kind."""
+        """Read the subjects and what they refer to by name, where the user may not list their kind.
+
+        ``new`` are the subjects from files. Those are not read from the cluster, but their references are followed.
+        """
         pending, seen = [] if all(store.listed.values()) else [*subjects, *new], set()
         while pending:
             if (key := pending.pop()) in seen:
@@ -187,7 +204,10 @@ class Live:
             store.others += [Manifest(CLUSTER, body) for body in self.reader.require(kueue.WORKLOADS, namespace)]
 
     def _list_in(self, store: Store, kind: str, namespaces: Collection[str], *, everywhere: bool) -> set[str] | None:
-        """Add a kind from the whole cluster or from these namespaces. Return those that were listed; None for all."""
+        """Add the objects of a kind from the whole cluster if ``everywhere`` and allowed, or else from ``namespaces``.
+
+        Return the namespaces that could be listed, or None if the whole cluster was listed.
+        """
         optional = kind == "Event"
         if everywhere and self.add_all(store, kind, optional=optional):
             return None
@@ -204,6 +224,7 @@ class Live:
     ) -> list[JsonObject] | None:
         """Return the objects whose field ``path`` has one of the values, or None if they cannot be read."""
         store.partial.add(kind)
+        # A field selector takes only one value. For many values, list everything once and filter here.
         selections = [{path: value} for value in sorted(values)] if len(values) <= _MAX_BY_NAME else [{}]
         selected: list[JsonObject] = []
         for fields in selections:
@@ -269,6 +290,7 @@ def _references(body: JsonObject, namespace: str) -> Iterator[Key]:
             case list(items):
                 pending += items
             case dict(fields):
+                # "opaque" holds a driver's own parameters, whose keys are no references.
                 pending += (value for name, value in fields.items() if name != "opaque")
                 for name, kind in _REFERENCES.items():
                     if isinstance(fields.get(name), str):

@@ -2,6 +2,9 @@
 
 First come the subjects, their claims, the other pods of those claims, and the pods' events. If all have their devices,
 their nodes complete the answer. Only a subject that the scheduler has yet to place needs all nodes, slices and claims.
+
+A *subject* is a pod, claim or workload that the user asks about. The objects go into a *store*. An object is *hidden*
+if the user may not read it.
 """
 
 from __future__ import annotations
@@ -54,6 +57,7 @@ def read(live: Live, subjects: Sequence[Key]) -> Store | None:
 
 
 def _add_subjects(live: Live, store: Store, subjects: Sequence[Key]) -> bool:
+    """Add the subjects, with pods in place of a workload. Return whether all are of such kinds, and were found."""
     named = {key for key in subjects if key.kind not in ALL_WORKLOADS}
     if any(key.kind not in ("Pod", _CLAIM) for key in named):
         return False
@@ -80,6 +84,7 @@ def _awaited_templates(key: Key, pod: JsonObject) -> set[Key]:
 
 
 def _has_its_claims(store: Store, key: Key, pod: JsonObject) -> bool:
+    """Return whether the store is known to have all existing claims of the pod."""
     names_extended_claim = object_at(pod, "status", "extendedResourceClaimStatus")
     if text_at(pod, "spec", "nodeName") and not names_extended_claim and _asks_for_class(store, pod):
         # The pod's status does not name its claim for extended resources. Finding that claim by its owner takes a list.

@@ -2,6 +2,9 @@
 
 The API server can select claims neither by class nor by address. So a small cluster is read whole. In a large one, the
 comparison covers the pod's namespace if that is small, and the first nodes. The answer then says what was left out.
+
+The *store* has the objects that were read so far. Its ``own_nodes`` are the nodes of the pods that the user asks about.
+They are None if the whole cluster was read or is to be compared; then no objects of other nodes are left out.
 """
 
 from __future__ import annotations
@@ -17,6 +20,7 @@ from dragoman_kit.commands.reader import CompactReader, Forbidden
 
 MAX_CLAIMS: Final = 500
 MAX_NODES: Final = 100
+"""A cluster counts as large if it has more claims or more nodes than these limits."""
 _MAX_NAME: Final = 253
 """The longest name of a Kubernetes object."""
 _COUNTING_PAGE: Final = 20
@@ -40,6 +44,7 @@ class Nearby:
         self._cluster = cluster
         self._driver = driver
         self._is_crowded: dict[str, bool] = {}
+        """Whether there are too many claims to read, by namespace ("" for the whole cluster)."""
 
     def list(self, kind: ObjectKind, namespace: str = "") -> Sequence[JsonObject] | None:
         """Return the objects, or None if they are unknown."""
@@ -60,7 +65,10 @@ class Nearby:
         return readers[kind]() if kind in readers else self._everything.list(kind, namespace)
 
     def slices_of(self, nodes: Collection[str], suspects: Iterable[str]) -> Sequence[JsonObject] | None:
-        """Return the slices of the subjects' nodes and of ``nodes``, or in a large cluster of ``suspects`` instead."""
+        """Return the slices of the subjects' nodes and of ``nodes``.
+
+        In a large cluster, ``suspects`` is used in place of ``nodes``: the few nodes that are known to need a look.
+        """
         own_slices, own_nodes = self.list(RESOURCE_SLICES), self._store.own_nodes
         if own_slices is None or own_nodes is None:
             return own_slices
@@ -105,6 +113,11 @@ class Nearby:
             return (), 0  # the answer names a missing right by itself
 
     def _claims(self, namespace: str) -> Sequence[JsonObject] | None:
+        """Return the claims of a namespace, or of all for "", as far as they are few enough.
+
+        For a crowded namespace these are only the stored claims. For a large cluster, they are those of the namespaces
+        in which the store has a claim.
+        """
         if namespace and self._has_many_claims(namespace):
             return self._stored(RESOURCE_CLAIMS, namespace)
         if namespace or not self._is_large:
@@ -113,6 +126,7 @@ class Nearby:
         return [claim for name in namespaces for claim in self._claims(name) or ()]
 
     def _reports(self) -> Sequence[JsonObject] | None:
+        """Return the NodeReports of the subjects' nodes. They are read by name, which is ``NODE.DRIVER``."""
         names = [f"{node}.{self._driver}".lower() for node in sorted(self._store.own_nodes or ())]
         if any(len(name) > _MAX_NAME for name in names):  # the agent shortens such a name
             return self._everything.list(NODE_REPORTS)

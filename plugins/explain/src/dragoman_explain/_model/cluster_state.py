@@ -1,4 +1,9 @@
-"""The cluster as the scheduler sees it: the store's JSON objects, decoded into the allocator's types and indexed."""
+"""The cluster as the scheduler sees it: the store's JSON objects, decoded into the allocator's types and indexed.
+
+The *store* has the objects that ``dragoman explain`` has read from a cluster or from files. A *subject* is a pod, claim
+or template that the user asks about. The state is not constant: a subject that fits takes its devices in it, so that
+the next subject finds them in use.
+"""
 
 from __future__ import annotations
 
@@ -56,6 +61,7 @@ class ClusterState:
 
     store: Store
     features: Features
+    """The Kubernetes release whose rules apply, and its feature gates."""
     now: datetime
     slices: list[ResourceSlice]
     classes: list[DeviceClass]
@@ -199,7 +205,8 @@ def _grouped(pairs: Iterable[tuple[_K, _T]]) -> defaultdict[_K, list[_T]]:
 
 
 def _read(store: Store, kind: type[_T], name: str = "") -> dict[Key, _T]:
-    # Pods and claims refer to each other by UID, which manifests lack.
+    """Decode all objects of a kind. ``name`` is the kind's name, if it is not that of the type."""
+    # Pods and claims refer to each other by UID. A manifest has none, so its key stands in for it.
     return {key: _decode(store, key, kind, uid=str(key)) for key, _ in store.of_kind(name or kind.__name__)}
 
 

@@ -1,6 +1,7 @@
 """The store: the Kubernetes objects that ``explain`` has read from a cluster or from files, as mutable JSON.
 
 It also records what could not be read, so that a hidden object is never reported as missing.
+An object is *hidden* if the user may not read it. A *subject* is a pod, claim or template that the user asks about.
 """
 
 from __future__ import annotations
@@ -42,6 +43,7 @@ _BY_GROUP: Final = {
     "events.k8s.io": ("Event",),
     "scheduling.k8s.io": ("PriorityClass",),
 }
+"""The kinds that the command itself reads, by API group. Objects of any other kind go to ``Store.others``."""
 
 
 class Unusable(DragomanError):
@@ -73,6 +75,7 @@ class Store:
     server_time: datetime | None = None
     """The API server's clock when the objects were read."""
     lacks_events: bool = False
+    """Whether no events could be read, so that the absence of an event proves nothing."""
     pod_namespaces: set[str] | None = field(default_factory=set)
     """Namespaces whose pods were listed, so that a missing pod is gone; None for all."""
     listed: dict[tuple[str, str], bool] = field(default_factory=dict)
@@ -147,6 +150,7 @@ class Store:
         if key in self.objects:
             return ""
 
+        # Candidates have the same kind, with claims and templates counting as one, and the same name or namespace.
         related = [
             other
             for other in (*self.objects, *also)
@@ -154,7 +158,8 @@ class Store:
             and (other.name == key.name or other.namespace == key.namespace)
         ]
 
-        # Two swapped letters are a large part of a short name.
+        # The numbers are the least similarity, from 0 to 1. A name with the same letters in another order needs less,
+        # because two swapped letters are a large part of a short name.
         swapped = (other.name for other in related if sorted(other.name) == sorted(key.name))
         name = closest(key.name, (other.name for other in related), 0.8) or closest(key.name, swapped, 0.5)
         return next((f" (did you mean {other}?)" for other in related if other.name == name), "")

@@ -1,4 +1,9 @@
-"""Compares the subnets and gateways of a running pod's link with those that a new link would get."""
+"""Compares the subnets and gateways of a running pod's link with those that a new link would get.
+
+A link keeps the addresses that it started with. There are three ways to learn what a new one would get: from today's
+parameters, from today's AddressPool, and otherwise from the links that were created later. A link's ``assignment`` is
+what its address provider gave it. Its *address source* is that provider, or DHCP.
+"""
 
 from __future__ import annotations
 
@@ -77,6 +82,7 @@ class NewestLinks:
         """
         source = _sources(link.parameters)
         for subnet in _assigned_subnets(link):
+            # The newest link that has this subnet. Only a link that is newer still shows that the prefix has changed.
             since = self._by_length[subnet.prefixlen][source, subnet].created
             for other, created in self._of_other_lengths(source, subnet):
                 if created > since and other.version == subnet.version and other.overlaps(subnet):
@@ -85,12 +91,14 @@ class NewestLinks:
                 yield from compare(_GATEWAY, _gateways(link, subnet.version), _gateways(newest, subnet.version))
 
     def _of_other_lengths(self, source: tuple[str, ...], subnet: _Subnet) -> Iterator[tuple[_Subnet, str]]:
+        """Yield the source's subnets with another prefix length, each with the creation time of its newest link."""
         for length, links in self._by_length.items():
             if length != subnet.prefixlen:
                 yield from ((other, link.created) for (origin, other), link in links.items() if origin == source)
 
 
 def _sources(parameters: JsonObject) -> tuple[str, ...]:
+    """Return the names of the address sources that the parameters choose, such as ``pool storage`` and ``DHCP``."""
     providers = tuple(f"{kind} {name}" for kind, name in (parameters.get("addressFrom") or {}).items())
     return (*providers, "DHCP") if values.BOOLEAN.normalise(parameters.get("dhcp")) is True else providers
 

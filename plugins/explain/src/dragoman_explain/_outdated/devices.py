@@ -73,6 +73,7 @@ class _Search:
     def _devices(self) -> Iterator[tuple[str, JsonObject]]:
         for body in self._slices:
             if text_at(body, "spec", "driver") == self._driver:
+                # An agent names the pool of its slices after its node.
                 node = text_at(body, "spec", "pool", "name")
                 yield from ((node, device) for device in objects_at(body, "spec", "devices"))
 
@@ -89,6 +90,7 @@ class _Search:
 
 def changes(link: PodLink, offered: Sequence[Offer], parameters: JsonObject) -> list[Change]:
     """Return the changes towards the most similar offer, for a claim with these parameters."""
+    # If the link's old device is unknown, only the parameters can be compared.
     if link.offer is None:
         return list(_changes(link, Offer(), Offer(), parameters))
     candidates = dict.fromkeys(offered or [link.offer])
@@ -111,6 +113,7 @@ def _changes(link: PodLink, old: Offer, new: Offer, parameters: JsonObject) -> I
 
 
 def _lower_link(offer: Offer, vlan: int) -> str:
+    """Return the name that the parent with this VLAN would have as a VLAN link, such as ``bond0.100``."""
     return f"{offer.parent}.{vlan}" if vlan else offer.parent
 
 

@@ -1,4 +1,10 @@
-"""Compares the links of running pods with what their claims would get today. A link that differs is *outdated*."""
+"""Compares the links of running pods with what their claims would get today. A link that differs is *outdated*.
+
+A link keeps the settings that it started with, even if its class, its address pool or the node's settings change later.
+So each link is compared with today's parameters of its class, with its address pool, and with its *offers*: the devices
+that a new claim would be offered on that node. If no address pool is known, the class's newest links show what a new
+pod would get.
+"""
 
 from __future__ import annotations
 
@@ -61,6 +67,7 @@ class Survey:
         return links
 
     def _compare(self, links: Sequence[PodLink], node: str = "") -> Outdated:
+        """Return the outdated ones among the links of ``node``, or among all for "". All links serve for comparison."""
         by_class = defaultdict(list)
         for link in links:
             by_class[link.device_class].append(link)
@@ -91,6 +98,7 @@ class Survey:
         return {link: offers.get(selection, ()) for link, selection in selections.items()}
 
     def _has_other_parameters(self, link: PodLink) -> bool:
+        """Return whether today's parameters alone, without a look at any device, make the link outdated."""
         with contextlib.suppress(*MALFORMED):
             return bool(devices.changes(link, (), self._parameters(link, self._classes[link.device_class])))
         return False
@@ -110,6 +118,7 @@ class Survey:
 
     def _parameters(self, link: PodLink, device_class: JsonObject) -> JsonObject:
         """Return the parameters that the link's claim would get with the class as it is today."""
+        # Give the entries the form that they have in an allocation, which is what select_parameters reads.
         config = [{"source": "FromClass", **entry} for entry in device_class["spec"].get("config") or ()]
         class_parameters, _ = select_parameters(config, self._driver, link.request)
         return merge_parameters([*class_parameters, *link.claim_parameters])

@@ -1,4 +1,8 @@
-"""Renders reports as text, for people. Subjects or nodes with the same answer are shown once."""
+"""Renders reports as text, for people. Subjects or nodes with the same answer are shown once.
+
+Each report is about one *subject*: a pod, claim or template. Its first line is the headline. Then come its causes with
+advice, a running pod's links, notes, the devices that it holds, evictions, and the result on each node.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,8 @@ _VALUES = 8
 def render(answer: Answer, *, nodes: int, devices: int = 3, details: bool = False) -> str:
     """Return all reports, each with ``nodes`` different nodes in detail and a summary of the others.
 
-    ``details`` adds generated objects and the devices of other classes.
+    ``details`` adds generated objects and the devices of other classes. Without it, up to ``devices`` nearly fitting
+    devices are shown for each request.
     """
     reports = answer.reports if details else [simplified(report, devices) for report in answer.reports]
     sections = ["\n".join(map(printable, lines)) for lines in _sections(reports, nodes)]
@@ -47,6 +52,7 @@ def _sections(reports: Sequence[Report], nodes: int) -> Iterator[list[str]]:
 
 
 def _report(report: Report, shown: int) -> Iterator[str]:
+    """Yield the lines of one report, with ``shown`` groups of nodes in detail."""
     is_warning = report.partial and report.state in (State.STUCK, State.UNDECIDED)
     yield f"warning: {report.text}" if is_warning else report.text
     if report.before is not None:
@@ -68,6 +74,7 @@ def _evictions(report: Report) -> Iterator[str]:
 
 def _nodes(report: Report, shown: int) -> Iterator[str]:
     """Describe the first ``shown`` groups of equal nodes in detail, and summarize the others."""
+    # An error on one node aborts scheduling on all, so only that error is shown.
     if fatal := next((node for node in report.nodes if node.fatal), None):
         yield from (
             f"  on node {fatal.node}, {_rejection(rejection)}" for rejection in fatal.rejections if rejection.error
@@ -118,12 +125,14 @@ def _held(held: Held) -> Iterator[str]:
 
 
 def _cause(cause: Cause) -> str:
+    """Describe the taint that causes an eviction."""
     by = f"rule {cause.rule}" if cause.rule else "its driver"
     taint = f"{cause.taint.key}={cause.taint.value}:{cause.taint.effect}"
     return f"taint {taint} of {by} on {cause.driver}/{cause.pool}/{cause.device}"
 
 
 def _node(node: NodeReport) -> Iterator[str]:
+    """Yield a node's headline, and then its details. For a stuck node, the first detail is the reason."""
     if node.state is State.STUCK:
         yield from (node.state.value, node.cause or node.text)
     else:

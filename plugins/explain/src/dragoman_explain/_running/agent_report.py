@@ -27,10 +27,13 @@ from dragoman_kit.commands.kinds import NODE_REPORTS
 from dragoman_kit.wording import some
 
 _CLAIM_FAILURES: Final = ("PrepareFailed", "ClaimFailing")
+"""Reasons of problems that say that a claim's devices cannot be prepared, attached or released."""
 _SHOWN_ON_LINKS: Final = ("PodWaiting", "DeviceUnhealthy")
+"""Reasons of problems that are skipped, because the state of the pod's links shows them already."""
 _LASTING_CAUSES: Final = ("NumaMisaligned",)
+"""Reasons of events that matter as long as their pod exists, and are shown as causes."""
 _LASTING_NOTES: Final = ("StartedWithoutDevice", "DeviceNotRecorded", "VariableOverwritten")
-"""Reasons of events that matter as long as their pod exists."""
+"""Reasons of events that matter as long as their pod exists, and are shown as notes."""
 
 
 class _Subjects(msgspec.Struct, frozen=True):
@@ -57,6 +60,7 @@ class AgentReport:
     has_expired: bool = False
     """Whether the agent no longer renews the report."""
     clock_caveat: str = ""
+    """A remark for an expired report, if a wrong clock may be why it looks expired."""
 
     @classmethod
     def read(cls, cluster: ClusterState, objects: ObjectReader, node: str, driver: str) -> AgentReport:
@@ -113,6 +117,8 @@ def node_findings(cluster: ClusterState, report: Report, links: list[Link], agen
     warnings = [event for event in cluster.events_of(pod) if event.type == "Warning"]
     events = {event.reason: event.text for event in warnings if event.reason not in shown}
 
+    # A problem that concerns the pod becomes a cause, and replaces the pod's event with the same reason. A problem that
+    # names no claim, pod or address is "unattributed", and only its reason is kept.
     unattributed = set()
     for problem in agent.problems:
         if problem.reason in shown:

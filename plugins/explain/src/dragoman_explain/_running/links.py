@@ -47,6 +47,7 @@ def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driv
             device=f"{result.driver}/{result.pool}/{result.device}",
             device_class=classes.get(result.request) or "",
         )
+        # At most one entry: what Dragoman's agent has reported about this device.
         own = [device for device in reported if (device.request, device.name) == (result.request, result.device)]
         if own and result.driver == driver and _is_in_other_pod(own[0], claim, pod):
             yield replace(link, is_in_other_pod=True)
@@ -65,6 +66,7 @@ def _of_claim(cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, driv
 
 
 def _is_in_other_pod(device: ReportedDevice, claim: ResourceClaim, pod: PodDetails) -> bool:
+    """Return whether the pod shares the claim with another pod, and the device is attached to that other pod."""
     users = {consumer.uid for consumer in claim.status.reserved_for or ()}
     return device.pod_uid != pod.metadata.uid and {device.pod_uid, pod.metadata.uid} <= users
 
@@ -107,6 +109,7 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
         gateways=list(data.addresses.gateways) if data.addresses else [],
         vrf=str(object_at(parameters, "vrf").get("name") or ""),
         mode=data.attribute("mode"),
+        # The kernel does not let macvlan and ipvlan links reach their own node. The link plugin nodeAccess adds a way.
         hides_node=data.manager in ("macvlan", "ipvlan")
         and values.BOOLEAN.normalise(object_at(parameters, "linkPlugins", "nodeAccess").get("enabled")) is not True,
         source_routing=values.BOOLEAN.normalise(parameters.get("sourceRouting")) is True,
@@ -120,7 +123,10 @@ def _with_own_data(link: Link, device: ReportedDevice, of_claim: Sequence[Report
 def _with_health(
     link: Link, cluster: ClusterState, pod: PodDetails, claim: ResourceClaim, result: DeviceResult, driver: str
 ) -> Link:
-    """Add the device's health. The pod's status has the cause of ill health, and Dragoman's taint only the fact."""
+    """Add the device's health, from the pod's status, the device's taints, or the claim's conditions.
+
+    The pod's status comes first, because it says why a device is unhealthy, and a taint does not.
+    """
     reported = next((health for health in pod.device_health if _is_about(health, claim, result)), DeviceHealth())
     if reported.health == "Unhealthy":
         return replace(link, health=UNHEALTHY, health_message=reported.message)
@@ -135,6 +141,7 @@ def _with_health(
 
     if reported.health == "Unknown":
         return replace(link, health=UNKNOWN, health_message=reported.message or "its driver does not report")
+    # Dragoman taints its unhealthy devices. So where taints work, a published device without that taint is healthy.
     is_untainted = result.driver == driver and cluster.features.on("DRADeviceTaints") and _published(cluster, result)
     return replace(link, health=HEALTHY) if reported.health or is_untainted else link
 

@@ -1,4 +1,9 @@
-"""Derives a running pod's default routes from its links, and finds the usual mistakes in its routing."""
+"""Derives a running pod's default routes from its links, and finds the usual mistakes in its routing.
+
+The pod's routing table is not read. It is worked out from what the claims' status reports. The *cluster link* is the
+pod's first interface, from the cluster's own network; the others are *extra* links. A link's ``routes`` are None if
+they are unknown, as for another driver's device. A class is *generated* if a plugin has created it.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +39,7 @@ def default_routes(links: Sequence[Link], pod_ips: Sequence[str]) -> list[Defaul
         rivals = [
             rival for rival in rivals if version not in on_cluster_link or (rival[1].metric or 0) <= cluster_metric
         ]
+        # Whether traffic to Services and cluster DNS stays on the cluster link, or the cluster lacks this IP version.
         keeps = any(link.keeps_cluster_routes for link in links) or version not in cluster_versions
         if version == 4 and (leased := _leased_default(links, has_rival=bool(rivals))):
             defaults.append(
@@ -90,6 +96,7 @@ def routing_warnings(links: Sequence[Link], pod_ips: Sequence[str], generated: C
 
 
 def _lone_addresses(link: Link) -> Iterator[Cause]:
+    """Yield a cause for each /32 or /128 address on a link that has no route of that IP version."""
     versions = {route.network.version for route in link.routes or ()}
     for address in parsed(link.addresses):
         if address.network.num_addresses == 1 and address.version not in versions and not link.learns_routes:
@@ -101,6 +108,7 @@ def _lone_addresses(link: Link) -> Iterator[Cause]:
 
 
 def _isolation(link: Link) -> Iterator[Cause]:
+    """Yield the causes for which a link cannot reach other nodes, or cannot reach the other pods of its own node."""
     if link.lacks_uplink:
         yield Cause(
             text=f"{link.interface} reaches nobody beyond its node: bridge {link.parent} has no uplink",
@@ -125,6 +133,7 @@ def _cluster_overlap(link: Link, pod_ips: Sequence[str]) -> Iterator[Cause]:
 
 
 def _idle_gateways(link: Link) -> Iterator[Cause]:
+    """Yield a cause for each gateway of the link, if no route of its IP version has a next hop."""
     used = {route.gateway for route in link.routes or ()}
     for gateway in () if link.source_routing or link.learns_routes else parsed(link.gateways):
         if not any(hop and ip_address(hop).version == gateway.version for hop in used):
@@ -145,6 +154,8 @@ def takes_first_address(link: Link) -> bool:
 
 
 def _shared_subnets(links: Sequence[Link]) -> Iterator[Cause]:
+    """Yield a cause for each subnet that several links of the same VRF are in."""
+    # The interfaces by VRF and subnet. The inner dictionaries are ordered sets.
     users: dict[tuple[str, str], dict[str, None]] = {}
     for link in links:
         for address in parsed(link.addresses):

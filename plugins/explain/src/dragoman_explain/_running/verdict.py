@@ -1,4 +1,10 @@
-"""Completes the report of a pod that is on a node: its links, its default route, and what may block its traffic."""
+"""Completes the report of a pod that is on a node: its links, its default route, and what may block its traffic.
+
+Two kinds of report appear here. A ``Report`` is the answer of ``dragoman explain`` about the pod. An ``AgentReport`` is
+what the agent on the pod's node says about itself and its claims. A *cause* is a problem with advice. A link is
+*outdated* if a new pod would get other settings; the ``Survey`` finds those. A class is *generated* if a plugin has
+created it, as for a Multus definition.
+"""
 
 from __future__ import annotations
 
@@ -67,7 +73,8 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
     links = [
         _without_stale_health(link, report, agent, driver) for link in links_of(cluster, pod, report.claims, driver)
     ]
-    # The links that Multus, or a driver whose claims are unknown, has added may have the default route.
+    # Only Dragoman's links have known routes. Without such a link, or if some claims could not be read, the default
+    # route is unknown: a link that Multus or another driver has added may have it.
     is_known = any(link.routes is not None for link in links) and report.state is not State.UNDECIDED
     running = Running(links=links, default_routes=routing.default_routes(links, pod.ips) if is_known else ())
     from_node = node_findings(cluster, report, links, agent)
@@ -91,6 +98,7 @@ def _running(cluster: ClusterState, report: Report, objects: Nearby, driver: str
     notes = [*report.notes, *outdated.malformed(survey)]
     if not cluster.store.from_files:
         notes += outdated.unchecked(survey)
+    # Only Dragoman's own links have a manager. For those, say which distant objects the comparison has left out.
     if any(link.manager for link in links):
         notes += objects.omissions(report.key.namespace)
 
@@ -157,7 +165,11 @@ def _changed_classes(links: Sequence[Link]) -> Iterator[Cause]:
 
 
 def _without_address(links: Sequence[Link], generated: Collection[str]) -> Iterator[Cause]:
-    """Yield a cause for each link without an address. The plugin behind a ``generated`` class words its own."""
+    """Yield a cause for each of Dragoman's links that has no address, unless it is a member of a bond.
+
+    The plugin behind a ``generated`` class reports this in its own words, so such a link is skipped, unless it should
+    have learnt its configuration from the network or the node.
+    """
     for link in (other for other in links if other.learns_routes or other.device_class not in generated):
         if link.routes is not None and not (link.addresses or link.bond):
             yield Cause(

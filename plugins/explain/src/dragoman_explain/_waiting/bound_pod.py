@@ -24,12 +24,14 @@ def obstacles(cluster: ClusterState, pod: PodDetails, node: str, claim: Resource
     if allocation is None:
         scheduled = any(event.reason == "Scheduled" for event in cluster.events_of(pod))
         lost = "it lost its allocation after the pod was scheduled; recreate the pod"
+        # If the cluster's events cannot be read, the pod may have been scheduled after all, so name both causes.
         doubt = "" if not cluster.store.lacks_events or cluster.store.from_files else "it has lost its allocation, or "
         yield Reason(lost if scheduled else f"it is not allocated: {doubt}{BYPASSED}", name)
         return
 
     if where := _elsewhere(cluster, claim, allocation, node):
         yield Reason(f"its devices are on {where}, but the pod is on node {node}; recreate it without nodeName", name)
+    # ``planned`` are the claims that only this run of the command has allocated. They cannot have a reservation yet.
     if name not in cluster.planned and (text := _unreserved(pod, claim)):
         yield Reason(text, name)
 
@@ -41,6 +43,7 @@ def _elsewhere(cluster: ClusterState, claim: ResourceClaim, allocation: Allocati
         homes = {
             slice_.spec.node_name for result in allocation.devices.results or () for slice_ in cluster.slices_of(result)
         }
+        # A slice without a node name is not tied to one node, so its devices may be usable on this one.
         return "" if not homes or homes & {name, None, ""} else f"node {min(filter(None, homes))}"
     if node.metadata.labels is None and any(term.match_expressions for term in selector.node_selector_terms):
         return ""  # the node's labels were not given

@@ -1,4 +1,9 @@
-"""Try an allocation on each node, using several processes for a large cluster."""
+"""Tries an allocation on each node, as the scheduler would, using several processes for a large cluster.
+
+The *subject* is the pod, claim or template that the user asks about. Each node gets a ``NodeReport`` with the devices
+that the subject would get there, or with the reasons why it would get none. The allocator's search can take very long,
+so it is limited to a number of steps. A node on which it reaches that limit is *undecided*.
+"""
 
 from __future__ import annotations
 
@@ -61,6 +66,7 @@ class NodeTrial:
     def at(self, node: Node) -> NodeReport:
         """Try one node. Raises ``InvalidInput``."""
         name = node.metadata.name
+        # The pod may exclude this node, or a claim that is allocated already may have its devices elsewhere.
         obstacles = [
             allocation_text.excludes(self._details, node),
             *(allocation_text.misses(claim, node) for claim in self._allocated),
@@ -83,6 +89,7 @@ class NodeTrial:
         return replace(report, rejections=selectors.rejections(self._cluster, wanted, node, reasons))
 
     def _report(self, node: Node, wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> NodeReport:
+        """Turn the allocator's result into a report. ``reasons.everywhere`` means an error that stops all nodes."""
         if reasons.undecided or reasons.everywhere:
             state = State.UNDECIDED if reasons.undecided else State.STUCK
             return NodeReport(node=node.metadata.name, state=state, text=summary(reasons), reasons=reasons)
@@ -108,10 +115,15 @@ class NodeTrial:
         return _fitting(node, wanted, reasons, attempt.statuses or ())
 
     def _when_idle(self, wanted: Sequence[ResourceClaim], node: Node, now: NodeReasons) -> NodeReasons | None:
-        """Return why the claims would not fit even if no device were in use; None if they might."""
+        """Return why the claims would not fit even if no device were in use; None if they might.
+
+        ``now`` is why they do not fit as things are.
+        """
+        # A plan for no claims yields the node's devices with their current use.
         view, _ = self._cluster.allocator.plan([], node)
         in_use = any(device.use.allocated or device.use.consumed for device, _ in view.candidates)
-        # If nothing is in use, a second search with all devices free would give the same result.
+        # If nothing is in use, and no device fails a check that waiting would resolve, a second search with all devices
+        # free would give the same result.
         if not in_use and all(TEMPORARY.isdisjoint(request.tally) for request in now.requests):
             return now
         idle = self._idle_explainer.explain(wanted, node, steps=FEWEST_STEPS)
@@ -126,6 +138,7 @@ class NodeTrial:
 
     @cached_property
     def _accounting(self) -> Cluster:
+        """The model of the scheduler's checks for a whole pod."""
         cluster = self._cluster
         return Cluster(
             claims=self._claims,
@@ -190,6 +203,7 @@ def _fitting(
     reasons: NodeReasons,
     charges: Sequence[NodeAllocatableClaimStatus] = (),
 ) -> NodeReport:
+    """Return the report of a node on which the claims fit. ``charges`` are their use of its CPU and memory."""
     allocations = {claim_name(claim): result for claim, result in zip(wanted, reasons.results or (), strict=True)}
     return NodeReport(
         node=node.metadata.name,

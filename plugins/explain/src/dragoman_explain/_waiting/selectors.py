@@ -1,6 +1,8 @@
 """Finds which parts of a request's CEL selectors reject a node's devices, and what those devices have instead.
 
-A selector is split into parts at ``&&``, ``||``, ``?:`` and ``cel.bind``.
+A selector is split into parts at ``&&``, ``||``, ``?:`` and ``cel.bind``. A *rejection* is one such part, with the
+devices for which it is false or fails. A device must pass the selectors of the class and then those of the request.
+Only the devices that came furthest in that order are explained.
 """
 
 from __future__ import annotations
@@ -47,7 +49,10 @@ class _Failure(NamedTuple):
 
     @property
     def progress(self) -> tuple[int, bool]:
-        """How far the device got. A greater value means that it came nearer to being selected."""
+        """How far the device got. A greater value means that it came nearer to being selected.
+
+        Within one selector, a device that fails only for an attribute is nearer than one of the wrong driver.
+        """
         return self.step, not _tests_driver(self.parts[0])
 
 
@@ -61,6 +66,7 @@ def rejections(
         if candidate.error or (candidate.missing and SELECTOR_CHECKS & {*candidate.tally, *candidate.causes})
     ]
     try:
+        # A plan for no claims yields the devices that the node can use.
         devices = [device for device, _ in cluster.allocator.plan([], node)[0].candidates] if requests else []
         return [
             rejection
@@ -110,6 +116,7 @@ def _of(
     furthest = max((failure.progress for failure in failed), default=None)
     failed = [failure for failure in failed if failure.progress == furthest]
 
+    # Collect the failures of all devices by selector, part and error. A part that occurs twice counts once per device.
     groups: defaultdict[tuple[int, str, str], list[Part]] = defaultdict(list)
     for step, failed_parts, _ in failed:
         for part in {failed_part.text: failed_part for failed_part in failed_parts}.values():
@@ -136,6 +143,7 @@ def _first_failure(cel: Environment, selectors: Sequence[_Selector], device: Dev
     driver = device.id[0]
     for step, selector in enumerate(selectors):
         if failed := failing_parts(cel, selector.expression, driver, device.spec):
+            # If the device is of the wrong driver, its other failures do not matter.
             return _Failure(step, list(filter(_tests_driver, failed)) or failed, driver)
     return None
 

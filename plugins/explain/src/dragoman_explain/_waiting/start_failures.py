@@ -1,4 +1,7 @@
-"""Finds why a pod fails to start on its node, from claim conditions, pod events and container states."""
+"""Finds why a pod fails to start on its node, from claim conditions, pod events and container states.
+
+Texts are built as a ``Phrase``: a ``str`` that remembers which objects it mentions, so that output can rename them.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +26,7 @@ _BEFORE_SANDBOX: Final = ("FailedPrepareDynamicResources", "FailedCreatePodSandB
 _AFTER_SANDBOX: Final = ("Pulling", "Pulled", "Created", "Started")
 """Reasons of events that prove that the pod has a sandbox."""
 _STARTING: Final = ("", "ContainerCreating", "PodInitializing")
+"""Reasons of a waiting container that only say that it has not been created yet."""
 _RUNTIME_ERRORS: Final = ("CreateContainerError", "RunContainerError", "StartError")
 
 # The kubelet and the runtime report only text, so the following patterns match their messages.
@@ -61,6 +65,7 @@ class NodeFailure(Reason):
         """Whether the kubelet or the runtime blames a device, and not the container's image or command."""
         if self.prepare_error:
             return True
+        # A failure with a claim comes from that claim's status, so a driver reported it, not the kubelet or runtime.
         return not self.claim and _ABOUT_DEVICES.search(self.message) is not None
 
     def quotes_any(self, messages: Iterable[str]) -> bool:
@@ -83,12 +88,15 @@ def of_claim(claim: ResourceClaim) -> Iterator[NodeFailure]:
 
 def of_pod(pod: PodDetails, events: Iterable[Event]) -> Iterator[NodeFailure]:
     """Yield the failures that still keep a container from starting; ``events`` are the pod's, oldest first."""
+    # ``pod.containers`` are the containers' statuses, not their specs.
     failed = {status.name: failure for status in pod.containers if (failure := _failure(status))}
     starting = any(status.state.waiting and status.state.waiting.reason in _STARTING for status in pod.containers)
     # After a reboot the containers stay terminated, and the pod Running, until it has a new sandbox.
     terminated = [container.state.terminated for container in pod.containers]
     restarting = pod.status.phase == "Running" and bool(terminated) and all(terminated)
 
+    # Events matter only while a container is yet to start. That includes a pod that has no container statuses yet.
+    # An event is skipped if it only repeats the message of a failed container.
     if failed or starting or restarting or (not pod.containers and pod.status.phase != "Running"):
         for event in _current(pod, events):
             if not any(failure.message and failure.message in event.text for failure in failed.values()):

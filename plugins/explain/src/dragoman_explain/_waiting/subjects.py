@@ -2,6 +2,9 @@
 
 A *subject* is what the user asks about: a claim, the claim that a template would generate, or a pod with all its
 claims. This module does the claim controller's work for it, and checks what the API server and the kubelet would.
+
+A pod is *bound* once it has a node. To *try* a subject on a node is to run the allocator for its claims there. An
+obstacle is added to ``Subject.blocked``. After most obstacles the nodes are still tried, but not after ``stop``.
 """
 
 from __future__ import annotations
@@ -51,7 +54,7 @@ class Subject:
     """Whether it can be tried on nodes, because its claims and their classes exist."""
     notes: list[str] = field(default_factory=list)
     hidden: list[str] = field(default_factory=list)
-    """What it needs, but the user may not read."""
+    """The objects and kinds that the subject needs, but that the user may not read."""
 
     @property
     def ended(self) -> bool:
@@ -120,6 +123,7 @@ def _add_claim(subject: Subject, cluster: ClusterState, claim: ResourceClaim) ->
     key = Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name)
     subject.blocked += [Reason(text, claim_name(claim)) for text in _refusal(subject, cluster, key)]
 
+    # The parts of a request are the request itself, or each of its ``firstAvailable`` alternatives.
     class_names = {class_.metadata.name for class_ in cluster.classes}
     for request, part in (named_part for whole in claim.spec.devices.requests or () for named_part in parts(whole)):
         if (name := part.device_class_name) in class_names:
@@ -135,6 +139,7 @@ def _add_claim(subject: Subject, cluster: ClusterState, claim: ResourceClaim) ->
 
 
 def _generate(subject: Subject, cluster: ClusterState, template: Key, metadata: Metadata) -> None:
+    """Add the claim that the template would generate, with this metadata."""
     subject.made.append(ResourceClaim(metadata=metadata, spec=cluster.templates[template].spec.spec))
     _add_claim(subject, cluster, subject.made[-1])
 
@@ -186,6 +191,7 @@ def _on_node(subject: Subject, cluster: ClusterState) -> None:
                 "the pod has not started, and its events, which would show a failure, are not available"
             )
     elif all(claim.status.allocation is not None for claim in subject.claims):
+        # Nothing is left to allocate, so trying the node would add nothing.
         subject.triable = False
 
 
@@ -203,6 +209,7 @@ def _resolve(subject: Subject, cluster: ClusterState, pod: Pod, wanted: PodClaim
     claim = cluster.claims.get(key)
     try:
         if claim is None or not _exempt(subject, cluster, claim):
+            # This applies the scheduler's checks: the claim must exist, and be the pod's own if it was generated.
             claim = Claims([claim] if claim else []).claim(pod, wanted)
     except UnusableClaim as error:
         subject.stop(Reason(f"{error}{cluster.store.suggestion(key)}"))
@@ -241,6 +248,7 @@ def _from_template(subject: Subject, cluster: ClusterState, pod: Pod, wanted: Po
         return None
 
     details = cluster.details(subject.key)
+    # A pod that exists in the cluster should have its claim by now, so the missing claim is an obstacle.
     if not new and (details.metadata.uid or details.status.phase):
         failures = [event.text for event in cluster.events_of(details) if event.reason == "FailedResourceClaimCreation"]
         named = Mention(template.kind, template.name, f"template {template.name}")
@@ -271,6 +279,7 @@ def _unknown_requests(pod: Pod, claims: list[ResourceClaim]) -> Iterator[str]:
     by_entry = {entry.name: by_claim[entry.resource_claim_name or ""] for entry in pod.spec.resource_claims or ()}
     for container in (*(pod.spec.init_containers or ()), *(pod.spec.containers or ())):
         for use in container.resources.claims or ():
+            # The default lets a claim pass that could not be resolved, because its requests are unknown.
             if use.request and use.request not in by_entry.get(use.name, [use.request]):
                 yield f"container {container.name} gets no device: claim {use.name} has no request {use.request}"
 
@@ -283,11 +292,13 @@ def _extended(subject: Subject, cluster: ClusterState, pod: Pod) -> None:
         _resolve(subject, cluster, pod, PodClaim(resource_claim_name=status.resource_claim_name), new=False)
         return
 
+    # The pod's status does not name the claim, but the scheduler may have generated one for it all the same.
     claim = former_claim(pod, cluster.claims.values()) if subject.node and subject.extended else None
     if claim:
         _add_claim(subject, cluster, claim)
         return
 
+    # A name with the prefix IMPLICIT asks for the devices of a class by that class's name.
     for name, amount in pod_requests(pod, claims=False).items():
         if amount and (name.startswith(IMPLICIT) or names.extended_resource(name)):
             _check_provider(subject, cluster, name)
@@ -310,6 +321,7 @@ def _check_provider(subject: Subject, cluster: ClusterState, resource: str) -> N
     text = f"it requests {resource}, which no device class provides"
     if not cluster.features.on("DRAExtendedResource"):
         text += " (feature gate DRAExtendedResource is off)"
+    # No device plugin provides an implicit resource. For any other, only the nodes' status can rule a plugin out.
     if resource.startswith(IMPLICIT) or any(node.status.allocatable for node in nodes):
         subject.stop(Reason(f"{text} and no node offers"))
     else:
@@ -317,11 +329,15 @@ def _check_provider(subject: Subject, cluster: ClusterState, resource: str) -> N
 
 
 def _refusal(subject: Subject, cluster: ClusterState, key: Key) -> list[str]:
-    """Return one sentence if the API server would refuse an object from a file."""
+    """Return a list of one sentence if the API server would refuse an object from a file, or else an empty list.
+
+    Anything that is only worth a warning is added to the subject's notes.
+    """
     manifest = cluster.store.objects.get(key)
     if manifest is None or manifest.source == CLUSTER:
         return []
 
+    # ``cluster.admin`` says whether each known namespace allows admin access. Assume that an unknown one does.
     errors = problems(manifest.body, cluster.features, admin=cluster.admin.get(key.namespace, True))
     if manifest.body["metadata"].get("resourceVersion"):
         # An API server has accepted this object. That server may be newer, so an unknown field is only a note.
@@ -338,6 +354,7 @@ def _refusal(subject: Subject, cluster: ClusterState, key: Key) -> list[str]:
 
 
 def _needs_admin_label(valid: JsonObject, cluster: ClusterState) -> bool:
+    """Return whether an otherwise valid object would be refused in a namespace that does not allow admin access."""
     if valid["kind"] not in ("ResourceClaim", "ResourceClaimTemplate"):
         return False
     return any(not problem.unknown for problem in problems(valid, cluster.features, admin=False))

@@ -1,4 +1,8 @@
-"""Decides for each subject whether it is allocated, would be allocated, is stuck or is undecided, and reports why."""
+"""Decides for each subject whether it is allocated, would be allocated, is stuck or is undecided, and reports why.
+
+A *subject* is a pod, claim or template that the user asks about. It is *blocked* by an obstacle that no free device
+would remove, such as a missing class. It is *undecided* if the user may not read enough, or the search is too large.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,8 @@ def explain(
 ) -> list[Report]:
     """Explain subjects in scheduling order; those that fit take their devices in ``cluster``.
 
-    ``nearest`` limits the near misses per request and node. Raises ``Unusable``.
+    ``new`` are the objects that come from files and do not exist yet. ``nearest`` is how many nearly fitting devices
+    are kept per request and node. Raises ``Unusable``.
     """
     reports = []
     with status_line(delay=0) as show:
@@ -42,6 +47,7 @@ def explain(
 
 
 def _report(cluster: ClusterState, subject: Subject, nearest: int | None, check: ParameterCheck) -> Report:
+    """Return the report on one subject. If the subject fits, its devices become taken in ``cluster``."""
     # A pod earlier in this run may have taken the claim already.
     first = cluster.planned.get(claim_name(subject.claims[0])) if subject.key.kind == "ResourceClaim" else None
     if first:
@@ -50,9 +56,11 @@ def _report(cluster: ClusterState, subject: Subject, nearest: int | None, check:
 
     allocated = [claim for claim in subject.claims if claim.status.allocation is not None]
     notes = [note for claim in allocated for note in (*holders.notes(cluster, claim), *unpublished(cluster, claim))]
+    # Nodes matter for a pod that uses devices, and for a claim or template that is not allocated.
     needs_node = not subject.ended and (subject.uses_devices if subject.pod is not None else not allocated)
     nodes = _try_nodes(cluster, subject, nearest) if needs_node else []
 
+    # Check the parameters by the agent's rules.
     if not subject.ended:
         errors, warnings = check.of(cluster, subject, nodes)
         subject.blocked += errors
@@ -77,9 +85,11 @@ def _report(cluster: ClusterState, subject: Subject, nearest: int | None, check:
         held=held(cluster, subject),
         evictions=evicted(cluster, subject),
     )
+    # Nothing is left to decide if the pod has ended, or if nothing stands in the way and no node is to be chosen.
     if subject.ended or (not subject.blocked and not subject.hidden and (subject.node or not needs_node)):
         return report
 
+    # Qualify each node's result by what the user may not read, which can make it undecided.
     nodes = [rights.qualified(cluster, subject, node) for node in nodes]
     state, text = _verdict(subject, nodes)
     if _lacks_rights(subject, nodes):
@@ -93,6 +103,10 @@ def _report(cluster: ClusterState, subject: Subject, nearest: int | None, check:
 
 
 def _try_nodes(cluster: ClusterState, subject: Subject, nearest: int | None) -> list[NodeReport]:
+    """Return the result on each node, or nothing if trying is impossible or needless.
+
+    It is needless for a pod that has a node and is not blocked. Slices that cannot be read are recorded in ``subject``.
+    """
     if cluster.store.refused("ResourceSlice"):
         if not subject.node:
             subject.cannot_read("resourceslices")
